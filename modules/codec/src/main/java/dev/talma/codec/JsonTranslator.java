@@ -247,6 +247,15 @@ public final class JsonTranslator implements Translator {
   }
 
   @Override
+  public Optional<String> writePlainMessage(Object message, int maxLength) {
+    try {
+      return json.messages().writePlain(message, maxLength);
+    } catch (UnwritableException e) {
+      throw unwritable(e);
+    }
+  }
+
+  @Override
   public Object readMessage(String text) {
     // The SQL functions put a space before their JSON.
     return text.startsWith(" ") ? readStrictly(json.messages(), text) : read(json.messages(), text);

@@ -141,6 +141,16 @@ public interface Translator {
   /// @param message the message
   String writeMessage(Object message);
 
+  /// {@return as [#writeMessage(Object)]; empty if the text is too long, or needs a converter of the
+  /// program} The runtime only compares such texts for a warning, so this method should give up early.
+  /// By default, it writes the whole text first.
+  ///
+  /// @param message the message
+  /// @param maxLength the greatest number of characters
+  default Optional<String> writePlainMessage(Object message, int maxLength) {
+    return Optional.of(writeMessage(message)).filter(text -> text.length() <= maxLength);
+  }
+
   /// {@return a message}
   ///
   /// @param text a result of [#writeMessage(Object)]

@@ -9,6 +9,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Request;
+import dev.talma.codec.Converters;
 import dev.talma.cron.Cron;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
@@ -22,9 +23,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RetriedJobTest {
   record Book(int invoice, Set<String> tags) implements Request<Book, Integer> {
@@ -119,6 +123,60 @@ class RetriedJobTest {
 
     assertEquals(List.of(), warnings);
     assertEquals(List.of(1, 2, 3, 4), booked);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4000, 4001, 1", "4000, 4100, 0", "4100, 4000, 0", "4100, 4101, 0"})
+  void onlyRequestsUpToFourKilobytesAreCompared(int first, int second, int warnings) {
+    Consumer<Context<?>> job =
+        ctx -> {
+          Set<String> tags = Set.of("x".repeat(fails.get() ? first : second));
+          for (int invoice = 1; invoice <= 4; invoice++) {
+            saveNumber(invoice, ctx.system().actor(ledgers, "main").ask(new Book(invoice, tags)));
+          }
+        };
+
+    assertEquals(warnings, run(job).size());
+    assertEquals(List.of(1, 2, 3, 4), booked);
+  }
+
+  record Card(String number) {}
+
+  record Charge(List<Card> cards, Map<Card, Integer> limits) implements Request<Charge, Integer> {}
+
+  @Test
+  void encryptingConverterCausesNoWarning() {
+    var salt = new AtomicInteger();
+    Converters.register(
+        Card.class,
+        String.class,
+        it -> salt.incrementAndGet() + ":" + it.number(),
+        it -> new Card(it.substring(it.indexOf(':') + 1)));
+    var tills =
+        ActorType.of(
+                "till",
+                Charge.class,
+                () ->
+                    Actor.<Charge, Integer>stateful(
+                        () -> 0,
+                        (last, charge, ctx) -> {
+                          ctx.reply(charge, last + 1);
+                          return last + 1;
+                        }))
+            .withState(Integer.class)
+            .durable();
+    var visa = new Card("4111");
+    var charges =
+        List.of(new Charge(List.of(visa), Map.of()), new Charge(List.of(), Map.of(visa, 9)));
+    Consumer<Context<?>> job =
+        ctx -> {
+          for (int invoice = 1; invoice <= 4; invoice++) {
+            saveNumber(invoice, ctx.system().actor(tills, "main").ask(charges.get(invoice % 2)));
+          }
+        };
+
+    assertEquals(List.of(), run(job));
+    assertEquals(Map.of(1, 1, 2, 2, 3, 3, 4, 4), numbers);
   }
 
   @Test

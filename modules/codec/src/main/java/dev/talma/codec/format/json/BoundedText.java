@@ -7,11 +7,13 @@ import java.io.Writer;
 /// pieces, also that of one long string.
 final class BoundedText extends Writer {
   private final StringBuilder text = new StringBuilder();
-  private final int maxLength;
+  final int maxLength;
+  private final boolean allowsConverters;
   private boolean isExceeded;
 
-  BoundedText(int maxLength) {
+  BoundedText(int maxLength, boolean allowsConverters) {
     this.maxLength = maxLength;
+    this.allowsConverters = allowsConverters;
   }
 
   /// Converters wrap exceptions, so the caller asks this method instead.
@@ -19,7 +21,22 @@ final class BoundedText extends Writer {
     return isExceeded;
   }
 
-  void requireRoom(int length) {
+  /// Called before a converter of the program runs, which can be slow, or give another text each time.
+  static void beforeConverter(JsonConverter.To to) {
+    if (to.out.streamWriteOutputTarget() instanceof BoundedText text && !text.allowsConverters) {
+      text.isExceeded = true;
+      throw new UnwritableException("Its JSON needs a converter of the program");
+    }
+  }
+
+  /// Called before work whose result has at least this many characters.
+  static void beforeWriting(int length, JsonConverter.To to) {
+    if (to.out.streamWriteOutputTarget() instanceof BoundedText text) {
+      text.requireRoom(length);
+    }
+  }
+
+  private void requireRoom(int length) {
     if (length > maxLength - text.length()) {
       isExceeded = true;
       throw new UnwritableException("Its JSON has more than " + maxLength + " characters");

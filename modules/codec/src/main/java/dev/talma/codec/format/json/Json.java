@@ -196,9 +196,18 @@ public final class Json {
 
     /// See [dev.talma.durable.ValueCodec#writeUpTo].
     public Optional<String> writeUpTo(Object value, int maxLength) {
-      var text = new BoundedText(maxLength);
+      return writeInto(new BoundedText(maxLength, /* allowsConverters= */ true), value);
+    }
+
+    /// See [dev.talma.durable.Translator#writePlainMessage].
+    public Optional<String> writePlain(Object value, int maxLength) {
+      return writeInto(new BoundedText(maxLength, /* allowsConverters= */ false), value);
+    }
+
+    private Optional<String> writeInto(BoundedText text, Object value) {
       try {
-        return Optional.of(write(value, null, text)).filter(json -> json.length() <= maxLength);
+        return Optional.of(write(value, null, text))
+            .filter(json -> json.length() <= text.maxLength);
       } catch (UnwritableException e) {
         if (text.isExceeded()) {
           return Optional.empty();

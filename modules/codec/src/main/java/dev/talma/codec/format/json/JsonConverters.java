@@ -70,10 +70,12 @@ final class JsonConverters {
               of(key, "a key of " + where),
               of(value, "a value of " + where),
               text(key),
+              needsProgram(key),
               where);
       case ConvertedType(Conversion conversion, JavaType substitute) ->
           mapped(
               conversion.isJson ? new JsonBean(conversion) : of(substitute, where),
+              conversion.isOfProgram(),
               conversion::toSubstitute,
               it -> restore(conversion, it));
       case OptionalType optional ->
@@ -88,9 +90,20 @@ final class JsonConverters {
   /// {@return a converter that writes each value as another value}
   static JsonConverter mapped(
       JsonConverter other, Function<Object, Object> there, Function<Object, Object> back) {
+    return mapped(other, /* isOfProgram= */ false, there, back);
+  }
+
+  private static JsonConverter mapped(
+      JsonConverter other,
+      boolean isOfProgram,
+      Function<Object, Object> there,
+      Function<Object, Object> back) {
     return new JsonConverter() {
       @Override
       public void write(Object value, To to) {
+        if (isOfProgram) {
+          BoundedText.beforeConverter(to);
+        }
         other.write(there.apply(value), to);
       }
 
@@ -99,6 +112,11 @@ final class JsonConverters {
         return back.apply(other.read(node, from));
       }
     };
+  }
+
+  private static boolean needsProgram(JavaType type) {
+    return type instanceof ConvertedType(Conversion conversion, JavaType substitute)
+        && (conversion.isOfProgram() || needsProgram(substitute));
   }
 
   private static Object restore(Conversion conversion, Object substitute) {
@@ -239,9 +257,7 @@ final class JsonConverters {
     return new JsonConverter() {
       @Override
       public void write(Object value, To to) {
-        if (to.out.streamWriteOutputTarget() instanceof BoundedText text) {
-          text.requireRoom(((byte[]) value).length);
-        }
+        BoundedText.beforeWriting(((byte[]) value).length, to);
         to.out.writeString(Base64.getEncoder().encodeToString((byte[]) value));
       }
 

@@ -21,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// @param key converts the keys
 /// @param value converts the values
 /// @param names converts the keys to field names; null if the keys cannot be converted to strings
+/// @param keysNeedProgram whether the keys have a converter of the program
 /// @param where the place of the map in words, for error messages
 record JsonMap(
     boolean sorted,
     JsonConverter key,
     JsonConverter value,
     @Nullable TextConverter names,
+    boolean keysNeedProgram,
     String where)
     implements JsonConverter {
 
@@ -36,6 +38,10 @@ record JsonMap(
       Writers.checkOrder(it.comparator(), where);
     }
     Map<?, ?> entries = (Map<?, ?>) map;
+    BoundedText.beforeWriting(entries.size(), to);
+    if (keysNeedProgram && !entries.isEmpty()) {
+      BoundedText.beforeConverter(to);
+    }
     to.enter(where);
     if (names != null && areNames(entries, names)) {
       to.out.writeStartObject();

@@ -131,6 +131,11 @@ public final class Conversion {
         .min(Comparator.comparing(Class::getName));
   }
 
+  /// Whether this conversion runs code of the program: a registered converter, or a bean's getters.
+  public boolean isOfProgram() {
+    return isJson || REGISTERED.containsKey(type);
+  }
+
   /// {@return the name of the class in schemas and tables of types}
   public String name() {
     return TypeNames.simple(TypeNames.name(type)) + (isJson ? " (Jackson)" : "");

@@ -15,16 +15,22 @@ import java.util.Optional;
 final class RequestHash {
   private static final String BEGIN = "{\"request hash\":\"";
 
+  /// A warning is not worth the encoding of a larger request.
+  private static final int MAX_LENGTH = 4_096;
+
   // The constants of FNV-1a.
   private static final long OFFSET = 0xcbf29ce484222325L;
   private static final long PRIME = 0x100000001b3L;
 
   private RequestHash() {}
 
-  /// {@return the text to store; empty if the request cannot be written}
+  /// {@return the text to store; empty if the request is large, needs a converter of the program, or
+  /// cannot be written}
   static Optional<String> of(Object request, Translator translator) {
     try {
-      return Optional.of(BEGIN + Long.toHexString(hash(translator.writeMessage(request))) + "\"}");
+      return translator
+          .writePlainMessage(request, MAX_LENGTH)
+          .map(text -> BEGIN + Long.toHexString(hash(text)) + "\"}");
     } catch (RuntimeException _) {
       return Optional.empty();
     }

@@ -139,7 +139,8 @@ public final class Requests implements StepPart {
         }
         Optional<String> stored = note.request().flatMap(ForwardTexts::requestIn);
         if (stored.filter(RequestHash::isHash).isPresent()) {
-          if (!stored.equals(RequestHash.of(again.request, reads))) {
+          Optional<String> hash = RequestHash.of(again.request, reads);
+          if (hash.isPresent() && !hash.equals(stored)) {
             log.replyOfAnotherRequest(actor.id(), again.request.getClass());
           }
         } else if (actor.type().comparesRequests()
