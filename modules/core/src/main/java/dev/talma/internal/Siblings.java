@@ -61,6 +61,7 @@ public final class Siblings {
   /// Called before the first call of the store for each durable type.
   public void begin() {
     if (!hasBegun.get() && (system.isWithoutCluster || system.extension().isPresent())) {
+      instances.announceOnly(this::mayRun);
       if (isInstance()) {
         instances.join(system.extension().map(Extension::incarnation).orElse(system.name()));
       }
@@ -68,6 +69,12 @@ public final class Siblings {
         thread.start();
       }
     }
+  }
+
+  private boolean mayRun(String type) {
+    return system.typedActors().knownTypes().stream()
+        .filter(it -> it.name().equals(type))
+        .anyMatch(it -> system.extension().map(node -> node.runs(it)).orElse(true));
   }
 
   private void run() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The systems that share a store without forming a cluster, as during a rolling deploy. An actor is
@@ -66,6 +67,12 @@ public interface Instances {
   ///
   /// @param respects false while a cluster decides between this instance and another one
   void respectHolders(boolean respects);
+
+  /// Sets which types count when instances and nodes compare their types. A system also uses the tables
+  /// of types that it never runs, such as the source of a projection. Never waits.
+  ///
+  /// @param mayRun gets the name of a type
+  void announceOnly(Predicate<String> mayRun);
 
   /// Shows for 15 s that a cluster node uses this store. That gives the node no hold on any actor.
   ///

@@ -3,17 +3,22 @@ package dev.talma.application;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Actor;
+import dev.talma.ActorType;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Timing;
 import dev.talma.observation.Problem;
+import dev.talma.store.Projection;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -143,6 +148,44 @@ class NodesWithoutEngineTest extends Service {
             it -> !it.isEmpty());
 
     assertTrue(detail.contains("stranger#") && !detail.contains("member#"), detail);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nodeAnnouncesItsIdleTypesButNoneThatItOnlyReadsOrSendsTo(boolean hasEngine)
+      throws Exception {
+    var time = new VirtualTime();
+    settings = s -> s.withTimeSource(time);
+    Function<String, ActorType<String>> durable =
+        name ->
+            ActorType.of(
+                    name,
+                    String.class,
+                    () -> Actor.<String, String>stateful(() -> "", (_, it, _) -> it))
+                .withState(String.class)
+                .durable()
+                .withEvents(String.class);
+    var sales =
+        Projection.sql("sales", durable.apply("product"), String.class, source, (_, _) -> {});
+    var mails = durable.apply("mail").withRole("mailer");
+    Cluster node =
+        join(
+            "reports",
+            c ->
+                (hasEngine ? c.withPostgres(source) : c)
+                    .withTypes(order.actors(), sales.actors(), mails));
+    sales.awaitCurrent(node, PATIENCE);
+    sql("update talma_instance set types = '{}'");
+
+    Await.untilPasses(
+        PATIENCE,
+        () -> {
+          time.advance(Duration.ofSeconds(1));
+          assertEquals(
+              Collections.nCopies(hasEngine ? 1 : 2, "order"),
+              sql(
+                  "select t from talma_instance, unnest(types) as t where t in ('order', 'product', 'mail')"));
+        });
   }
 
   private List<String> startWaitingOrders(Cluster node) {

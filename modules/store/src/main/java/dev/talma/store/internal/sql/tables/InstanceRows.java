@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The tables `talma_instance` and `talma_relay` of PostgreSQL. An instance counts as alive while it
@@ -115,6 +116,7 @@ public final class InstanceRows implements Instances {
   private volatile boolean hasLeft;
   private volatile boolean hasTables;
   private volatile boolean respectsHolders = true;
+  private volatile Predicate<String> mayRun = _ -> true;
   private volatile List<Other> others = List.of();
 
   /// The `System.nanoTime()` at which another instance was last seen to miss its heartbeats.
@@ -161,6 +163,15 @@ public final class InstanceRows implements Instances {
   }
 
   @Override
+  public void announceOnly(Predicate<String> mayRun) {
+    this.mayRun = mayRun;
+  }
+
+  private String[] ownTypes() {
+    return tables.types().stream().filter(mayRun).toArray(String[]::new);
+  }
+
+  @Override
   public List<String> announceNode(String node) {
     if (!hasTables || hasLeft) {
       return List.of();
@@ -174,7 +185,7 @@ public final class InstanceRows implements Instances {
                 ANNOUNCE,
                 row -> nodes.add(row.getString(1)),
                 node,
-                session.connection.createArrayOf("text", tables.types().toArray(String[]::new)));
+                session.connection.createArrayOf("text", ownTypes()));
           }
           return nodes;
         });
@@ -260,7 +271,7 @@ public final class InstanceRows implements Instances {
                     Duration.ofMillis(row.getLong(6)),
                     row.getBoolean(7))),
         Objects.requireNonNull(name),
-        session.connection.createArrayOf("text", tables.types().toArray(String[]::new)),
+        session.connection.createArrayOf("text", ownTypes()),
         finishing.isPresent(),
         session.connection.createArrayOf(
             "text",
