@@ -104,8 +104,8 @@ public final class SystemSettings {
   }
 
   /// {@return these settings with another [#shutdownTimeout()]} This timeout also covers the wait
-  /// for running steps of workflows. Without this call, they first get the stop timeout of their
-  /// type.
+  /// for running steps of workflows, and for running jobs. Without this call, steps first get the stop
+  /// timeout of their type, and jobs get their stop timeout, but at most 10 s.
   ///
   /// @param value a positive duration
   public SystemSettings withShutdownTimeout(Duration value) {

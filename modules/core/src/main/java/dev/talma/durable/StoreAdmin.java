@@ -161,8 +161,9 @@ public interface StoreAdmin extends AutoCloseable {
   record Row(
       ActorId actor, Optional<String> label, Optional<String> state, Optional<Instant> changed) {}
 
-  /// Selects the rows of [#newest]. The three texts have only printable ASCII, without backslashes.
-  /// They save reading: a store may also return rows that lack them.
+  /// Selects the rows of [#newest]. The three texts have only printable ASCII, without backslashes;
+  /// only Talma's own stores get any prefix. The texts save reading: a store may also return rows that
+  /// lack them.
   ///
   /// @param type the name of the type
   /// @param label the label

@@ -420,4 +420,37 @@ class FindWorkflowsTest extends Shop {
     deploy(failing.withIndex(Index.of("tenant", Sale.class, _ -> Set.of("acme"))));
     advanceUntil(Duration.ofMillis(200), () -> assertEquals(List.of("1"), names(ACME)));
   }
+
+  /// A shortened prefix would find a next page among the others.
+  @Test
+  @Tag("WQ-1")
+  void storeSearchesTheWholePrefix() {
+    List<String> all =
+        List.of("n#1", "n|1", "nö1", "n%1", "n_1", "n!1", "n\\1", "n]1", "n\0a", "n😀1", "n！1");
+    all.forEach(it -> sell(it, "acme"));
+    for (String name : all) {
+      for (String prefix : List.of(name, name.substring(0, name.length() - 1))) {
+        assertEquals(List.of(name), names(ALL.withNamePrefix(prefix)));
+        assertEquals(List.of(name), names(ACME.withNamePrefix(prefix)));
+        assertEquals(
+            List.of(name),
+            byName(prefix).page(admin(), WorkflowFilter.START, 9).rows().stream()
+                .map(it -> it.actor().name())
+                .toList());
+      }
+      var page = NewestFirst.read(admin(), admin().groups(1), byName(name), Optional.empty(), 1);
+      page.ifPresent(it -> assertEquals(Optional.empty(), it.next(), name));
+    }
+    assertEquals(10, byName("n*1").page(admin(), WorkflowFilter.START, 99).rows().size());
+  }
+
+  private static WorkflowFilter byName(String name) {
+    return new WorkflowFilter(
+        Optional.empty(),
+        Optional.empty(),
+        name,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
 }

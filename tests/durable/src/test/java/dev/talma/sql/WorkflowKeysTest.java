@@ -1,9 +1,11 @@
 package dev.talma.sql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.admin.InputIndexes;
+import dev.talma.durable.ActionLog;
 import dev.talma.durable.Index;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.store.Rehearsal;
@@ -16,10 +18,13 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -92,6 +97,70 @@ class WorkflowKeysTest extends OnPostgres {
   }
 
   @Test
+  @Tag("WQ-7")
+  void slowListsLeaveConnectionsForCommits() throws Exception {
+    var mails = WorkflowType.of("mail", String.class, String.class, (to, _) -> to);
+    start(ORDERS.actors(), mails.actors());
+    order(ORDERS, "0", "ann");
+    ActionLog actions =
+        system.settings().store().orElseThrow().admin().orElseThrow().actions().orElseThrow();
+    String blocked =
+        "select count(*) from pg_stat_activity where application_name = current_schema and wait_event_type = 'Lock' and query like '%order by at desc%'";
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+        var lock = source.getConnection()) {
+      lock.setAutoCommit(false);
+      sql(lock, "lock table talma_action");
+      var lists =
+          IntStream.range(0, 8)
+              .mapToObj(_ -> threads.submit(() -> actions.last(Optional.empty(), 9)))
+              .toList();
+      awaitRows(blocked, "2");
+      var found = threads.submit(() -> ORDERS.find(system, ANN).entries().size());
+
+      order(mails, "1", "bob");
+
+      awaitRows(blocked, "2");
+      assertFalse(found.isDone());
+      lock.rollback();
+      assertEquals(1, found.get());
+      for (var each : lists) {
+        assertEquals(List.of(), each.get());
+      }
+    }
+  }
+
+  @Test
+  @Tag("WQ-1")
+  @Tag("long")
+  void pagesOfAKeyAndAPhaseAreCompleteOnBothRoutes() throws SQLException {
+    start(PLAIN.actors());
+    order(PLAIN, "0", "bob");
+    copyOrders(2_000);
+    start(ORDERS.actors());
+    assertEquals(50, ORDERS.find(system, ANN).entries().size());
+    for (String others : List.of("1000", "6", "2")) {
+      sql(
+          "update talma_state set label = case when name::int %% %s = 1 or name::int %% 14 = 2 then 'FAILED' else 'DONE' end"
+              .formatted(others));
+      String expected = "select name from copies where name::int % 14 = 2 order by ";
+      try (StoreAdmin admin = Stores.admin(source)) {
+        InputIndexes store = InputIndexes.of(admin).orElseThrow();
+        var failed = selection("ann", "FAILED");
+        for (int limit : List.of(5, 50, 500)) {
+          assertEquals(
+              sql(expected + "start desc limit " + limit),
+              store.newest(failed, InputIndexes.Period.always(), "", limit).stream()
+                  .map(it -> it.row().actor().name())
+                  .toList());
+          assertEquals(
+              sql(expected + "name limit " + limit),
+              store.byName(failed, "", limit).stream().map(it -> it.actor().name()).toList());
+        }
+      }
+    }
+  }
+
+  @Test
   @Tag("WQ-5")
   @Tag("long")
   @Timeout(value = 15, unit = TimeUnit.MINUTES) // for the full size
@@ -119,6 +188,14 @@ class WorkflowKeysTest extends OnPostgres {
             .split("```sql\n", -1)[1]
             .split("```", -1)[0];
     assertReads("the SQL of the manual", 50, () -> sql(query).size());
+
+    // 250 orders of other customers wait, and 5 of Ann.
+    sql(
+        "update talma_state set label = 'WAITING' where name::int between 11 and 510 and (name::int % 2 = 1 or name::int % 100 = 0)");
+    long before = counters()[0];
+    assertEquals(5, page(selection("ann", "WAITING"), InputIndexes.Period.always()));
+    long rows = counters()[0] - before;
+    assertTrue(rows < 3_000, "the open orders have read " + rows + " rows");
   }
 
   private void assertPagesReadFewRows() throws Exception {

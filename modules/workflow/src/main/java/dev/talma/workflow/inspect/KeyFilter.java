@@ -62,12 +62,12 @@ public final class KeyFilter {
     return found;
   }
 
-  static Selection selection(WorkflowFilter filter, String type) {
+  static Selection selection(StoreAdmin store, WorkflowFilter filter, String type) {
     return new Selection(
         type,
         filter.keys(),
         filter.phase().map(Set::of).orElse(Set.of()),
-        filter.prefix(),
+        filter.prefix(store),
         new Period(filter.since().orElse(Instant.MIN), filter.before().orElse(Instant.MAX)));
   }
 

@@ -75,8 +75,8 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
         : Optional.of(byStart(store, filter, after, count));
   }
 
-  private static int maxCandidates(WorkflowFilter filter, int count) {
-    return filter.cause().isEmpty() && filter.name().equals(filter.prefix())
+  private static int maxCandidates(StoreAdmin store, WorkflowFilter filter, int count) {
+    return filter.cause().isEmpty() && filter.name().equals(filter.prefix(store))
         ? count + 1
         : CANDIDATES;
   }
@@ -88,10 +88,10 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
       candidates.addAll(
           KeyFilter.newest(
               store,
-              KeyFilter.selection(filter, type),
+              KeyFilter.selection(store, filter, type),
               Period.always(),
               after,
-              maxCandidates(filter, count)));
+              maxCandidates(store, filter, count)));
     }
     candidates.sort(Comparator.comparing(Match::started).reversed());
     return first(
@@ -113,9 +113,9 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
     List<StoreAdmin.Search> searches =
         groups.stream()
             .filter(it -> selects(filter, it))
-            .map(it -> search(filter, it, after))
+            .map(it -> search(store, filter, it, after))
             .toList();
-    Optional<List<Row>> rows = source.newest(searches, maxCandidates(filter, count));
+    Optional<List<Row>> rows = source.newest(searches, maxCandidates(store, filter, count));
     if (rows.isEmpty()) {
       return Optional.empty();
     }
@@ -133,7 +133,7 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
       int count,
       List<Row> candidates,
       IntFunction<Instant> times) {
-    int most = maxCandidates(filter, count);
+    int most = maxCandidates(store, filter, count);
     List<Row> found = new ArrayList<>();
     int read = 0;
     for (; read < Math.min(most, candidates.size()) && found.size() < count; read++) {
@@ -163,7 +163,7 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
   }
 
   private static StoreAdmin.Search search(
-      WorkflowFilter filter, StoreAdmin.Group group, Optional<Place> after) {
+      StoreAdmin store, WorkflowFilter filter, StoreAdmin.Group group, Optional<Place> after) {
     Instant until =
         after
             .map(it -> it.compareGroup(group) > 0 ? it.changed.minusNanos(1) : it.changed)
@@ -172,8 +172,8 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
     return new StoreAdmin.Search(
         group.type(),
         group.label().orElseThrow(),
-        filter.prefix(),
-        longestPlain(filter.name().substring(filter.prefix().length())),
+        filter.prefix(store),
+        longestPlain(filter.name().substring(filter.prefix(store).length())),
         longestPlain(filter.cause().orElse("")).toLowerCase(Locale.ROOT),
         until,
         after.filter(it -> it.compareGroup(group) == 0).map(it -> it.actor.name()).orElse(""));

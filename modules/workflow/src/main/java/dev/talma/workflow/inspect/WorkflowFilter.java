@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// Selects stored workflows. An empty component selects all.
 ///
@@ -38,6 +39,10 @@ public record WorkflowFilter(
 
   /// Reading a whole state takes about as long as so many rows of a list.
   private static final int ROWS_FOR_STATE = 20;
+
+  /// Last characters for which [#justBefore] has no text that comes first in each store.
+  private static final Pattern WITHOUT_PREDECESSOR =
+      Pattern.compile("[\\x00\\x01\\p{Cs}\\x{e000}\\x{10000}]+\\z");
 
   /// Some matching workflows, sorted by type and name.
   ///
@@ -90,7 +95,7 @@ public record WorkflowFilter(
   /// next one. The type, the phase and the beginning of the name follow an index.
   public Page page(StoreAdmin store, ActorId after, int count) {
     List<StoreAdmin.Row> found = new ArrayList<>();
-    String prefix = prefix();
+    String prefix = prefix(store);
     ActorId last = after;
     int read = 0;
     for (String type : selectedTypes(store)) {
@@ -113,7 +118,7 @@ public record WorkflowFilter(
         }
         hasMore =
             rows.size() == CHUNK
-                && (last.name().startsWith(prefix) || last.name().compareTo(prefix) < 0);
+                && (last.name().startsWith(prefix) || isJustBefore(last.name(), prefix));
       }
     }
     return new Page(found, Optional.empty());
@@ -126,21 +131,32 @@ public record WorkflowFilter(
 
   private List<StoreAdmin.Row> chunk(StoreAdmin store, String type, String after) {
     if (!keys.isEmpty()) {
-      return KeyFilter.indexesOf(store).byName(KeyFilter.selection(this, type), after, CHUNK);
+      return KeyFilter.indexesOf(store)
+          .byName(KeyFilter.selection(store, this, type), after, CHUNK);
     }
     return since.isPresent()
         ? store.recent(type, phase, since.get(), after, CHUNK)
         : store.actors(type, phase, after, CHUNK);
   }
 
-  /// All stores sort these characters alike, and escape none of them.
-  String prefix() {
-    return name.replaceFirst("(?s)[^\\w .:/@+-].*", "");
+  /// {@return the beginning of the name that a store searches} A custom store gets only characters
+  /// that all databases sort alike, and need not escape.
+  String prefix(StoreAdmin store) {
+    return InputIndexes.of(store).isPresent()
+        ? WITHOUT_PREDECESSOR.matcher(name.split("\\*", -1)[0]).replaceFirst("")
+        : name.replaceFirst("(?s)[^\\w .:/@+-].*", "");
+  }
+
+  private static boolean isJustBefore(String name, String prefix) {
+    return name.compareTo(prefix) < 0 && name.compareTo(justBefore(prefix)) > 0;
   }
 
   private static String justBefore(String prefix) {
-    int end = prefix.length() - 1;
-    return end < 0 ? "" : prefix.substring(0, end) + (char) (prefix.charAt(end) - 1) + "~";
+    if (prefix.isEmpty()) {
+      return "";
+    }
+    int end = prefix.offsetByCodePoints(prefix.length(), -1);
+    return prefix.substring(0, end) + Character.toString(prefix.codePointAt(end) - 1) + "~";
   }
 
   boolean matches(StoreAdmin store, StoreAdmin.Row row) {

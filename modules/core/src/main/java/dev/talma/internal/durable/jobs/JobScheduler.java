@@ -154,7 +154,7 @@ public final class JobScheduler {
       companions.putIfAbsent(
           type.name(),
           new Job(
-              "talma-queue",
+              "talma-store-queue",
               () -> {
                 int count = crashes.get();
                 host.searchWithCompanion(type, known.getAndSet(count) != count);

@@ -105,30 +105,33 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
     return hasTables.getAsBoolean() ? reads.show(what, work) : withoutTables;
   }
 
+  private <T> List<T> list(String what, Sessions.Work<List<T>> work) {
+    return hasTables.getAsBoolean() ? reads.list(what, work) : List.of();
+  }
+
   @Override
   public List<Group> groups(int most) {
-    return read("count actors", List.of(), session -> AdminRows.groups(session, most));
+    return reads.inTurnOfLists(
+        () -> read("count actors", List.of(), session -> AdminRows.groups(session, most)));
   }
 
   @Override
   public List<Row> actors(String type, Optional<String> label, String after, int limit) {
-    return show(
-        "list actors", List.of(), session -> AdminRows.actors(session, type, label, after, limit));
+    return list("list actors", session -> AdminRows.actors(session, type, label, after, limit));
   }
 
   @Override
   public List<Row> recent(
       String type, Optional<String> label, Instant since, String after, int limit) {
-    return show(
+    return list(
         "list workflows",
-        List.of(),
         session -> RecentWorkflows.page(session, type, label, since, after, limit));
   }
 
   @Override
   public Optional<List<Row>> newest(Search search, int limit) {
     return Optional.of(
-        show("list workflows", List.of(), session -> NewestWorkflows.page(session, search, limit)));
+        list("list workflows", session -> NewestWorkflows.page(session, search, limit)));
   }
 
   @Override
@@ -171,16 +174,14 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
 
   @Override
   public List<Reminder> reminders(int limit) {
-    return show("list reminders", List.of(), session -> AdminRows.reminders(session, limit));
+    return list("list reminders", session -> AdminRows.reminders(session, limit));
   }
 
   @Override
   public List<StoredFailure> parkedAfter(String after, int limit) {
     Instant time = parked(after).map(StoredFailure::time).orElse(Instant.MIN);
-    return show(
-        "list parked work",
-        List.of(),
-        session -> FailureRows.parkedAfter(session, time, after, limit));
+    return list(
+        "list parked work", session -> FailureRows.parkedAfter(session, time, after, limit));
   }
 
   @Override

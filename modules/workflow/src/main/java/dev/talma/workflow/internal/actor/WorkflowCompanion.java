@@ -190,7 +190,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
 
   @Override
   public void read(String after) {
-    Thread _ = Thread.ofVirtual().name("talma-queue").start(() -> readPage(after));
+    Thread _ = Thread.ofVirtual().name("talma-store-queue").start(() -> readPage(after));
   }
 
   private void readPage(String after) {

@@ -8,7 +8,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,10 +65,15 @@ public final class Sessions implements AutoCloseable {
   private final Database database;
   private final Connections connections;
   private final AtomicInteger outages = new AtomicInteger();
+  private final Semaphore lists;
+
+  /// Why the last call that has got no connection has failed.
+  private volatile @Nullable FailedException lastUnreachable;
 
   public Sessions(Database database) {
     this.database = database;
     this.connections = new Connections(database);
+    this.lists = new Semaphore(Math.max(1, database.lanes() / 2), true);
   }
 
   /// See [Connections#reserve()].
@@ -89,6 +97,35 @@ public final class Sessions implements AutoCloseable {
         });
   }
 
+  /// As [#show], for a list: see [#inTurnOfLists].
+  public <T> T list(String what, Work<T> work) {
+    return inTurnOfLists(() -> show(what, work));
+  }
+
+  /// Makes a call that can read many rows. The lists of programs and operators share half of the
+  /// connections, so that commits continue. Talma's own reads come from the threads of the store, and
+  /// need no turn.
+  public <T> T inTurnOfLists(Supplier<T> call) {
+    if (isThreadOfStore()) {
+      return call.get();
+    }
+    FailedException known = lastUnreachable;
+    lists.acquireUninterruptibly(); // as the wait for a connection
+    try {
+      FailedException outage = lastUnreachable;
+      if (outage != null && !outage.equals(known)) { // or each list would add a timeout to the wait
+        throw new FailedException(String.valueOf(outage.getMessage()), outage, outage.trouble);
+      }
+      return call.get();
+    } finally {
+      lists.release();
+    }
+  }
+
+  private static boolean isThreadOfStore() {
+    return Thread.currentThread().getName().startsWith("talma-store-");
+  }
+
   /// Runs code that writes data, in one transaction.
   public <T> T write(String what, Work<T> work) {
     return run(what, Mode.WRITE, Patience.SHORT, work);
@@ -104,7 +141,7 @@ public final class Sessions implements AutoCloseable {
   ///
   /// @param what what the store could not do, if the call fails
   public <T> T run(String what, Mode mode, Patience patience, Work<T> work) {
-    if (!database.usesDataSource() || Thread.currentThread().getName().startsWith("talma-store-")) {
+    if (!database.usesDataSource() || isThreadOfStore()) {
       return runHere(what, mode, patience, work);
     }
     var call = new FutureTask<>(() -> runHere(what, mode, patience, work));
@@ -146,7 +183,9 @@ public final class Sessions implements AutoCloseable {
     try {
       held = connections.take();
     } catch (SQLException e) {
-      throw failure(what, e, Trouble.BROKEN);
+      FailedException unreachable = failure(what, e, Trouble.BROKEN);
+      lastUnreachable = unreachable;
+      throw unreachable;
     }
     FailedException failure;
     try {

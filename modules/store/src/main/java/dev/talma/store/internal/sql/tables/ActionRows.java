@@ -100,7 +100,7 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
         actor
             .map(it -> written(it.type(), it.name(), ActionLog.erased(it).name(), limit))
             .orElseGet(() -> written(limit));
-    return reads.show(
+    return reads.list(
         "read the actions of operators",
         session -> {
           List<Entry> entries = new ArrayList<>();

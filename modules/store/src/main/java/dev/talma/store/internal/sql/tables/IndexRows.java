@@ -122,7 +122,7 @@ public final class IndexRows implements IndexStore {
 
   private List<String> list(String type, String sql, Object... parameters) {
     tables.require(type);
-    return sessions.show(
+    return sessions.list(
         "list actors",
         session -> {
           List<String> names = new ArrayList<>();

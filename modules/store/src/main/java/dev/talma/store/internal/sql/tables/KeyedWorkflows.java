@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
 /// Finds workflows in the rows of [InputIndexRows]. Each query follows one index, and checks all other
 /// conditions in subqueries with a value, which are never planned as a join.
@@ -31,9 +33,15 @@ import java.util.function.BooleanSupplier;
 public record KeyedWorkflows(
     Sessions sessions, BooleanSupplier hasTables, Optional<IndexStore> filling)
     implements InputIndexes {
-  /// With so few workflows in the selected phases, a query reads these, and not all with the key.
-  /// So the three stuck orders of a tenant are found without reading its million finished orders.
+  /// The rows of the first round of a [#page].
   private static final int FEW = 200;
+
+  private static final int GROWTH = 4;
+  private static final long ALL = Long.MAX_VALUE;
+
+  private static final String KEYS =
+      "select c.type, c.name, c.key from talma_index as c where c.type = ? and c.index_name = ?";
+  private static final String PHASE = "select 1 from talma_state where type = ? and label = ?";
 
   private static final String START =
       "(select $startText from talma_entry as e where e.type = c.type and e.name = c.name and e.number = 1)";
@@ -51,21 +59,31 @@ public record KeyedWorkflows(
 
   /// A statement with its parameters.
   private record Query(StringJoiner sql, List<Object> parameters) {
-    Query(String start) {
+    Query() {
       this(new StringJoiner(" "), new ArrayList<>());
-      sql.add(PostgresSession.PLANNED + "select s.type, s.name, s.label, s.changed,")
+    }
+
+    static Query ofPage(String start) {
+      return new Query()
+          .add(PostgresSession.PLANNED + "select s.type, s.name, s.label, s.changed,")
           .add("substr(cast(s.body as text), 1, " + AdminRows.LONGEST_STATE + "), r.started")
           .add("from (select c.type, c.name, " + start + " as started");
     }
 
-    void add(String part, Object... values) {
+    Query add(String part, Object... values) {
       sql.add(part);
       parameters.addAll(List.of(values));
+      return this;
+    }
+
+    boolean hasMoreThan(Session session, long rows) throws SQLException {
+      return session.finds(
+          PostgresSession.PLANNED + sql + " limit 1 offset " + rows, parameters.toArray());
     }
   }
 
   private <T> List<T> list(Sessions.Work<List<T>> work) {
-    return hasTables.getAsBoolean() ? sessions.show("list workflows", work) : List.of();
+    return hasTables.getAsBoolean() ? sessions.list("list workflows", work) : List.of();
   }
 
   @Override
@@ -85,75 +103,98 @@ public record KeyedWorkflows(
 
   @Override
   public List<Match> newest(Selection selection, Period started, String below, int limit) {
-    return list(
-        session -> {
-          boolean byPhase = hasRarePhases(session, selection);
-          String start = byPhase ? START : "c.key";
-          var query = new Query(start);
-          List<String> pairs = selection.pairs();
-          if (byPhase) {
-            fromPhases(query, selection);
-          } else {
-            query.add(
-                "from talma_index as c where c.type = ? and c.index_name = ?",
-                selection.type(),
-                ColumnText.write(pairs.getFirst()));
-            // With a plain comparison, PostgreSQL would expect too few rows, and sort all of them.
-            query.add("and (select c.key = " + START + ")");
-            pairs = pairs.subList(1, pairs.size());
-          }
-          query.add(
-              "and " + start + " >= ? and (" + start + ", c.name) < (?, ?)",
-              ColumnText.write(started.since()),
-              ColumnText.write(started.before()),
-              ColumnText.write(below));
-          addConditions(query, selection, pairs, start);
-          query.add("order by started desc, c.name desc limit ?", limit);
-          return run(session, query, "r.started desc, r.name desc");
-        });
+    List<String> pairs = selection.pairs();
+    String range = "and %1$s >= ? and (%1$s, c.name) < (?, ?)";
+    Object[] bounds = {
+      ColumnText.write(started.since()), ColumnText.write(started.before()), ColumnText.write(below)
+    };
+    Query keys =
+        new Query()
+            .add(KEYS, selection.type(), ColumnText.write(pairs.getFirst()))
+            .add(range.formatted("c.key"), bounds)
+            .add("order by c.key desc, c.name desc");
+    String order = "order by started desc, c.name desc limit ?";
+    Query byPhase = fromPhases(selection).add(range.formatted(START), bounds);
+    addConditions(byPhase, selection, pairs, START).add(order, limit);
+    LongFunction<Query> byKey =
+        rows -> {
+          // With a plain comparison, PostgreSQL would expect too few rows, and sort all of them.
+          Query query = fromKeys("c.key", keys, rows).add("and (select c.key = " + START + ")");
+          return addConditions(query, selection, pairs.subList(1, pairs.size()), "c.key")
+              .add(order, limit);
+        };
+    return page(selection, limit, new Routes(byPhase, keys, byKey, "r.started desc, r.name desc"));
   }
 
   @Override
   public List<Row> byName(Selection selection, String after, int limit) {
+    String[] pair = ColumnText.write(selection.pairs().getFirst()).split(SEPARATOR, 2);
+    Query keys =
+        new Query()
+            .add(KEYS, selection.type(), pair[0])
+            .add("and c.key = ? and c.name > ? order by c.name", pair[1], ColumnText.write(after));
+    UnaryOperator<Query> complete =
+        it ->
+            addConditions(it, selection, selection.pairs(), START)
+                .add("order by c.name limit ?", limit);
+    var routes =
+        new Routes(
+            complete.apply(fromPhases(selection).add("and c.name > ?", ColumnText.write(after))),
+            keys,
+            rows -> complete.apply(fromKeys(START, keys, rows)),
+            "r.name");
+    return page(selection, limit, routes).stream().map(Match::row).toList();
+  }
+
+  /// The two ways to read one page.
+  ///
+  /// @param byPhase reads all workflows in the selected phases
+  /// @param keys the rows of the first key, in the order of the page
+  /// @param byKey reads at most a given number of these rows, and ends when the page is full
+  private record Routes(Query byPhase, Query keys, LongFunction<Query> byKey, String order) {}
+
+  /// Tries both routes with a growing number of rows, so the smaller set decides the cost. A tenant
+  /// has a million finished orders, and 300 orders of all tenants wait: the second round reads those 300.
+  private List<Match> page(Selection selection, int limit, Routes routes) {
     return list(
         session -> {
-          var query = new Query(START);
-          if (hasRarePhases(session, selection)) {
-            fromPhases(query, selection);
-          } else {
-            String[] pair = ColumnText.write(selection.pairs().getFirst()).split(SEPARATOR, 2);
-            query.add(
-                "from talma_index as c where c.type = ? and c.index_name = ? and c.key = ?",
-                selection.type(),
-                pair[0],
-                pair[1]);
+          if (selection.labels().isEmpty()) {
+            return run(session, routes.byKey.apply(ALL), routes.order);
           }
-          query.add("and c.name > ?", ColumnText.write(after));
-          addConditions(query, selection, selection.pairs(), START);
-          query.add("order by c.name limit ?", limit);
-          return run(session, query, "r.name").stream().map(Match::row).toList();
+          for (long rows = FEW; !phasesHaveAtMost(session, selection, rows); rows *= GROWTH) {
+            List<Match> found = run(session, routes.byKey.apply(rows), routes.order);
+            if (found.size() == limit || !routes.keys.hasMoreThan(session, rows)) {
+              return found;
+            }
+          }
+          return run(session, routes.byPhase, routes.order);
         });
   }
 
-  private static boolean hasRarePhases(Session session, Selection selection) throws SQLException {
+  private static boolean phasesHaveAtMost(Session session, Selection selection, long rows)
+      throws SQLException {
     for (String label : selection.labels()) {
-      if (session.finds(
-          PostgresSession.PLANNED
-              + "select 1 from talma_state where type = ? and label = ? limit 1 offset "
-              + FEW,
-          selection.type(),
-          ColumnText.write(label))) {
+      if (new Query()
+          .add(PHASE, selection.type(), ColumnText.write(label))
+          .hasMoreThan(session, rows)) {
         return false;
       }
     }
-    return !selection.labels().isEmpty();
+    return true;
+  }
+
+  private static Query fromKeys(String start, Query keys, long rows) {
+    return Query.ofPage(start)
+        .add("from (" + keys.sql, keys.parameters.toArray())
+        .add((rows == ALL ? "" : "limit " + rows) + ") as c where true");
   }
 
   /// The limit is never reached. It keeps the database from following the order of the names instead.
-  private static void fromPhases(Query query, Selection selection) {
+  private static Query fromPhases(Selection selection) {
+    Query query = Query.ofPage(START);
     query.add("from (select type, name from talma_state as s where type = ?", selection.type());
     addLabels(query, selection);
-    query.add("limit " + Integer.MAX_VALUE + ") as c where true");
+    return query.add("limit " + Integer.MAX_VALUE + ") as c where true");
   }
 
   private static void addLabels(Query query, Selection selection) {
@@ -165,7 +206,7 @@ public record KeyedWorkflows(
         labels);
   }
 
-  private static void addConditions(
+  private static Query addConditions(
       Query query, Selection selection, List<String> pairs, String start) {
     String prefix = ColumnText.write(selection.prefix());
     if (!prefix.isEmpty()) {
@@ -184,15 +225,15 @@ public record KeyedWorkflows(
               + ")",
           ColumnText.write(pair));
     }
+    return query;
   }
 
   private static List<Match> run(Session session, Query query, String order) throws SQLException {
-    query.add(
-        ") as r cross join talma_state as s where s.type = $type and s.name = r.name order by "
-            + order);
     List<Match> matches = new ArrayList<>();
     session.read(
-        query.sql.toString(),
+        query.sql
+            + ") as r cross join talma_state as s where s.type = $type and s.name = r.name order by "
+            + order,
         row ->
             matches.add(
                 new Match(AdminRows.row(session, row), ColumnText.readInstant(row.getString(6)))),
@@ -207,7 +248,7 @@ public record KeyedWorkflows(
 
   @Override
   public Map<ActorId, Contents> contents(List<ActorId> workflows) {
-    return sessions.show(
+    return sessions.list(
         "read workflows",
         session -> {
           Map<ActorId, Contents> found = new HashMap<>();

@@ -32,7 +32,7 @@ public final class NewestWorkflows {
       select n.type, n.name, n.label, n.changed,
         (select %s from talma_state as s where s.type = n.type and s.name = n.name)
       from (select s.type, s.name, s.label, s.changed from talma_state as s
-        where %s and s.name like ? and (? = '' or lower(cast(s.body as text)) like ?)
+        where %s and s.name like ? escape '!' and (? = '' or lower(cast(s.body as text)) like ?)
           and s.changed <= ? and (s.changed < ? or s.name > ?) %s
         order by s.changed desc, s.name limit ?) as n\
       """;
@@ -46,7 +46,7 @@ public final class NewestWorkflows {
       select n.type, n.name, n.label, n.at,
         (select %s from talma_state as s where s.type = n.type and s.name = n.name)
       from (select * from talma_ended as e
-        where e.type = ? and e.label = ? and e.name like ? and e.at <= ? and (e.at < ? or e.name > ?)
+        where e.type = ? and e.label = ? and e.name like ? escape '!' and e.at <= ? and (e.at < ? or e.name > ?)
           and (select s.label = e.label and (? = '' or lower(cast(s.body as text)) like ?)
             from talma_state as s where s.type = e.type and s.name = e.name)
         order by e.at desc, e.name limit ?) as n\
@@ -83,7 +83,7 @@ public final class NewestWorkflows {
   public static List<Row> page(Session session, Search search, int limit) throws SQLException {
     String type = ColumnText.write(search.type());
     String label = ColumnText.write(search.label());
-    String first = search.prefix();
+    String first = ColumnText.write(search.prefix());
     String end = endOfNames(search);
     String name = namePattern(search);
     String state = "%" + search.inState() + "%";
@@ -121,7 +121,7 @@ public final class NewestWorkflows {
     return Stream.of(
         ColumnText.write(search.type()),
         ColumnText.write(search.label()),
-        search.prefix(),
+        ColumnText.write(search.prefix()),
         endOfNames(search),
         namePattern(search),
         search.inState(),
@@ -133,11 +133,15 @@ public final class NewestWorkflows {
   }
 
   private static String endOfNames(Search search) {
-    return search.prefix() + Character.toString(Character.MAX_CODE_POINT);
+    return ColumnText.write(search.prefix()) + Character.toString(Character.MAX_CODE_POINT);
   }
 
   private static String namePattern(Search search) {
-    return search.prefix() + "%" + search.inName() + "%";
+    return literal(search.prefix()) + "%" + literal(search.inName()) + "%";
+  }
+
+  private static String literal(String partOfName) {
+    return ColumnText.write(partOfName).replaceAll("[!%_]", "!$0");
   }
 
   private static List<Row> sorted(List<Row> rows, int limit) {
