@@ -70,7 +70,7 @@ final class BusyPatterns {
             var _ = ctx.deferReply((Read) read);
           });
 
-  private static ActorType<Message> service(String name, Handler<Message> handler) {
+  static ActorType<Message> service(String name, Handler<Message> handler) {
     return ActorType.of(name, Message.class, () -> Actor.handler(Message.class, () -> handler))
         .withConstantInitialState()
         .withRole("caller");

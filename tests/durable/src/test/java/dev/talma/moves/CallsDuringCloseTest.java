@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemClosedException;
@@ -22,7 +23,9 @@ import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
@@ -155,5 +158,39 @@ class CallsDuringCloseTest {
     gate.open();
     assertTrue(closing.join(PATIENCE));
     assertEquals(List.of("kept", "new", "kept", "new", "billed"), results);
+  }
+
+  /// The job takes all 10 s of its own wait. With one budget, the writer would be killed 2 s later.
+  @Test
+  @Tag("long")
+  void longJobLeavesTheOtherActorsTheirTime() {
+    var job =
+        patterns
+            .type(
+                "job",
+                _ -> {},
+                (event, ctx) -> {
+                  if (event.equals("begin")) {
+                    ctx.remind("run", Duration.ofMillis(1), new Event("due"));
+                  } else {
+                    gate.pass();
+                  }
+                })
+            .durable();
+    Actor<String> writer =
+        (mailbox, _) -> {
+          mailbox.forEach(results::add);
+          results.add(
+              new CompletableFuture<String>()
+                  .completeOnTimeout("flushed", 3, TimeUnit.SECONDS)
+                  .get());
+        };
+    try (var system =
+        ActorSystem.create("shop", s -> s.withStore(new MemoryStore()).withStopTimeout(PATIENCE))) {
+      system.actor(job, "1").send(BEGIN);
+      gate.awaitArrival();
+      var _ = system.spawn(writer);
+    }
+    assertEquals(List.of("flushed"), results);
   }
 }

@@ -88,10 +88,19 @@ public final class Routing {
   ///
   /// @param key the actor
   public Optional<NodeId> formerOwner(Key key) {
+    return moveOf(key).filter(move -> move.owner().equals(self)).flatMap(Move::from);
+  }
+
+  /// {@return as [#formerOwner], for a move to any node}
+  ///
+  /// @param key the actor
+  public Optional<NodeId> originOfMove(Key key) {
+    return moveOf(key).flatMap(Move::from);
+  }
+
+  private Optional<Move> moveOf(Key key) {
     return Optional.ofNullable(owners)
-        .map(known -> known.move(key.type(), known.shard(key.mark())))
-        .filter(move -> move.owner().equals(self))
-        .flatMap(Move::from);
+        .map(known -> known.move(key.type(), known.shard(key.mark())));
   }
 
   /// {@return whether the shard of an actor is on its way from one node to another}

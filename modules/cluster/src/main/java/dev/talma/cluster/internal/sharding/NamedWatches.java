@@ -104,17 +104,24 @@ public final class NamedWatches {
     if (!desk.outgoing().reaches(owner.get())) {
       return Optional.empty(); // this method runs again when the two nodes are connected
     }
+    if (former == null) { // the actor may stay on its former owner, and end there
+      former =
+          mover.routing().originOfMove(route.key()).filter(it -> watchAt(it, route)).orElse(null);
+    }
     if (former != null && !former.equals(owner.get())) {
       unwatch(route.target(), former, true);
     }
     route.watchedAt(owner.get());
-    if (owner.get().equals(desk.outgoing().self())) {
-      begin(route.target(), owner.get(), route.isStarted());
-      return Optional.empty();
+    return watchAt(owner.get(), route) ? Optional.empty() : Optional.of(ExitReason.noConnection());
+  }
+
+  /// {@return false if there is no connection with the node}
+  private boolean watchAt(NodeId node, NamedRoute route) {
+    if (node.equals(desk.outgoing().self())) {
+      begin(route.target(), node, route.isStarted());
+      return true;
     }
-    return desk.outgoing().tell(owner.get(), new Note.Watch(route.target(), route.isStarted()))
-        ? Optional.empty()
-        : Optional.of(ExitReason.noConnection());
+    return desk.outgoing().tell(node, new Note.Watch(route.target(), route.isStarted()));
   }
 
   private boolean isMember(NodeId node) {
