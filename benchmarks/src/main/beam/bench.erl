@@ -67,6 +67,12 @@ run("fork-join-throughput", Rounds) ->
     per_op(Rounds, 300000, fun() -> fork_join_throughput(60, 5000) end);
 run("big", Rounds) ->
     per_op(Rounds, 120 * 800, fun() -> big(120, 800) end);
+run("mixed", Rounds) ->
+    Target = spawn(fun answerer/0),
+    Ask = fun() -> element(2, timed(fun() -> call_times(1, Target) end)) end,
+    rounds(Rounds, fun() ->
+        sample("rate", (mixed("ask", Ask) + mixed("timer", fun lateness/0)) / 2)
+    end);
 run("skynet", Rounds) ->
     per_op(Rounds, 1000000, fun() -> skynet(1000000) end);
 run("selective", Rounds) ->
@@ -341,3 +347,48 @@ blocked(N) ->
     receive {pong, Handled} -> sample("quick", (Handled - Sent) / 1.0e6) after ?PATIENCE -> error(no_pong) end,
     await_times(done, N),
     sample("all", (erlang:monotonic_time(nanosecond) - Begin) / 1.0e6).
+
+%% Measures one call without and with busy processes, as MixedProbe does. Returns their rate.
+mixed(Name, Call) ->
+    Idle = call_times_until(Call, now_nanos() + 500000000, []),
+    Pieces = counters:new(1, [write_concurrency]),
+    Count = 4 * erlang:system_info(schedulers_online),
+    Workers = [spawn(fun() -> self() ! next, pieces(Pieces) end) || _ <- lists:seq(1, Count)],
+    {Busy, Nanos} = timed(fun() -> call_times_until(Call, now_nanos() + 1500000000, []) end),
+    Rate = counters:get(Pieces, 1) * 1.0e9 / Nanos,
+    [exit(Each, kill) || Each <- Workers],
+    sample(Name ++ "-idle", percentile(50, Idle)),
+    sample(Name ++ "-median", percentile(50, Busy)),
+    sample(Name ++ "-slow", percentile(99, Busy)),
+    Rate.
+
+now_nanos() -> erlang:monotonic_time(nanosecond).
+
+percentile(Percent, Nanos) ->
+    lists:nth(1 + length(Nanos) * Percent div 100, lists:sort(Nanos)) / 1.0e6.
+
+call_times_until(Call, End, Times) ->
+    timer:sleep(1),
+    More = [Call() | Times],
+    case now_nanos() < End of
+        true -> call_times_until(Call, End, More);
+        false -> More
+    end.
+
+lateness() ->
+    Due = now_nanos() + 2000000,
+    erlang:send_after(2, self(), due),
+    await(due),
+    now_nanos() - Due.
+
+pieces(Counter) ->
+    receive next -> compute_until(now_nanos() + 20000) end,
+    counters:add(Counter, 1, 1),
+    self() ! next,
+    pieces(Counter).
+
+compute_until(End) ->
+    case now_nanos() < End of
+        true -> compute_until(End);
+        false -> ok
+    end.

@@ -45,7 +45,8 @@ final class Catalogue {
             DurableRows.all(),
             DataRows.all(),
             WorkflowRows.all(),
-            OverloadRows.all())
+            OverloadRows.all(),
+            Stream.of(MixedRow.row()))
         .flatMap(rows -> rows)
         .toList();
   }

@@ -9,10 +9,15 @@ final class NewWorkflows implements Accounts {
 
   private final WorkflowEngine engine;
   private final AtomicLong names = new AtomicLong();
-  private final AtomicLongArray counts = new AtomicLongArray(CALLERS);
+  private final AtomicLongArray counts;
 
   NewWorkflows(WorkflowEngine engine) {
+    this(engine, CALLERS);
+  }
+
+  NewWorkflows(WorkflowEngine engine, int callers) {
     this.engine = engine;
+    this.counts = new AtomicLongArray(callers);
   }
 
   long started() {

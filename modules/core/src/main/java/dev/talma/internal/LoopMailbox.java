@@ -4,6 +4,7 @@ import dev.talma.ActorStoppingException;
 import dev.talma.Mailbox;
 import dev.talma.Selection;
 import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.dispatch.TimeSlice;
 import dev.talma.internal.mailbox.Entry;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.Deadline;
@@ -15,6 +16,7 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// first message. A selective receive searches the list and may take any message.
 @SuppressWarnings("IterableAndIterator") // all iterators share one position: the front of the list
 final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
+  /// A loop that waits after fewer messages needs no time slice.
+  private static final int BUSY_AFTER = 4;
+
   private final LoopCell<M> cell;
 
   /// True if the next message is in `cell.current`, and [#next()] has not returned it yet.
@@ -36,8 +41,14 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   /// that it has skipped fill the mailbox.
   private boolean warned;
 
-  /// Counts the messages, and wraps around.
-  private byte turns;
+  /// Counts the messages, and wraps around. The loops of a ring must not all reach 0 together.
+  private byte turns = (byte) ThreadLocalRandom.current().nextInt();
+
+  /// The messages since the last wait, up to [#BUSY_AFTER].
+  private byte streak;
+
+  /// Null unless the loop is busy.
+  private @Nullable TimeSlice slice;
 
   LoopMailbox(LoopCell<M> cell) {
     this.cell = cell;
@@ -95,7 +106,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         endOfRun();
         return false;
       } else {
-        Passivation.waits(cell, false);
+        beforeWait(/* isSelective= */ false);
         cell.awaitMessage(Deadline.forever());
       }
     }
@@ -121,6 +132,17 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
       Dispatcher.loopIsBusy();
     }
     Dispatcher.shareCarrier();
+    if (slice != null) {
+      slice.afterMessageOfLoop();
+    } else if (++streak >= BUSY_AFTER) {
+      slice = new TimeSlice();
+    }
+  }
+
+  private void beforeWait(boolean isSelective) {
+    streak = 0;
+    slice = null;
+    Passivation.waits(cell, isSelective);
   }
 
   /// Gives a system message to the behaviour. The code of the behaviour must not take messages
@@ -447,7 +469,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         requireRunning();
       }
       MailboxItem.endTurn(cell.current); // the awaited message may need that turn
-      Passivation.waits(cell, true);
+      beforeWait(/* isSelective= */ true);
       if (!cell.awaitMessage(wait)) {
         return false;
       }

@@ -7,9 +7,13 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Done;
 import dev.talma.Request;
+import dev.talma.support.JavaProcess;
 import dev.talma.testkit.Await;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +57,25 @@ class CarriersTest {
       } finally {
         isOver = true;
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 4})
+  @Tag("long")
+  @Tag("OV-6")
+  void otherWorkEndsBeforeEachKindOfBacklog(int carriers) throws IOException {
+    var command = JavaProcess.command(System.getProperty("java.class.path"), BusyNode.class);
+    command.add(1, "-Djdk.virtualThreadScheduler.parallelism=" + carriers);
+    Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
+    try (var output = node.inputReader()) {
+      List<String> lines = output.readAllLines();
+      assertEquals(
+          Stream.of(BusyNode.Kind.values()).map(it -> "> " + it + ": fair").toList(),
+          lines.stream().filter(it -> it.startsWith("> ")).toList(),
+          () -> String.join("\n", lines));
+    } finally {
+      node.destroyForcibly();
     }
   }
 

@@ -8,12 +8,18 @@ import org.jspecify.annotations.Nullable;
 /// Finds out whether a virtual thread that is woken from outside gets a carrier thread. A carrier
 /// prefers the threads that it has woken itself, so busy loops can keep all others waiting for ever.
 ///
-/// The [LaneMonitor] starts an empty virtual thread, the *probe*. While the probe is late, actors
+/// While threads wait, the next actor after each look of the [LaneMonitor] [admits][CarrierQueues] them.
+/// That covers actors that wake each other, and so never use up a [TimeSlice].
+///
+/// The monitor also starts an empty virtual thread, the *probe*. While the probe is late, actors
 /// wait for it between two messages. If that does not help, the carriers compute.
 ///
 /// *Threading*: the monitor calls [#look]; any thread may call [#stepAside()].
 final class CarrierWatch {
   private static final long PERIOD_NANOS = 10_000_000;
+
+  /// With known queues, a late probe mostly stands behind a burst of threads, which needs no help.
+  private static final long LATE_IN_KNOWN_QUEUES_NANOS = 100_000_000;
 
   /// A full heap can lose a probe. So a late probe is replaced after this time.
   private static final long REPLACE_NANOS = 1_000_000_000;
@@ -21,8 +27,13 @@ final class CarrierWatch {
   /// After so many replaced probes in a row, the listener is told.
   private static final int REPORT_AT = 3;
 
+  final CarrierQueues queues = new CarrierQueues();
+
+  /// Whether the next actor has to call [#stepAside()].
+  volatile boolean isWanted;
+
   /// The probe while it is late; otherwise null.
-  volatile @Nullable CountDownLatch late;
+  private volatile @Nullable CountDownLatch late;
 
   /// Takes the seconds for which no probe has run, and 0 when one runs again.
   volatile java.util.function.IntConsumer listener = _ -> {};
@@ -30,20 +41,36 @@ final class CarrierWatch {
   private CountDownLatch probe = new CountDownLatch(0);
   private long began = System.nanoTime();
   private int replaced;
+  private boolean hasProbed;
+  private boolean hasSearched;
 
-  /// {@return whether the probe is late}
+  /// {@return whether virtual threads wait}
   boolean look(long now) {
+    if (!hasSearched && hasProbed) {
+      queues.locate();
+      hasSearched = queues.areKnown() || probe.getCount() == 0;
+    }
+    boolean waits = isProbeLate(now) || (queues.areKnown() && queues.haveThreads());
+    if (waits != isWanted) {
+      isWanted = waits;
+    }
+    return waits;
+  }
+
+  private boolean isProbeLate(long now) {
     if (now - began < PERIOD_NANOS) {
       return late != null;
     }
     boolean isLate = probe.getCount() > 0;
-    late = isLate ? probe : null;
+    late =
+        isLate && (!queues.areKnown() || now - began > LATE_IN_KNOWN_QUEUES_NANOS) ? probe : null;
     if (!isLate || now - began > REPLACE_NANOS) {
       int before = replaced;
       probe.countDown();
       var next = new CountDownLatch(1);
       Threads.virtual("talma-probe", null, next::countDown).start();
       probe = next;
+      hasProbed = true;
       began = now;
       replaced = isLate ? before + 1 : 0;
       if (Math.max(before, replaced) >= REPORT_AT) {
@@ -63,7 +90,10 @@ final class CarrierWatch {
 
   void stepAside() {
     CountDownLatch awaited = late;
-    if (awaited != null) {
+    if (awaited == null) {
+      isWanted = false;
+      queues.admitAndSteal();
+    } else {
       StackReserve.require(2);
       try {
         awaited.await();

@@ -90,10 +90,10 @@ public class Dispatcher {
     carriers.listener = listener;
   }
 
-  /// Called by an actor between two messages, or before an ask. Waits while a virtual thread from
-  /// outside gets no carrier: see [CarrierWatch].
+  /// Called by an actor between two messages, or before an ask. Helps the virtual threads that
+  /// get no carrier: see [CarrierWatch].
   public static void shareCarrier() {
-    if (SHARED.carriers.late != null) {
+    if (SHARED.carriers.isWanted) {
       SHARED.carriers.stepAside();
     }
   }

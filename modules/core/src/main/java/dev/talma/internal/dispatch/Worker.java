@@ -68,6 +68,14 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   /// Whether the runtime has blocked this thread during the present message.
   private boolean hasWaited;
 
+  private final TimeSlice slice = new TimeSlice();
+
+  /// Whether the slice has ended while other work was waiting.
+  private boolean isSliceOver;
+
+  /// Whether this slice belongs to the global queue, until that queue is empty.
+  private boolean servesGlobal;
+
   private int nextRuns;
   private int turns;
 
@@ -117,16 +125,24 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   }
 
   /// Counts a handled message. Returns whether the worker may handle another one of its actor: if
-  /// it still has its lane, or if it has waited. The next message would most likely pass a new lane
+  /// it still has its lane and its time slice, or if it has waited. The next message would most likely pass a new lane
   /// on at once, which costs two thread switches.
   public boolean tick() {
     TICKS.setOpaque(this, ticks + 1);
     if (hasLane()) {
-      return true;
+      return !slice.isOverAfterMessage() || !endSlice();
     }
     boolean goesOn = hasWaited;
     hasWaited = false;
     return goesOn;
+  }
+
+  /// {@return false if the actor may continue, because no other work waits}
+  private boolean endSlice() {
+    Lane held = lane;
+    isSliceOver =
+        held != null && (dispatcher.hasWorkFor(held) || dispatcher.carriers.queues.haveThreads());
+    return isSliceOver;
   }
 
   boolean hasLane() {
@@ -179,7 +195,7 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   private void work() {
     int looks = 0;
     hasWaited = false;
-    runsSince = System.nanoTime();
+    beginSlice();
     while (true) {
       Lane held = lane;
       if (held == null || held.owner.get() != this) {
@@ -209,21 +225,48 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   }
 
   private void giveOthersATurn() {
-    if (turns >= YIELD_EVERY) {
+    Dispatcher.shareCarrier();
+    if (isSliceOver) {
+      isSliceOver = false;
+      nextRuns = MAX_NEXT;
+      servesGlobal = !servesGlobal;
+      if (mayYield() && dispatcher.carriers.queues.haveThreads()) {
+        dispatcher.carriers.queues.admitOutsiders();
+        Thread.yield();
+        beginSlice();
+      }
+    } else if (turns >= YIELD_EVERY) {
       turns = 0;
-      if (dispatcher.globalQueue.isEmpty() || System.nanoTime() - runsSince > CATCH_UP_NANOS) {
+      servesGlobal = false;
+      if (mayYield()) {
         yieldCarrier();
       }
     }
   }
 
+  private boolean mayYield() {
+    return dispatcher.globalQueue.isEmpty() || System.nanoTime() - runsSince > CATCH_UP_NANOS;
+  }
+
   private void yieldCarrier() {
     turns = 0;
     Thread.yield();
+    beginSlice();
+  }
+
+  private void beginSlice() {
     runsSince = System.nanoTime();
+    slice.restart(runsSince);
   }
 
   private @Nullable Task find(Lane held) {
+    if (servesGlobal) {
+      Task task = dispatcher.globalQueue.poll();
+      if (task != null) {
+        return task;
+      }
+      servesGlobal = false;
+    }
     if (nextRuns < MAX_NEXT) {
       Task task = held.takeNext();
       if (task != null) {

@@ -20,6 +20,7 @@
 /// - A ready actor is in one place only, so only one worker at a time runs it.
 /// - If an actor waits in a queue and a lane is idle, a worker is searching: see
 ///   [Dispatcher#signal()].
+/// - After a [TimeSlice], the waiting virtual threads run, and the worker turns to another actor.
 /// - The [LaneMonitor] watches each lane that has a worker. It also repairs what a stack overflow
 ///   or a full heap has left undone.
 ///
