@@ -111,7 +111,7 @@
     <kotlin.version>2.4.21</kotlin.version>
     <microraft.version>0.9</microraft.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <netty.version>4.2.16.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <scalecube.version>2.7.10</scalecube.version>
     <shade.version>3.6.2</shade.version>
     <reactor.version>3.9.0</reactor.version>

@@ -26,7 +26,7 @@ jobs:
           java-version: 25
           cache: maven
       - if: matrix.stage == 'long'
-        uses: actions/cache@v4
+        uses: actions/cache@v5
         with:
           path: ~/.cache/talma # the compiled classes of old releases
           key: releases-${{ hashFiles('pom.xml', '**/ReleasedCode.java') }}

@@ -26,7 +26,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           environment-name: postgres
           create-args: -c conda-forge postgresql=${{ matrix.postgres }} tzdata # old builds do not bring the time zones
@@ -37,7 +37,7 @@ jobs:
         env:
           TALMA_REQUIRE_TOOLS: 1
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.postgres }}
           path: |
