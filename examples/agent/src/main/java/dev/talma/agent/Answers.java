@@ -13,6 +13,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Checks that a response of the model is complete.
 final class Answers {
+  /// The finish reasons with which servers end an incomplete answer. The first one is empty.
+  private static final String BROKEN_OFF =
+      "|abort|aborted|error|insufficient_system_resource|model_length";
+
   private Answers() {}
 
   /// {@return the answer, or the text with which the model has refused one}
@@ -20,10 +24,10 @@ final class Answers {
   /// @throws IOException if the stream has ended early, so that another attempt can help
   static AiMessage complete(ChatResponse response) throws IOException {
     FinishReason reason = response.finishReason();
-    if (reason == null && raw(response, "/choices/0/finish_reason").matches("|abort|error")) {
+    if (reason == null && raw(response, "/choices/0/finish_reason").matches(BROKEN_OFF)) {
       LoggerFactory.getLogger("model")
           .warn("A stream has ended early. {}", raw(response, "/error/message"));
-      throw new IOException("The model's answer has broken off"); // for example, at a proxy
+      throw new IOException("The model's answer has broken off, and is incomplete");
     }
     String refusal = raw(response, "/choices/0/delta/refusal");
     if (!refusal.isBlank()) {

@@ -109,6 +109,15 @@ class ModelServerTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"abort", "aborted", "insufficient_system_resource", "model_length"})
+  void answerThatHasBrokenOffGetsAnotherAttempt(String reason) {
+    body = events("{\"content\":\"Your refund is\"}", reason);
+    var failure = assertThrows(Exception.class, this::answer);
+    assertFalse(failure instanceof WorkflowFailedException);
+    assertTrue(failure.getMessage().contains("broken off"), failure::toString);
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {200, 400, 401, 429, 500})
   void failureHasNoTextOfTheProvider(int code) {
     status = _ -> code;
