@@ -35,6 +35,9 @@ final class Search {
   /// Since when the nodes in `together` have been able to create a cluster.
   private long togetherSince;
 
+  /// When this node has last found that the nodes in `together` can create a cluster.
+  private long togetherAt;
+
   private List<Standing.Voter> together = List.of();
   private boolean isTogetherSuccessor;
   private boolean hasToldOfWait;
@@ -62,6 +65,7 @@ final class Search {
     if (attempt.isEmpty() && time + lease - settledUntil > 0) {
       settledUntil = time + lease;
       hasToldOfWait = false;
+      together = List.of();
     }
   }
 
@@ -122,11 +126,14 @@ final class Search {
       together = List.of();
       return Optional.empty();
     }
+    // A paused process, as at a breakpoint, holds no election. So the wait begins again after a pause.
     if (together.isEmpty()
+        || now - togetherAt > lease
         || !yes.voters().containsAll(together)
         || isTogetherSuccessor != yes.isSuccessor()) {
       togetherSince = now;
     }
+    togetherAt = now;
     together = yes.voters();
     isTogetherSuccessor = yes.isSuccessor();
     // If the first node does not create the cluster in time, the second one does, and so on.
