@@ -1,5 +1,7 @@
 package dev.talma.cluster.internal.link;
 
+import java.util.ServiceConfigurationError;
+import java.util.Optional;
 import dev.talma.ActorType;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.NotSendableException;
@@ -16,6 +18,14 @@ import java.util.ServiceLoader;
 /// implements [SystemProtocol] lists some of these types. A generic system message can contain a
 /// message of any registered protocol, so there is one type for each protocol.
 public final class SystemMessages {
+  /// Talma's own services. Their service files have the same name, and a shaded jar keeps only one of
+  /// these files by default.
+  private static final List<String> OWN_SERVICES =
+      List.of(
+          "dev.talma.internal.RuntimeProtocol",
+          "dev.talma.otp.ServerProtocol",
+          "dev.talma.observer.ObserverProtocol");
+
   private final List<Root> roots = new ArrayList<>();
 
   /// @param carried the class of the message that the system message contains; Object if it
@@ -36,7 +46,26 @@ public final class SystemMessages {
   }
 
   private static Iterable<SystemProtocol> services() {
-    return ServiceLoader.load(SystemProtocol.class, SystemProtocol.class.getClassLoader());
+    ClassLoader loader = SystemProtocol.class.getClassLoader();
+    List<SystemProtocol> found = new ArrayList<>();
+    ServiceLoader.load(SystemProtocol.class, loader).forEach(found::add);
+    for (String name : OWN_SERVICES) {
+      if (found.stream().noneMatch(it -> it.getClass().getName().equals(name))) {
+        create(name, loader).ifPresent(found::add);
+      }
+    }
+    return found;
+  }
+
+  private static Optional<SystemProtocol> create(String name, ClassLoader loader) {
+    try {
+      var service = Class.forName(name, true, loader).asSubclass(SystemProtocol.class);
+      return Optional.of(service.getConstructor().newInstance());
+    } catch (ClassNotFoundException _) {
+      return Optional.empty(); // the program does not have this artifact
+    } catch (ReflectiveOperationException e) {
+      throw new ServiceConfigurationError(name + " cannot be created", e);
+    }
   }
 
   /// {@return the settings of a node, with the actor types of all frameworks}
