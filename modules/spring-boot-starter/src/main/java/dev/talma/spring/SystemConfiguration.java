@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import org.springframework.context.ConfigurableApplicationContext;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
@@ -36,8 +37,19 @@ class SystemConfiguration {
   }
 
   @Bean
+  static RunningTasks talmaRunningTasks(ConfigurableApplicationContext context) {
+    return new RunningTasks(context, System::nanoTime);
+  }
+
+  @Bean
+  static KeepAliveHint talmaKeepAliveHint(ConfigurableApplicationContext context) {
+    return new KeepAliveHint(context);
+  }
+
+  @Bean
   SystemLifecycle talmaSystemLifecycle(
       SystemLiveness liveness,
+      RunningTasks tasks,
       TalmaProperties properties,
       Environment environment,
       ObjectProvider<ActorSystemFactory> factory,
@@ -48,6 +60,7 @@ class SystemConfiguration {
       ObjectProvider<SystemSettingsCustomizer> customizers) {
     return new SystemLifecycle(
         liveness,
+        tasks,
         () -> migrate(beans),
         () -> {
           SystemSettings settings =

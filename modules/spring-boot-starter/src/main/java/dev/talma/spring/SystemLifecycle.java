@@ -27,6 +27,7 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   static final int PHASE = WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE - 1024;
 
   private final SystemLiveness liveness;
+  private final RunningTasks tasks;
   private final Runnable migrations;
   private final Supplier<ActorSystem> factory;
   private final ReentrantLock lock = new ReentrantLock();
@@ -37,8 +38,9 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   private volatile boolean wasCalled;
 
   /// @param migrations runs before each start, and may call the system
-  SystemLifecycle(SystemLiveness liveness, Runnable migrations, Supplier<ActorSystem> factory) {
+  SystemLifecycle(SystemLiveness liveness, RunningTasks tasks, Runnable migrations, Supplier<ActorSystem> factory) {
     this.liveness = liveness;
+    this.tasks = tasks;
     this.migrations = migrations;
     this.factory = factory;
   }
@@ -72,6 +74,12 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
     return wasCalled;
   }
 
+  boolean hasAlwaysRunningActors() {
+    ActorSystem present = system;
+    return present != null
+        && present.settings().types().stream().anyMatch(it -> !it.alwaysRunning().isEmpty());
+  }
+
   private ActorSystem create(boolean again) {
     if (lock.isHeldByCurrentThread()) {
       throw new IllegalStateException(
@@ -97,6 +105,17 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   @Override
   public void start() {
     ActorSystem _ = create(/* again= */ true);
+  }
+
+  /// Called by Spring in this bean's phase.
+  @Override
+  public void stop(Runnable done) {
+    try {
+      tasks.await();
+    } finally {
+      stop();
+    }
+    done.run();
   }
 
   /// Closes the system. This call waits until all actors have ended, so that the connection pool
