@@ -10,6 +10,10 @@ final class Deadline {
   /// The default time limit of a wait.
   static final Duration DEFAULT = standard(System.getProperty("talma.patience", "PT3S"));
 
+  /// The line that follows the text of a timeout.
+  static final String ADVICE =
+      "\n  To wait longer, as in a debugger, set -Dtalma.patience=PT1H, unless the test sets its own patience";
+
   private final long begin = System.nanoTime();
   private final long limit;
 

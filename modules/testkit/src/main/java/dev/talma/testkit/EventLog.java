@@ -84,7 +84,7 @@ public final class EventLog<E extends SystemEvent> {
                               what,
                               description,
                               deadline.soFar(),
-                              Texts.line("others", texts(unclaimed.items())))));
+                              Texts.line("others", texts(unclaimed.items()))) + Deadline.ADVICE));
     } catch (InterruptedException e) {
       throw context.interrupted("waiting for a " + what, e);
     }

@@ -116,7 +116,7 @@ public final class Gate {
         if (deadline.isOver()) {
           callers.remove(caller);
           throw new IllegalStateException(
-              "The gate \"" + name + "\" was not opened for " + deadline.limit());
+              "The gate \"" + name + "\" was not opened for " + deadline.limit() + Deadline.ADVICE);
         }
         changed.awaitNanos(deadline.nanosLeft());
       }
@@ -250,7 +250,7 @@ public final class Gate {
         if (deadline.isOver()) {
           throw failure.apply(
               "Timed out after %s waiting for %s the %s"
-                  .formatted(deadline.soFar(), forWhat, this));
+                  .formatted(deadline.soFar(), forWhat, this) + Deadline.ADVICE);
         }
         changed.awaitNanos(deadline.nanosLeft());
       }

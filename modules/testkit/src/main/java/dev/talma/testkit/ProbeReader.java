@@ -62,7 +62,7 @@ final class ProbeReader {
                 deadline.soFar(),
                 target.isAlive() ? "is alive" : "has ended",
                 how,
-                Texts.line("other signals", actor.signals.items())));
+                Texts.line("other signals", actor.signals.items())) + Deadline.ADVICE);
   }
 
   /// Runs an action in the probe's actor, and waits until the action has ended.
@@ -100,7 +100,8 @@ final class ProbeReader {
             + came
             + more
             + Texts.line("still waiting", actor.received.items())
-            + Texts.line("signals", actor.signals.items()));
+            + Texts.line("signals", actor.signals.items())
+ + (got.isEmpty() ? Deadline.ADVICE : ""));
   }
 
   ExpectationError failure(String text) {

@@ -111,7 +111,7 @@ final class TestContext {
       if (!ref.awaitTermination(patience)) {
         throw failure(
             "Timed out after %s waiting until %s has ended"
-                .formatted(deadline.soFar(), ref.path()));
+                .formatted(deadline.soFar(), ref.path()) + Deadline.ADVICE);
       }
     } catch (InterruptedException e) {
       throw interrupted("waiting for the end of " + ref.path(), e);
