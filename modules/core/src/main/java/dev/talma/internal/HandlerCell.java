@@ -336,7 +336,11 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
     Handler<M> made =
         Objects.requireNonNull(
             Objects.requireNonNull(factory).get(), "the factory of handlers gave null");
-    made.init(context);
+    if (isNamed) {
+      system.typedActors().sharedHandlers.init(this, made, context);
+    } else {
+      made.init(context);
+    }
     return made;
   }
 

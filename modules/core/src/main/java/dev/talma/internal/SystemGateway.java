@@ -241,6 +241,11 @@ public final class SystemGateway implements Gateway {
   }
 
   @Override
+  public void ignoresCopy(ActorType<?> copy) {
+    system.typedActors().ignoresCopy(copy);
+  }
+
+  @Override
   public void depart(
       ActorRef<?> target,
       ActorRef<?> successor,

@@ -71,6 +71,12 @@ public interface Gateway {
   /// does not look for actors that have to run. Call this method before [#learn].
   void runNoNamedActors();
 
+  /// Called when a node uses its registered type instead of the copy that a call has passed. Warns
+  /// once if only the copy is durable or strict.
+  ///
+  /// @param copy the type of the call
+  void ignoresCopy(ActorType<?> copy);
+
   /// {@return whether the calls of this system's store fail now; false if it has no store}
   boolean storeFails();
 

@@ -64,6 +64,10 @@ public final class TypedActors {
 
   public final MoveChecks moveChecks = new MoveChecks(this);
 
+  public final SharedHandlers sharedHandlers = new SharedHandlers();
+
+  private final TypeCopies copies = new TypeCopies();
+
   private volatile boolean runsNone;
 
   /// See [Store#isForRehearsal()].
@@ -192,12 +196,24 @@ public final class TypedActors {
       if (there != null) {
         return typed(there);
       }
+      ActorType<M> chosen = choose(type);
       try {
-        return system.start(owner, key, recipe(type, name), new NamedStart(type, name, state));
+        return system.start(owner, key, recipe(chosen, name), new NamedStart(chosen, name, state));
       } catch (NameTakenException takenMeanwhile) {
         Thread.onSpinWait();
       }
     }
+  }
+
+  @SuppressWarnings("unchecked") // learn() has checked the protocol of the type
+  private <M> ActorType<M> choose(ActorType<M> given) {
+    var known = (ActorType<M>) types.getOrDefault(given.name(), given);
+    return known == given ? given : copies.choose(known, given, system.settings().types());
+  }
+
+  /// See [dev.talma.remote.Gateway#ignoresCopy].
+  public void ignoresCopy(ActorType<?> copy) {
+    copies.warnOfLoss(types.getOrDefault(copy.name(), copy), copy);
   }
 
   private static <M> Actor<M> recipe(ActorType<M> type, String name) {

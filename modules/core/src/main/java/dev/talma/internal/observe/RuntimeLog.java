@@ -317,6 +317,26 @@ public final class RuntimeLog {
                 cell));
   }
 
+  public static void optionIsLost(String type, String option) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "The type {} runs without {}, although another type of this name has that option. Declare the type once, and use the same object in withTypes and in all calls",
+                PlainText.of(type),
+                option));
+  }
+
+  public static void sharedHandler(ActorCell<?> cell, Class<?> handler, String field) {
+    say(
+        cell,
+        () ->
+            LOG.warn(
+                "One object of {} is the handler of several actors, such as {}, and its field {} has changed. These actors can overwrite each other's state. Let the factory create a new handler each time",
+                handler.getName(),
+                cell,
+                field));
+  }
+
   public static void noSuccessor(ActorCell<?> former, Throwable cause) {
     say(
         former,

@@ -158,6 +158,9 @@ public final class ClusterNode implements Cluster, Extension {
               + advice.typeOfNode()
               + ", on all nodes");
     }
+    if (known != type) {
+      gateway.ignoresCopy(type);
+    }
     String checked = Gateway.checkedName(type.name(), actorName);
     return typed(parts.actors.handle(new Target.Named(type.name(), checked)).ref());
   }
