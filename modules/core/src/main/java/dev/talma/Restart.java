@@ -33,7 +33,10 @@ public final class Restart implements Supervision {
     this.escalates = escalates;
   }
 
-  /// {@return a restart after every crash}
+  /// {@return a restart after every crash} A few bad requests among many good ones cause no wait.
+  /// With the standard back-off, a crash at an ask resets the back-off if the run has completed ten asks
+  /// or stored messages. A crash at a stored message needs ten stored messages. Other crashes keep their
+  /// back-off, so use [Supervision#resume()] for an actor whose plain sends can throw.
   public static Restart always() {
     return new Restart(
         OptionalInt.empty(), Optional.empty(), Backoff.standard(), /* escalates= */ false);

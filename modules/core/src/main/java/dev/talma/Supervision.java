@@ -30,6 +30,9 @@ public sealed interface Supervision permits Restart, Supervision.Plain, Supervis
   /// Only an actor of the event-driven style can continue after a crash, because the crash of a
   /// loop actor has ended its function. If [Handler#init(Context)] throws an exception, the actor
   /// cannot continue, and ends.
+  ///
+  /// A durable [Handler] restarts instead, with its stored state and its waiting messages, because
+  /// Talma cannot reset its fields. It waits for [Backoff#standard()], which a run of ten messages resets.
   static Supervision resume() {
     return Plain.RESUME;
   }

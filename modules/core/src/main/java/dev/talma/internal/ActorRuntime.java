@@ -50,8 +50,9 @@ public abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCe
   /// function only once for each crash and keeps the result here.
   @Nullable Supervision decided;
 
-  /// The crashes so far; null if the supervision never restarts the actor.
-  final @Nullable CrashHistory crashes;
+  /// The crashes so far; null if the supervision never restarts the actor. A durable actor that
+  /// cannot resume gets its history at its first crash.
+  @Nullable CrashHistory crashes;
 
   private int handled;
 
@@ -292,9 +293,11 @@ public abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCe
       countHandled();
       if (gate != null) {
         gate.steps().handled(null);
+        countForBackoff(envelope);
       }
       return;
     }
+    countForBackoff(envelope);
     boolean isUnanswered =
         envelope instanceof AskEnvelope asked
             && asked.duty != AskEnvelope.Duty.ANSWERED
@@ -321,6 +324,12 @@ public abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCe
     }
     if (isUnanswered && envelope instanceof AskEnvelope ask) {
       ask.endHandling(new AskFailure.NotAnswered(this));
+    }
+  }
+
+  private void countForBackoff(Envelope completed) {
+    if (crashes != null) {
+      crashes.completed(completed);
     }
   }
 

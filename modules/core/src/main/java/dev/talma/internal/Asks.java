@@ -246,8 +246,7 @@ public final class Asks {
     }
   }
 
-  /// {@return how long an ask may take, in nanoseconds} If the asking actor is itself handling a
-  /// request, its ask ends at the latest with the timeout of that request.
+  /// {@return how long an ask may take, in nanoseconds} See [RequestsInHand#nanosLeft].
   private static long granted(Duration timeout, @Nullable ActorCell<?> asker) {
     long nanos =
         Math.min(Nanos.positive(timeout, "The timeout of an ask"), PendingAsk.LONGEST_NANOS);

@@ -23,6 +23,7 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
   /// The trace of the code that has asked. The code that depends on the future belongs to it, too.
   private final Trace askerTrace;
 
+  private final @Nullable AskEnvelope limitedBy;
   private final Cancellable timer;
   private RetryQueue.@Nullable Retry nextRetry;
 
@@ -35,6 +36,7 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
     super(system, asker, request, asked, timeoutNanos);
     this.askerTrace = Instruments.current(system);
     this.watch = new QueueWatch(asked);
+    this.limitedBy = RequestsInHand.limiting(asker, this);
     observe();
     this.timer =
         system
@@ -51,6 +53,11 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
 
   CompletableFuture<R> future() {
     return future;
+  }
+
+  @Override
+  @Nullable AskEnvelope limitedBy() {
+    return limitedBy;
   }
 
   @Override

@@ -68,6 +68,12 @@ public final class BlockingAsk extends PendingAsk implements BooleanSupplier {
     observe();
   }
 
+  /// The asker is still handling the same request, so this ask needs no field for the answer.
+  @Override
+  @Nullable AskEnvelope limitedBy() {
+    return RequestsInHand.limiting(asker, this);
+  }
+
   @Override
   void completed() {
     if (parks && waiter != Thread.currentThread()) {

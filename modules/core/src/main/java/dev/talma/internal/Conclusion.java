@@ -124,10 +124,7 @@ final class Conclusion {
     return switch (verdict(cell, cause)) {
       case Restart restart -> restarted(cell, restart, reason, cause);
       case Supervision.Plain.ESCALATE -> new RunResult.End(reason, Optional.of(cause), null, false);
-      case Supervision.Plain.RESUME -> {
-        RuntimeLog.cannotResume(cell);
-        yield RunResult.End.as(reason);
-      }
+      case Supervision.Plain.RESUME -> insteadOfResuming(cell, reason, cause);
       case Supervision verdict -> RunResult.End.as(reason);
     };
   }
@@ -194,17 +191,33 @@ final class Conclusion {
     return true;
   }
 
+  /// A handler that has started fails to resume only if it is durable, and Talma cannot reset its state
+  /// in place. A restart gives it the stored state, and keeps its mailbox.
+  private static RunResult insteadOfResuming(
+      ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
+    if (!(cell instanceof HandlerCell<?> handler && handler.isPastStart())) {
+      RuntimeLog.cannotResume(cell);
+      return RunResult.End.as(reason);
+    }
+    if (cell.crashes == null) {
+      cell.crashes = new CrashHistory();
+    }
+    cell.crashes.resetAfterGoodMessages();
+    return restarted(cell, Restart.always(), reason, cause);
+  }
+
   private static RunResult restarted(
       ActorRuntime<?> cell, Restart policy, ExitReason reason, Throwable cause) {
-    Objects.requireNonNull(cell.crashes).lastCause = cause;
+    CrashHistory crashes = Objects.requireNonNull(cell.crashes);
+    crashes.lastCause = cause;
+    crashes.resetAfterGoodRequests(policy, cell.current, cell.received);
     if (LateRequests.explainCrash(
         cell, cause)) { // a back-off would make the next request late, too
-      Objects.requireNonNull(cell.crashes).interrupted(cell.system.time().nanoTime());
+      crashes.interrupted(cell.system.time().nanoTime());
       return new RunResult.Again(reason, Duration.ZERO);
     }
     Optional<Duration> delay =
-        Objects.requireNonNull(cell.crashes)
-            .crashed(policy, cell.system.time().nanoTime(), ThreadLocalRandom.current());
+        crashes            .crashed(policy, cell.system.time().nanoTime(), ThreadLocalRandom.current());
     return delay.isPresent()
         ? new RunResult.Again(reason, delay.get())
         : new RunResult.End(

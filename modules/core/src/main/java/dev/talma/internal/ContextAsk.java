@@ -27,6 +27,7 @@ final class ContextAsk<R> extends PendingAsk {
   /// The trace of the code that has asked. The message with the outcome belongs to this trace, too.
   final Trace origin;
 
+  private final @Nullable AskEnvelope limitedBy;
   private final Cancellable timer;
 
   /// What the start code has asked: one class of requests to one actor.
@@ -66,6 +67,7 @@ final class ContextAsk<R> extends PendingAsk {
     this.onReply = onReply;
     this.onFailure = onFailure;
     this.watch = new QueueWatch(target);
+    this.limitedBy = RequestsInHand.limiting(asker, this);
     observe();
     this.timer =
         system
@@ -87,6 +89,11 @@ final class ContextAsk<R> extends PendingAsk {
   /// Called when a move cannot wait any longer.
   void cutOff() {
     isCutOff = complete(new AskFailure.TimedOut());
+  }
+
+  @Override
+  @Nullable AskEnvelope limitedBy() {
+    return limitedBy;
   }
 
   @Override

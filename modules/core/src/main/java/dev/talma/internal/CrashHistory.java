@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.Backoff;
 import dev.talma.Restart;
 import dev.talma.internal.support.Nanos;
 import java.time.Duration;
@@ -15,16 +16,19 @@ import org.jspecify.annotations.Nullable;
 /// children stop and the delay passes. If the time between two runs counted, a short window would
 /// never contain enough crashes to reach the limit.
 final class CrashHistory {
+  /// A run that has completed so many messages was not part of a crash loop.
+  private static final int GOOD_RUN = 10;
+
   /// One entry for each crash within the window: the value of `ran` at that crash.
   private final ArrayDeque<Long> counted = new ArrayDeque<>();
 
   /// The total length of all runs up to the last crash, in nanoseconds.
   private long ran;
 
-  /// The number of consecutive crashes without a long run between them. Determines the next delay.
+  /// The number of consecutive crashes without a long or good run between them. Determines the next delay.
   private int inARow;
 
-  private long startedAt;
+  private volatile long startedAt;
 
   /// The lowest id that a child of the present run can have. Children of former runs have lower
   /// ids.
@@ -41,6 +45,15 @@ final class CrashHistory {
 
   private boolean isStarting;
 
+  /// Whether the current run has begun after a delay.
+  private volatile boolean wasDelayed;
+
+  // What the current run has completed, each up to GOOD_RUN. As bytes, the counts fit into the padding
+  // of this object.
+  private byte asks;
+  private byte storedMessages;
+  private byte allMessages;
+
   /// Called after the start code. {@return true for the first call in a run}
   boolean started() {
     if (!isStarting) {
@@ -56,7 +69,65 @@ final class CrashHistory {
     startedAt = system.time().nanoTime();
     firstId = system.nextId();
     isStarting = true;
+    wasDelayed = isDelayed;
     isDelayed = false;
+    asks = 0;
+    storedMessages = 0;
+    allMessages = 0;
+  }
+
+  /// Called for a handled message. Only a durable actor needs to report its plain sends.
+  void completed(Envelope message) {
+    if (inARow == 0) {
+      return; // there is no back-off to reset
+    }
+    if (message instanceof Delivered) {
+      storedMessages = plusOne(storedMessages);
+    } else if (isAsk(message)) {
+      asks = plusOne(asks);
+    } else if (message instanceof AskEnvelope.OfSystem) {
+      return; // the question of a tool
+    }
+    allMessages = plusOne(allMessages);
+  }
+
+  private static byte plusOne(byte count) {
+    return (byte) Math.min(count + 1, GOOD_RUN);
+  }
+
+  private static boolean isAsk(@Nullable Envelope message) {
+    return message instanceof AskEnvelope && message.isCounted() && !message.isSystem();
+  }
+
+  /// Resets the standard back-off of `Restart.always()` if one bad request has ended a good run.
+  ///
+  /// A stock that answers 49 asks and crashes at the 50th restarts at once. A mailer that answers 49
+  /// asks for its status, and then crashes at a stored mail, keeps its back-off: the asks say nothing
+  /// about the mail server, and quick restarts would use up the attempts of all mails.
+  ///
+  /// @param current the message at which the actor has crashed
+  /// @param received the message that a selective receive has taken meanwhile
+  void resetAfterGoodRequests(
+      Restart policy, @Nullable Envelope current, @Nullable Envelope received) {
+    boolean wasGood =
+        current instanceof Delivered || received instanceof Delivered
+            ? storedMessages >= GOOD_RUN
+            : (isAsk(current) || isAsk(received)) && asks + storedMessages >= GOOD_RUN;
+    if (wasGood && policy.limit().isEmpty() && policy.backoff().equals(Backoff.standard())) {
+      inARow = 0;
+    }
+  }
+
+  /// Resets the back-off of an actor that restarts only because it cannot resume.
+  void resetAfterGoodMessages() {
+    if (allMessages >= GOOD_RUN) {
+      inARow = 0;
+    }
+  }
+
+  /// Whether the actor has waited for a back-off since a time. Every thread may call this method.
+  boolean hasWaitedSince(long time) {
+    return isDelayed || (wasDelayed && startedAt - time > 0);
   }
 
   boolean isFromFormerRun(ActorCell<?> child) {

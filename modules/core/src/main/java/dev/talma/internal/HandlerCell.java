@@ -116,6 +116,11 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
     return there != null && !isKilled() && CLEANS_UP.get(there.getClass());
   }
 
+  /// Whether the `init` of the current run has succeeded.
+  final boolean isPastStart() {
+    return phase == Phase.RUNNING;
+  }
+
   @Override
   final void forgetState() {
     super.forgetState();

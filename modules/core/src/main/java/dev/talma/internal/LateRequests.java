@@ -222,6 +222,7 @@ final class LateRequests {
   static boolean explainCrash(ActorRuntime<?> cell, Throwable thrown) {
     return cell.latest() instanceof AskEnvelope request
         && request.pending.isLate
+        && !cell.blueprint().ownAskTimeouts()
         && request.nanosLeft() == 0
         && Timeouts.ofAsk(thrown).isPresent();
   }

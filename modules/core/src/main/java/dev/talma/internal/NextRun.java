@@ -30,6 +30,9 @@ final class NextRun {
     Ending.putBackHeld(cell);
     if (cell.life == Life.RUNNING) { // otherwise the actor has an order to end
       RuntimeLog.restarting(cell, again.delay());
+      if (again.delay().isPositive()) {
+        cell.system.overload.backsOff(Instruments.typeOf(cell), cell.toString(), again.delay());
+      }
       cell.publish(new SystemEvent.Restarting(AbstractActorRef.shown(cell), again.delay()));
     }
   }

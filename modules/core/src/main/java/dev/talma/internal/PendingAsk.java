@@ -1,11 +1,9 @@
 package dev.talma.internal;
 
 import dev.talma.AskException;
-import dev.talma.AskTimeoutException;
 import dev.talma.internal.observe.LoadByType;
 import dev.talma.internal.observe.MessageHistory;
 import dev.talma.internal.support.StackReserve;
-import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
@@ -286,32 +284,15 @@ public abstract class PendingAsk implements PendingReply {
     };
   }
 
+  /// {@return the request whose deadline this ask has inherited; null if there is none}
+  @Nullable AskEnvelope limitedBy() {
+    return null;
+  }
+
   final AskException failed(AskFailure failure) {
-    if (failure instanceof AskFailure.TimedOut && QueueWatch.explains(this)) {
-      return new AskTimeoutException(
-          "%s did not reply to %s within %s, because the request has waited behind other messages. Try again later, or spread the work over more actors"
-              .formatted(
-                  asked, request.getClass().getName(), Texts.of(Duration.ofNanos(timeoutNanos))),
-          true);
-    }
-    String delayed = failure instanceof AskFailure.TimedOut ? delayOf(asked) : "";
-    Throwable crash =
-        failure instanceof AskFailure.TimedOut
-                && AbstractActorRef.here(asked) instanceof ActorRuntime<?> cell
-                && cell.crashes != null
-            ? cell.crashes.lastCause
-            : null;
-    if (crash != null) {
-      return new AskTimeoutException(
-          "%s%s did not reply to %s within %s. Its last crash: %s"
-              .formatted(
-                  asked,
-                  delayed,
-                  request.getClass().getName(),
-                  Texts.of(Duration.ofNanos(timeoutNanos)),
-                  Texts.of(crash)));
-    }
-    return failure.exception(request, asked + delayed, Duration.ofNanos(timeoutNanos));
+    return failure instanceof AskFailure.TimedOut
+        ? TimeoutReasons.explain(this, delayOf(asked))
+        : failure.exception(request, String.valueOf(asked), Duration.ofNanos(timeoutNanos));
   }
 
   /// Whether an actor waits for its restart, its store or its cluster.

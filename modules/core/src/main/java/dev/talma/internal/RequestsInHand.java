@@ -65,9 +65,32 @@ final class RequestsInHand {
   }
 
   /// {@return the longest timeout, in nanoseconds, of an ask that the actor makes now} If the actor
-  /// is handling a request, its own ask ends at the latest with the timeout of that request.
+  /// is handling a request, its own ask ends at the latest with the timeout of that request,
+  /// unless the actor keeps its ask timeouts.
   static long nanosLeft(ActorRuntime<?> cell) {
-    return Math.min(nanosLeft(cell.received), nanosLeft(cell.current));
+    long left = Math.min(nanosLeft(cell.received), nanosLeft(cell.current));
+    return left == Long.MAX_VALUE || cell.blueprint().ownAskTimeouts() ? Long.MAX_VALUE : left;
+  }
+
+  /// {@return the request whose deadline an ask has inherited; null if the ask has its own timeout}
+  static @Nullable AskEnvelope limiting(@Nullable ActorCell<?> asker, PendingAsk inner) {
+    if (!(asker instanceof ActorRuntime<?> cell) || cell.blueprint().ownAskTimeouts()) {
+      return null;
+    }
+    AskEnvelope found = ifLimiting(cell.received, inner);
+    return found != null ? found : ifLimiting(cell.current, inner);
+  }
+
+  private static @Nullable AskEnvelope ifLimiting(@Nullable Envelope envelope, PendingAsk inner) {
+    if (!(envelope instanceof AskEnvelope outer) || outer.duty == AskEnvelope.Duty.ANSWERED) {
+      return null;
+    }
+    boolean limits =
+        inner.timeoutNanos <= 0
+            ? outer.nanosLeft() == 0
+            : inner.deadline - outer.pending.deadline >= 0
+                && (outer.pending.outcome() == null || outer.pending.isAbandoned());
+    return limits ? outer : null;
   }
 
   private static long nanosLeft(@Nullable Envelope envelope) {

@@ -1,5 +1,7 @@
 package dev.talma.internal.observe;
 
+import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.Nanos;
 import dev.talma.admin.Bound;
 import dev.talma.internal.ActorCell;
 import dev.talma.internal.LocalSystem;
@@ -34,10 +36,15 @@ public final class OverloadReport {
   private final Map<String, Period> periods = new ConcurrentHashMap<>();
   private final Ticker ticker;
 
+  /// For each type, the back-off that ends last.
+  private final Map<String, Delay> backoffs = new ConcurrentHashMap<>();
+
   /// The actors that keep the carriers. Only the dispatcher's monitor uses this field.
   private List<String> computing = List.of();
 
   private record Period(long first, long last) {}
+
+  private record Delay(String actor, Duration length, long end) {}
 
   public OverloadReport(LocalSystem system) {
     this.system = system;
@@ -74,10 +81,25 @@ public final class OverloadReport {
           .report(
               Problem.Kind.OVERLOAD,
               type,
-              "The type %s has been behind for %d s: %s%s"
-                  .formatted(type, seconds, sign.get(), bounds(type)));
+              "The type %s has been behind for %d s: %s%s%s"
+                  .formatted(type, seconds, sign.get(), backoff(type, now), bounds(type)));
     }
     ticker.start();
+  }
+
+  /// Called when an actor begins to wait for its restart. That alone is no problem, but can explain one.
+  public void backsOff(String type, String actor, Duration length) {
+    var delay = new Delay(actor, length, system.time().nanoTime() + Nanos.of(length));
+    backoffs.merge(type, delay, (old, next) -> old.end - next.end > 0 ? old : next);
+  }
+
+  /// {@return a current or recent back-off of a type, as a part of a sentence}
+  private String backoff(String type, long now) {
+    Delay last = backoffs.get(type);
+    return last == null || now - last.end > QUIET_NANOS
+        ? ""
+        : "; %s has crashed, and its messages have had to wait for a restart back-off of %s"
+            .formatted(last.actor, Texts.of(last.length));
   }
 
   /// {@return the bounds for which work of a type waits, as the end of a sentence} If no work is
