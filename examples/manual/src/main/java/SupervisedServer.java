@@ -1,6 +1,7 @@
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.otp.CallResult;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.ChildSpec;
@@ -24,7 +25,10 @@ final class Counter extends GenServer<Count, Integer> {
   @Override
   protected CallResult<Integer> handleCall(Request<Count, ?> request, Integer count) {
     return switch (request) {
-      case Count.Add add -> reply(add, count + add.n(), count + add.n()); // reply, next state
+      case Count.Add add -> {
+        int sum = Math.addExact(count, add.n()); // throws if the sum is too large
+        yield reply(add, sum, sum); // reply, next state
+      }
       default -> unexpected(request);
     };
   }
@@ -38,13 +42,17 @@ final class Counter extends GenServer<Count, Integer> {
   }
 }
 
+ActorRef<Count> startCounter(ActorSystem system) {
+  ChildSpec<Count> spec =
+      ChildSpec.server("counter", Counter::new)
+          .withActor(actor -> actor.supervised(Supervision.resume())); // survives a bad request
+  var top = Supervisor.start(system, "top", Supervisor.spec(Strategy.ONE_FOR_ONE).withChild(spec));
+  return Supervisor.child(system, top, spec);
+}
+
 void main() {
   try (var system = ActorSystem.create("app")) {
-    ChildSpec<Count> spec = ChildSpec.server("counter", Counter::new);
-    var top =
-        Supervisor.start(system, "top", Supervisor.spec(Strategy.ONE_FOR_ONE).withChild(spec));
-    ActorRef<Count> counter = Supervisor.child(system, top, spec);
-
+    ActorRef<Count> counter = startCounter(system);
     IO.println(GenServer.call(counter, new Count.Add(5)));
     GenServer.cast(counter, new Count.Reset());
     IO.println(GenServer.call(counter, new Count.Add(2)));

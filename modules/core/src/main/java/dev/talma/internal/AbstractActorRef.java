@@ -342,7 +342,7 @@ public abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   public final boolean isRestarting() {
     ActorRef<?> actor = this instanceof NamedRef<?> named ? named.latest() : this;
     return actor instanceof ActorRuntime<?> cell
-        && cell.crashes instanceof CrashHistory crashes
-        && crashes.isDelayed();
+        && cell.crashes != null
+        && cell.crashes.isDelayed();
   }
 }

@@ -4,6 +4,8 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Supervision;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -26,31 +28,51 @@ final class ChatRoom {
     record Left(String name, ActorRef<String> member) implements Room {}
   }
 
-  /// The type of the rooms. The first message to the name of a room starts the room.
-  static final ActorType<Room> ROOM = ActorType.of("room", Room.class, ChatRoom::room);
+  record Members(List<Room.Join> all) {}
+
+  /// The type of the rooms. The first message to the name of a room starts the room. A room keeps its
+  /// members if a message throws, and if the room moves to another node.
+  static final ActorType<Room> ROOM =
+      ActorType.of("room", Room.class, ChatRoom::room).withState(Members.class);
 
   static Actor<Room> room() {
-    return (mailbox, ctx) -> {
-      List<ActorRef<String>> members = new ArrayList<>();
-      for (var msg : mailbox) {
-        String line =
-            switch (msg) {
-              case Room.Join(String name, ActorRef<String> member) -> {
-                members.add(member);
-                // the room gets this message when the member ends, even after a crash or a lost
-                // connection
-                ctx.monitor(member, _ -> new Room.Left(name, member));
-                yield name + " joins";
-              }
-              case Room.Say(String name, String text) -> name + ": " + text;
-              case Room.Left(String name, ActorRef<String> member) -> {
-                members.remove(member);
-                yield name + " leaves";
-              }
-            };
-        members.forEach(member -> member.send(line));
-      }
-    };
+    return Actor.stateful(Room.class, ChatRoom::open, ChatRoom::next)
+        .supervised(Supervision.resume());
+  }
+
+  /// Monitors do not move with an actor, so the room sets them again.
+  private static Members open(Context<Room> ctx) {
+    ctx.onRestore(
+        Members.class,
+        members -> {
+          members.all().forEach(join -> watch(join, ctx));
+          return members;
+        });
+    return new Members(List.of());
+  }
+
+  /// The room gets `Left` when the member ends, even after a crash or a lost connection.
+  private static void watch(Room.Join join, Context<Room> ctx) {
+    ctx.monitor(join.member(), _ -> new Room.Left(join.name(), join.member()));
+  }
+
+  private static Members next(Members before, Room message, Context<Room> ctx) {
+    List<Room.Join> members = new ArrayList<>(before.all());
+    String line =
+        switch (message) {
+          case Room.Join join -> {
+            watch(join, ctx);
+            members.add(join);
+            yield join.name() + " joins";
+          }
+          case Room.Say(String name, String text) -> name + ": " + text;
+          case Room.Left(String name, ActorRef<String> member) -> {
+            members.remove(new Room.Join(name, member));
+            yield name + " leaves";
+          }
+        };
+    members.forEach(each -> each.member().send(line));
+    return new Members(List.copyOf(members));
   }
 
   static void main(String[] args) throws Exception {

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A queue of jobs that are completed even if the process is killed in the meantime. If a job
-/// fails, it is tried again after a pause. After three failed attempts, the queue gives the job up.
+/// fails, it is tried again after a pause that doubles each time. The queue gives the job up after
+/// three attempts, or after about seven minutes if an external service is down.
 /// Each job is a durable actor, so no job waits for another.
 final class JobQueue {
   private static final int ATTEMPTS = 3;
+  private static final int ATTEMPTS_IN_OUTAGE = 12;
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   sealed interface Job {
@@ -38,10 +40,18 @@ final class JobQueue {
     DEAD
   }
 
-  static final ActorType<Job> JOB =
-      ActorType.of("job", Job.class, JobQueue::job).withState(Status.class).durable();
+  /// Does the work of a job. An `IOException` means that an external service is down.
+  interface Work {
+    void run(String job, int attempt) throws IOException;
+  }
 
-  static Actor<Job> job() {
+  static final ActorType<Job> JOB = jobs(JobQueue::work);
+
+  static ActorType<Job> jobs(Work work) {
+    return ActorType.of("job", Job.class, () -> job(work)).withState(Status.class).durable();
+  }
+
+  static Actor<Job> job(Work work) {
     return Actor.stateful(
         () -> Status.NEW,
         (status, message, ctx) ->
@@ -54,21 +64,21 @@ final class JobQueue {
                 ctx.remind("run", Duration.ZERO, new Job.Run(1));
                 yield Status.OPEN;
               }
-              case Job.Run(int attempt) -> run(attempt, ctx);
+              case Job.Run(int attempt) -> run(work, attempt, ctx);
             });
   }
 
   /// Makes one attempt at the job. Then the store saves the new status, the next reminder and the
   /// message to the report in one step. If the process is killed before the store has saved them,
   /// the reminder for this attempt comes again, and the job repeats the work.
-  private static Status run(int attempt, Context<Job> ctx) {
+  private static Status run(Work work, int attempt, Context<Job> ctx) {
     String job = ctx.self().name();
     Status status = Status.DONE;
     try {
-      work(job, attempt);
-    } catch (IOException e) {
+      work.run(job, attempt);
+    } catch (IOException | RuntimeException e) {
       IO.println(job + ": attempt " + attempt + " failed: " + e.getMessage());
-      if (attempt < ATTEMPTS) {
+      if (attempt < (e instanceof IOException ? ATTEMPTS_IN_OUTAGE : ATTEMPTS)) {
         ctx.remind("run", PAUSE.multipliedBy(1L << attempt), new Job.Run(attempt + 1));
         return Status.OPEN;
       }
@@ -81,7 +91,7 @@ final class JobQueue {
 
   private static void work(String job, int attempt) throws IOException {
     if (job.equals("fax")) {
-      throw new IOException("nobody has a fax machine");
+      throw new IllegalStateException("nobody has a fax machine");
     }
     if (job.equals("invoice") && attempt == 1) {
       throw new IOException("the mail server is busy");

@@ -5,6 +5,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.Restart;
 import dev.talma.store.Stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,9 @@ final class SessionManager {
   }
 
   static final ActorType<User> USER =
-      ActorType.of("user", User.class, SessionManager::user).withState(Sessions.class).durable();
+      ActorType.of("user", User.class, () -> user().supervised(Restart.always()))
+          .withState(Sessions.class)
+          .durable();
 
   static Actor<User> user() {
     return Actor.stateful(

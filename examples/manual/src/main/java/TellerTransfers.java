@@ -1,0 +1,55 @@
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Done;
+import dev.talma.Handler;
+import dev.talma.Request;
+import dev.talma.Restart;
+import dev.talma.Supervision;
+import dev.talma.store.MemoryStore;
+import java.time.Duration;
+
+record Add(long cents) implements Request<Add, Long> {}
+
+Actor<Add> account() {
+  return Actor.stateful(
+      () -> 0L,
+      (balance, add, ctx) -> {
+        ctx.reply(add, balance + add.cents());
+        return balance + add.cents();
+      });
+}
+
+final ActorType<Add> accounts =
+    ActorType.of("account", Add.class, () -> account().supervised(Restart.always()))
+        .withState(Long.class)
+        .durable();
+
+record Transfer(String id, String from, String to, long cents) implements Request<Transfer, Done> {}
+
+Actor<Transfer> teller() {
+  Duration timeout = Duration.ofMinutes(1); // outlasts a short outage of the database
+  Handler<Transfer> handler =
+      (transfer, ctx) -> {
+        // An invalid name throws here, before any money has moved.
+        ActorRef<Add> from = ctx.system().actor(accounts, transfer.from());
+        ActorRef<Add> to = ctx.system().actor(accounts, transfer.to());
+        from.askOnce("debit " + transfer.id(), new Add(-transfer.cents()), timeout);
+        to.askOnce("credit " + transfer.id(), new Add(transfer.cents()), timeout);
+        ctx.reply(transfer);
+      };
+  return Actor.handler(Transfer.class, () -> handler)
+      .keepsAskTimeouts()
+      .supervised(Supervision.resume());
+}
+
+void main() {
+  try (var system =
+      ActorSystem.create("bank", s -> s.withStore(new MemoryStore()).withTypes(accounts))) {
+    ActorRef<Transfer> teller = system.spawn("teller", teller());
+    teller.ask(new Transfer("rent-may", "ada", "bob", 30));
+    teller.ask(new Transfer("rent-may", "ada", "bob", 30)); // a repetition moves nothing
+    IO.println("Bob has " + system.actor(accounts, "bob").ask(new Add(0)));
+  }
+}
