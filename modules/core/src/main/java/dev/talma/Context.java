@@ -116,7 +116,7 @@ public interface Context<M> extends ActorOwner {
 
   /// {@return how long the asker of the current request still waits; zero if the asker has stopped
   /// waiting; empty if the current message was sent without an ask} While this actor handles the
-  /// request, its own asks wait no longer than this time.
+  /// request, its own asks wait no longer than this time, unless it has [Actor#keepsAskTimeouts()].
   Optional<Duration> timeLeft();
 
   /// Asks another actor and does not wait. The reply becomes a message of this actor. If the ask

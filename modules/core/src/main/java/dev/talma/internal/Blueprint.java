@@ -146,7 +146,8 @@ public record Blueprint<M>(
         stopTimeout,
         together,
         place,
-        protocol, ownAskTimeouts);
+        protocol,
+        ownAskTimeouts);
   }
 
   /// {@return this actor with another supervision}
@@ -163,7 +164,8 @@ public record Blueprint<M>(
         stopTimeout,
         together,
         place,
-        protocol, ownAskTimeouts);
+        protocol,
+        ownAskTimeouts);
   }
 
   /// {@return this actor with a bounded mailbox}
@@ -175,7 +177,8 @@ public record Blueprint<M>(
         stopTimeout,
         together,
         place,
-        protocol, ownAskTimeouts);
+        protocol,
+        ownAskTimeouts);
   }
 
   /// {@return this actor with another stop timeout}
@@ -188,18 +191,21 @@ public record Blueprint<M>(
   /// {@return this actor with another setting: it stops all its children at the same time} By
   /// default, an actor stops its children one after the other.
   public Blueprint<M> withChildrenStoppedTogether() {
-    return new Blueprint<>(body, supervision, bound, stopTimeout, true, place, protocol, ownAskTimeouts);
+    return new Blueprint<>(
+        body, supervision, bound, stopTimeout, true, place, protocol, ownAskTimeouts);
   }
 
   /// {@return this actor with another place among its siblings}
   public Blueprint<M> withPlace(long value) {
-    return new Blueprint<>(body, supervision, bound, stopTimeout, together, value, protocol, ownAskTimeouts);
+    return new Blueprint<>(
+        body, supervision, bound, stopTimeout, together, value, protocol, ownAskTimeouts);
   }
 
   /// {@return this actor with the class of its messages}
   public Blueprint<M> withProtocol(Class<M> value) {
     Objects.requireNonNull(value, "protocol");
-    return new Blueprint<>(body, supervision, bound, stopTimeout, together, place, value, ownAskTimeouts);
+    return new Blueprint<>(
+        body, supervision, bound, stopTimeout, together, place, value, ownAskTimeouts);
   }
 
   /// {@return this actor, whose asks inherit no deadline}

@@ -217,7 +217,7 @@ final class Conclusion {
       return new RunResult.Again(reason, Duration.ZERO);
     }
     Optional<Duration> delay =
-        crashes            .crashed(policy, cell.system.time().nanoTime(), ThreadLocalRandom.current());
+        crashes.crashed(policy, cell.system.time().nanoTime(), ThreadLocalRandom.current());
     return delay.isPresent()
         ? new RunResult.Again(reason, delay.get())
         : new RunResult.End(

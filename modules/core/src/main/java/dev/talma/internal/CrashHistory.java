@@ -48,7 +48,8 @@ final class CrashHistory {
   /// Whether the current run has begun after a delay.
   private volatile boolean wasDelayed;
 
-  // What the current run has completed, each up to GOOD_RUN. As bytes, the counts fit into the padding
+  // What the current run has completed, each up to GOOD_RUN. As bytes, the counts fit into the
+  // padding
   // of this object.
   private byte asks;
   private byte storedMessages;

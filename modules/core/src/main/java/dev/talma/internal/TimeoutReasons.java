@@ -34,7 +34,8 @@ final class TimeoutReasons {
         ? new AskFailure.TimedOut().exception(ask.request, ask.asked + delayed, timeout)
         : new AskTimeoutException(
             "%s%s did not reply to %s within %s%s"
-                .formatted(ask.asked, isOverload ? "" : delayed, request, Texts.of(timeout), reasons),
+                .formatted(
+                    ask.asked, isOverload ? "" : delayed, request, Texts.of(timeout), reasons),
             isOverload);
   }
 

@@ -68,7 +68,8 @@ final class RunningTasks implements ApplicationListener<ContextClosedEvent>, Ord
             || existing(ThreadPoolTaskScheduler.class)
                 .anyMatch(it -> it.isRunning() && it.getActiveCount() > 0)
             || existing(ThreadPoolTaskExecutor.class)
-                .anyMatch(it -> it.isRunning() && (it.getQueueSize() > 0 || it.getActiveCount() > 0))
+                .anyMatch(
+                    it -> it.isRunning() && (it.getQueueSize() > 0 || it.getActiveCount() > 0))
             || existing(SimpleAsyncTaskExecutor.class).anyMatch(RunningTasks::hasAwaitedThread));
   }
 

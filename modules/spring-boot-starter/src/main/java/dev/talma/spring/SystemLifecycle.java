@@ -38,7 +38,11 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   private volatile boolean wasCalled;
 
   /// @param migrations runs before each start, and may call the system
-  SystemLifecycle(SystemLiveness liveness, RunningTasks tasks, Runnable migrations, Supplier<ActorSystem> factory) {
+  SystemLifecycle(
+      SystemLiveness liveness,
+      RunningTasks tasks,
+      Runnable migrations,
+      Supplier<ActorSystem> factory) {
     this.liveness = liveness;
     this.tasks = tasks;
     this.migrations = migrations;

@@ -135,7 +135,8 @@ public final class Await {
         if (deadline.isOver()) {
           throw new ExpectationError(
               "Timed out after %s waiting for an assertion to pass (checked %d times): %s"
-                  .formatted(deadline.soFar(), looks, e.getMessage()) + Deadline.ADVICE,
+                      .formatted(deadline.soFar(), looks, e.getMessage())
+                  + Deadline.ADVICE,
               e);
         }
         pause(looks, "an assertion to pass", deadline);
@@ -161,7 +162,8 @@ public final class Await {
       if (deadline.isOver()) {
         throw failure.apply(
             "Timed out after %s waiting until %s (checked %d times)"
-                .formatted(deadline.soFar(), description, looks) + Deadline.ADVICE);
+                    .formatted(deadline.soFar(), description, looks)
+                + Deadline.ADVICE);
       }
       pause(looks, "until " + description, deadline);
     }

@@ -80,11 +80,12 @@ public final class EventLog<E extends SystemEvent> {
               () ->
                   context.failure(
                       "Expected a %s: %s\n  but none came for %s%s"
-                          .formatted(
-                              what,
-                              description,
-                              deadline.soFar(),
-                              Texts.line("others", texts(unclaimed.items()))) + Deadline.ADVICE));
+                              .formatted(
+                                  what,
+                                  description,
+                                  deadline.soFar(),
+                                  Texts.line("others", texts(unclaimed.items())))
+                          + Deadline.ADVICE));
     } catch (InterruptedException e) {
       throw context.interrupted("waiting for a " + what, e);
     }

@@ -249,8 +249,8 @@ public final class Gate {
       while (!condition.getAsBoolean()) {
         if (deadline.isOver()) {
           throw failure.apply(
-              "Timed out after %s waiting for %s the %s"
-                  .formatted(deadline.soFar(), forWhat, this) + Deadline.ADVICE);
+              "Timed out after %s waiting for %s the %s".formatted(deadline.soFar(), forWhat, this)
+                  + Deadline.ADVICE);
         }
         changed.awaitNanos(deadline.nanosLeft());
       }

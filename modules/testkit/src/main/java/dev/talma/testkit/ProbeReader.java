@@ -56,13 +56,14 @@ final class ProbeReader {
       String type, ActorRef<?> target, String how, Deadline deadline) {
     return failure(
         "expected: %s of %s\n  but none came for %s (the actor %s; did the probe %s it?)%s"
-            .formatted(
-                type,
-                target.path(),
-                deadline.soFar(),
-                target.isAlive() ? "is alive" : "has ended",
-                how,
-                Texts.line("other signals", actor.signals.items())) + Deadline.ADVICE);
+                .formatted(
+                    type,
+                    target.path(),
+                    deadline.soFar(),
+                    target.isAlive() ? "is alive" : "has ended",
+                    how,
+                    Texts.line("other signals", actor.signals.items()))
+            + Deadline.ADVICE);
   }
 
   /// Runs an action in the probe's actor, and waits until the action has ended.
@@ -101,7 +102,7 @@ final class ProbeReader {
             + more
             + Texts.line("still waiting", actor.received.items())
             + Texts.line("signals", actor.signals.items())
- + (got.isEmpty() ? Deadline.ADVICE : ""));
+            + (got.isEmpty() ? Deadline.ADVICE : ""));
   }
 
   ExpectationError failure(String text) {

@@ -110,8 +110,8 @@ final class TestContext {
     try {
       if (!ref.awaitTermination(patience)) {
         throw failure(
-            "Timed out after %s waiting until %s has ended"
-                .formatted(deadline.soFar(), ref.path()) + Deadline.ADVICE);
+            "Timed out after %s waiting until %s has ended".formatted(deadline.soFar(), ref.path())
+                + Deadline.ADVICE);
       }
     } catch (InterruptedException e) {
       throw interrupted("waiting for the end of " + ref.path(), e);

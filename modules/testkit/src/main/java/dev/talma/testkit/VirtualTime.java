@@ -291,7 +291,8 @@ public final class VirtualTime implements TimeSource {
         if (deadline.isOver()) {
           throw new ExpectationError(
               "Timed out after %s waiting until %d timers are set: there are %d"
-                  .formatted(deadline.soFar(), atLeast, timers.size()) + Deadline.ADVICE);
+                      .formatted(deadline.soFar(), atLeast, timers.size())
+                  + Deadline.ADVICE);
         }
         added.awaitNanos(deadline.nanosLeft());
       }

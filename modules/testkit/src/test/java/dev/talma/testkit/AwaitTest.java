@@ -39,7 +39,8 @@ class AwaitTest {
     assertTrue(took.compareTo(SHORT) >= 0, "gave up after " + took);
     assertTrue(
         e.getMessage()
-            .matches("Timed out after .*s waiting until pigs fly \\(checked \\d+ times\\)"),
+            .matches(
+                "Timed out after .*s waiting until pigs fly \\(checked \\d+ times\\)\n.*-Dtalma.patience=.*"),
         e.getMessage());
   }
 

@@ -111,7 +111,7 @@ class GateTest {
 
     var e = assertThrows(IllegalStateException.class, impatient::pass);
 
-    assertEquals("The gate \"yard\" was not opened for 50 ms", e.getMessage());
+    assertEquals("The gate \"yard\" was not opened for 50 ms" + Deadline.ADVICE, e.getMessage());
     assertEquals(0, impatient.waiting());
   }
 

@@ -55,6 +55,7 @@ class ProbeFailureTest {
         """
         Probe "ear" expected: Count[value=9]
           but nothing came for .*s
+          To wait longer, as in a debugger, set -Dtalma.patience=PT1H.*
           the actors of "probes" now:
             /       scope, idle
             └─ ear  handler, idle""",
@@ -182,8 +183,9 @@ class ProbeFailureTest {
         """
         Probe "ear" expected: Down of /immortal
           but none came for .*s (the actor is alive; did the probe watch it?)
+          To wait longer, as in a debugger, set -Dtalma.patience=PT1H.*
           the actors of "probes" now:.*""",
-        e.getMessage().lines().limit(3).reduce((x, y) -> x + "\n" + y).orElseThrow());
+        e.getMessage().lines().limit(4).reduce((x, y) -> x + "\n" + y).orElseThrow());
   }
 
   private void sendNumbers(int from, int to) {

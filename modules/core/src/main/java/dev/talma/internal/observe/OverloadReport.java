@@ -1,12 +1,12 @@
 package dev.talma.internal.observe;
 
-import dev.talma.internal.support.Texts;
-import dev.talma.internal.support.Nanos;
 import dev.talma.admin.Bound;
 import dev.talma.internal.ActorCell;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.HybridClock;
+import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.Texts;
 import dev.talma.internal.support.Ticker;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;

@@ -1,7 +1,5 @@
 package dev.talma.cluster.internal.link;
 
-import java.util.ServiceConfigurationError;
-import java.util.Optional;
 import dev.talma.ActorType;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.NotSendableException;
@@ -12,6 +10,8 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
 /// Contains the types of all system messages that may be sent between nodes. Each service that

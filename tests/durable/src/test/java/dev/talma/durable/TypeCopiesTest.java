@@ -1,0 +1,130 @@
+package dev.talma.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.SystemSettings;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.store.MemoryStore;
+import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests programs that register one copy of a type, and pass another copy to their calls.
+class TypeCopiesTest {
+  record Add(int cents) implements Request<Add, Integer> {}
+
+  private static final ActorType<Add> WALLET = wallets(0);
+
+  private final Store store = new MemoryStore();
+  private final LoggedErrors log = new LoggedErrors(Level.WARN);
+
+  @AfterEach
+  void closeLog() {
+    log.close();
+  }
+
+  private static ActorType<Add> wallets(int first) {
+    Actor<Add> wallet =
+        Actor.stateful(
+            () -> first,
+            (sum, add, ctx) -> {
+              ctx.reply(add, sum + add.cents());
+              return sum + add.cents();
+            });
+    return ActorType.of("wallet", Add.class, () -> wallet).withState(Integer.class);
+  }
+
+  private void run(boolean inCluster, ActorType<?> registered, Consumer<ActorSystem> program) {
+    UnaryOperator<SystemSettings> settings =
+        s -> s.withStore(store).withTypes(registered).withAskTimeout(Duration.ofSeconds(30));
+    if (inCluster) {
+      try (var cluster = DevelopmentCluster.start(1, c -> c.withSystem(settings))) {
+        program.accept(cluster.node(0));
+      }
+    } else {
+      try (var system = ActorSystem.create("bank", settings)) {
+        program.accept(system);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("N-14")
+  void registeredDurableTypeStoresTheStateWithoutAWarning(boolean inCluster) {
+    run(
+        inCluster,
+        WALLET.durable(),
+        system -> {
+          assertEquals(100, system.actor(WALLET, "ada").askOnce("1", new Add(100)));
+          assertEquals(100, system.actor(WALLET, "ada").askOnce("1", new Add(100)));
+        });
+    run(
+        false,
+        WALLET.durable(),
+        system -> assertEquals(100, system.actor(WALLET, "ada").ask(new Add(0))));
+    assertEquals(List.of(), log.all("runs without"));
+  }
+
+  @Test
+  @Tag("N-14")
+  void stubStaysAndIsReportedOnce() {
+    run(
+        false,
+        WALLET.durable(),
+        system -> {
+          assertEquals(7, system.actor(wallets(7), "ada").ask(new Add(0)));
+          assertEquals(7, system.actor(wallets(7), "bob").ask(new Add(0)));
+        });
+    assertEquals(1, log.all("wallet runs without durable()").size());
+  }
+
+  @Test
+  @Tag("N-14")
+  void copyKeepsItsTrialMoves() {
+    var starts = new AtomicInteger();
+    Actor<Add> counted =
+        Actor.stateful(Add.class, _ -> starts.incrementAndGet(), (_, add, _) -> add.cents());
+    var type = ActorType.of("wallet", Add.class, () -> counted).withState(Integer.class);
+    run(
+        false,
+        type.durable(),
+        system -> {
+          system.actor(type.withTrialMoves(), "ada").send(new Add(100));
+          Await.until("a trial move", () -> starts.get() > 1);
+        });
+    run(
+        false,
+        WALLET.durable(),
+        system -> assertEquals(100, system.actor(WALLET, "ada").ask(new Add(0))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 1"})
+  @Tag("N-14")
+  void durableCopyIsLostOnlyInACluster(boolean inCluster, int warnings) {
+    run(
+        inCluster,
+        WALLET,
+        system -> {
+          system.actor(WALLET.durable(), "ada").ask(new Add(1));
+          system.actor(WALLET.durable(), "bob").ask(new Add(1));
+        });
+    assertEquals(warnings, log.all("runs without durable()").size());
+  }
+}
