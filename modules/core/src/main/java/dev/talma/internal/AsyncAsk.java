@@ -23,7 +23,7 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
   /// The trace of the code that has asked. The code that depends on the future belongs to it, too.
   private final Trace askerTrace;
 
-  private final @Nullable AskEnvelope limitedBy;
+  private final RequestsInHand.@Nullable Caller limitedBy;
   private final Cancellable timer;
   private RetryQueue.@Nullable Retry nextRetry;
 
@@ -56,7 +56,7 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
   }
 
   @Override
-  @Nullable AskEnvelope limitedBy() {
+  RequestsInHand.@Nullable Caller limitedBy() {
     return limitedBy;
   }
 

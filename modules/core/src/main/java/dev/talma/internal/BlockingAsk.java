@@ -70,7 +70,7 @@ public final class BlockingAsk extends PendingAsk implements BooleanSupplier {
 
   /// The asker is still handling the same request, so this ask needs no field for the answer.
   @Override
-  @Nullable AskEnvelope limitedBy() {
+  RequestsInHand.@Nullable Caller limitedBy() {
     return RequestsInHand.limiting(asker, this);
   }
 

@@ -27,7 +27,7 @@ final class ContextAsk<R> extends PendingAsk {
   /// The trace of the code that has asked. The message with the outcome belongs to this trace, too.
   final Trace origin;
 
-  private final @Nullable AskEnvelope limitedBy;
+  private final RequestsInHand.@Nullable Caller limitedBy;
   private final Cancellable timer;
 
   /// What the start code has asked: one class of requests to one actor.
@@ -92,7 +92,7 @@ final class ContextAsk<R> extends PendingAsk {
   }
 
   @Override
-  @Nullable AskEnvelope limitedBy() {
+  RequestsInHand.@Nullable Caller limitedBy() {
     return limitedBy;
   }
 

@@ -111,9 +111,9 @@ final class CrashHistory {
   void resetAfterGoodRequests(
       Restart policy, @Nullable Envelope current, @Nullable Envelope received) {
     boolean wasGood =
-        current instanceof Delivered || received instanceof Delivered
+        (current instanceof Delivered || received instanceof Delivered)
             ? storedMessages >= GOOD_RUN
-            : (isAsk(current) || isAsk(received)) && asks + storedMessages >= GOOD_RUN;
+            : ((isAsk(current) || isAsk(received)) && asks + storedMessages >= GOOD_RUN);
     if (wasGood && policy.limit().isEmpty() && policy.backoff().equals(Backoff.standard())) {
       inARow = 0;
     }

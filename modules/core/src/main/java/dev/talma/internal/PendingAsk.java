@@ -284,8 +284,8 @@ public abstract class PendingAsk implements PendingReply {
     };
   }
 
-  /// {@return the request whose deadline this ask has inherited; null if there is none}
-  @Nullable AskEnvelope limitedBy() {
+  /// {@return the caller whose deadline this ask has inherited; null if there is none}
+  RequestsInHand.@Nullable Caller limitedBy() {
     return null;
   }
 

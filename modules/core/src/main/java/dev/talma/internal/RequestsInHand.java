@@ -72,16 +72,26 @@ final class RequestsInHand {
     return left == Long.MAX_VALUE || cell.blueprint().ownAskTimeouts() ? Long.MAX_VALUE : left;
   }
 
-  /// {@return the request whose deadline an ask has inherited; null if the ask has its own timeout}
-  static @Nullable AskEnvelope limiting(@Nullable ActorCell<?> asker, PendingAsk inner) {
+  /// Describes a caller for an error. It keeps no request in memory, so asks form no chain.
+  record Caller(@Nullable ActorRef<?> sender, Object asked, Class<?> request) {
+    @Override
+    public String toString() {
+      return "%s that asked %s for %s"
+          .formatted(
+              sender == null ? "the caller" : "the actor " + sender, asked, request.getName());
+    }
+  }
+
+  /// {@return the caller whose deadline an ask has inherited; null if the ask has its own timeout}
+  static @Nullable Caller limiting(@Nullable ActorCell<?> asker, PendingAsk inner) {
     if (!(asker instanceof ActorRuntime<?> cell) || cell.blueprint().ownAskTimeouts()) {
       return null;
     }
-    AskEnvelope found = ifLimiting(cell.received, inner);
+    Caller found = ifLimiting(cell.received, inner);
     return found != null ? found : ifLimiting(cell.current, inner);
   }
 
-  private static @Nullable AskEnvelope ifLimiting(@Nullable Envelope envelope, PendingAsk inner) {
+  private static @Nullable Caller ifLimiting(@Nullable Envelope envelope, PendingAsk inner) {
     if (!(envelope instanceof AskEnvelope outer) || outer.duty == AskEnvelope.Duty.ANSWERED) {
       return null;
     }
@@ -90,7 +100,7 @@ final class RequestsInHand {
             ? outer.nanosLeft() == 0
             : inner.deadline - outer.pending.deadline >= 0
                 && (outer.pending.outcome() == null || outer.pending.isAbandoned());
-    return limits ? outer : null;
+    return limits ? new Caller(outer.sender, outer.pending.asked, outer.message.getClass()) : null;
   }
 
   private static long nanosLeft(@Nullable Envelope envelope) {

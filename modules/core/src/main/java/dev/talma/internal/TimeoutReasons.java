@@ -18,17 +18,17 @@ final class TimeoutReasons {
   /// @param delayed why the asked actor handles no messages now; may be empty
   static AskException explain(PendingAsk ask, String delayed) {
     String request = ask.request.getClass().getName();
-    AskEnvelope outer = ask.limitedBy();
-    if (outer != null && ask.timeoutNanos <= 0) {
+    RequestsInHand.Caller caller = ask.limitedBy();
+    if (caller != null && ask.timeoutNanos <= 0) {
       return new AskTimeoutException(
           "%s was not sent to %s, because %s has given up. %s"
-              .formatted(request, ask.asked, caller(outer), OPTION));
+              .formatted(request, ask.asked, caller, OPTION));
     }
     Duration timeout = Duration.ofNanos(ask.timeoutNanos);
     boolean isOverload = QueueWatch.explains(ask);
     String reasons = ofTarget(ask, isOverload);
-    if (outer != null) {
-      reasons += ". The ask has inherited the deadline of %s. %s".formatted(caller(outer), OPTION);
+    if (caller != null) {
+      reasons += ". The ask has inherited the deadline of %s. %s".formatted(caller, OPTION);
     }
     return reasons.isEmpty()
         ? new AskFailure.TimedOut().exception(ask.request, ask.asked + delayed, timeout)
@@ -53,13 +53,5 @@ final class TimeoutReasons {
     return isOverload
         ? ", because the request has waited behind other messages. Try again later, or spread the work over more actors"
         : lastCrash;
-  }
-
-  private static String caller(AskEnvelope outer) {
-    return "%s that asked %s for %s"
-        .formatted(
-            outer.sender == null ? "the caller" : "the actor " + outer.sender,
-            outer.pending.asked,
-            outer.message.getClass().getName());
   }
 }

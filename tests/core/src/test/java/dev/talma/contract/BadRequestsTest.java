@@ -27,8 +27,11 @@ class BadRequestsTest extends StyledContract {
             throw new IllegalArgumentException("a bad number");
           });
   private static final Consumer<ActorRef<Cue>> GOOD_ASK = Contract::settled;
-  private static final Consumer<ActorRef<Cue>> BAD_ASK =
-      actor -> assertThrows(TargetStoppedException.class, () -> actor.ask(BAD));
+  private static final Consumer<ActorRef<Cue>> BAD_ASK = BadRequestsTest::askBadly;
+
+  private static void askBadly(ActorRef<Cue> actor) {
+    assertThrows(TargetStoppedException.class, () -> actor.ask(BAD));
+  }
 
   /// {@return whether the second crash of an actor has a back-off}
   private boolean waits(

@@ -126,8 +126,7 @@ final class Search {
       together = List.of();
       return Optional.empty();
     }
-    // A paused process, as at a breakpoint, holds no election. So the wait begins again after a
-    // pause.
+    // A process at a breakpoint holds no election, so the wait begins again after a pause.
     if (together.isEmpty()
         || now - togetherAt > lease
         || !yes.voters().containsAll(together)
