@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -69,7 +70,14 @@ public record JobMarks(Map<String, Long> marks) {
   }
 
   public boolean isPaused(String job) {
-    return marks.getOrDefault(prefix(job) + PAUSED, 0L) > 0;
+    return pausedAt(job).isPresent();
+  }
+
+  /// {@return when the pause of a job has begun; empty if the job is not paused}
+  public Optional<Instant> pausedAt(String job) {
+    return Optional.ofNullable(marks.get(prefix(job) + PAUSED))
+        .filter(it -> it > 0)
+        .map(it -> Instant.EPOCH.plus(it, ChronoUnit.MICROS));
   }
 
   /// {@return the times of the requested runs, by their keys}

@@ -6,6 +6,7 @@ import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.stored.JobRequests;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +15,21 @@ import org.jspecify.annotations.Nullable;
 /// reminders of such a type.
 ///
 /// @param name the name of the type, and the key of its calendar reminder
-public record JobType(String name, Actor<Done> code)
+/// @param timeLimit the time limit of each attempt
+public record JobType(String name, Actor<Done> code, Optional<Duration> timeLimit)
     implements Function<String, Actor<Done>>, Operable {
   /// The name of the only actor of a job.
   public static final String ACTOR = "job";
 
   public static boolean isJob(@Nullable ActorType<?> type) {
     return type != null && (Object) type.factory() instanceof JobType;
+  }
+
+  /// {@return the time limit of a job; empty for any other type}
+  public static Optional<Duration> timeLimitOf(@Nullable ActorType<?> type) {
+    return type != null && (Object) type.factory() instanceof JobType job
+        ? job.timeLimit
+        : Optional.empty();
   }
 
   static boolean isForJobs(Operation.Verb verb) {

@@ -149,7 +149,8 @@ public record Intervention(Action action, String type, String name, String by) {
 
   /// {@return a change that runs a cron job one more time, also if it is paused} The run begins when no
   /// other run is in progress, and has the time of the request as its due time. The schedule stays.
-  /// [#carryOut] stores the request, and does not wait for the run.
+  /// [#carryOut] stores the request, and does not wait for the run. A pause that begins after the request
+  /// holds the retries of the run.
   ///
   /// @param job the name of the job
   /// @param by the operator and the tool, for the log

@@ -122,6 +122,10 @@ public final class Cron implements Schedule {
   /// @param name the name of the type, as for an [ActorType]
   /// @param code the job
   public ActorType<?> job(String name, Job code) {
+    return typeOf(name, code, Optional.empty());
+  }
+
+  private ActorType<?> typeOf(String name, Job code, Optional<Duration> timeLimit) {
     Objects.requireNonNull(code, "code");
     Actor<Done> actor =
         (mailbox, ctx) -> {
@@ -130,7 +134,7 @@ public final class Cron implements Schedule {
             code.run(ctx.dueTime().orElseGet(ctx::now), ctx);
           }
         };
-    return ActorType.of(name, Done.class, new JobType(name, actor))
+    return ActorType.of(name, Done.class, new JobType(name, actor, timeLimit))
         .withState(Done.class)
         .durable()
         .withConstantInitialState()
@@ -140,13 +144,14 @@ public final class Cron implements Schedule {
   /// {@return the type of a job whose attempts have a time limit} See [#job(String, Job)]. At the limit,
   /// the thread of the job is interrupted, and the attempt fails with a
   /// [java.util.concurrent.TimeoutException], whatever the code then returns or throws. Runs never
-  /// overlap, so code that ignores the interrupt delays the next attempt.
+  /// overlap, so code that ignores the interrupt delays the next attempt. A run is reported as
+  /// overdue only after the limit plus 30 s.
   ///
   /// @param name the name of the type
   /// @param timeout the time limit of each attempt; positive
   /// @param code the job
   public ActorType<?> job(String name, Duration timeout, Job code) {
-    return job(name, new TimeLimit(name, timeout, code));
+    return typeOf(name, new TimeLimit(name, timeout, code), Optional.of(timeout));
   }
 
   /// {@return whether a job is [paused][dev.talma.durable.Intervention#pauseJob]} Reads the store.

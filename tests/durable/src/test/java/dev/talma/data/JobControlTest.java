@@ -16,6 +16,7 @@ import dev.talma.durable.Retries;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredTimer;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
@@ -273,5 +274,45 @@ class JobControlTest extends Shop {
     assertThrows(IllegalArgumentException.class, () -> Cron.isPaused(system(), "reprot"));
     time.advance(Duration.ofDays(1));
     eventually(() -> assertEquals(List.of(NIGHT), runs));
+  }
+
+  private void failTheFirstAttempt() throws IOException {
+    if (runs.size() == 1) {
+      throw new IOException("on purpose");
+    }
+  }
+
+  /// The clock stands still, so that the request and a following pause have the same time.
+  private void requestARunThatFails() {
+    make(RUN);
+    Await.untilPasses(
+        Duration.ofSeconds(40), () -> assertEquals(1, store().failures(List.of(JOB)).size()));
+  }
+
+  @Test
+  @Tag("DA-28")
+  void pauseHoldsTheRetriesOfAnEarlierRequestAlsoAfterACrash() {
+    start(NIGHTLY.job("report", recorded((_, _) -> failTheFirstAttempt())));
+    Instant requested = time.now();
+    requestARunThatFails();
+    make(PAUSE);
+    awaitPostponed();
+    crash();
+    time.advance(Duration.ofHours(2));
+    awaitPostponed();
+    assertEquals(List.of(requested), runs);
+    make(RESUME);
+    awaitOnlyReminder(NIGHT);
+    assertEquals(List.of(requested, requested), runs);
+  }
+
+  @Test
+  @Tag("DA-28")
+  void repeatedPauseHoldsNoRunThatWasRequestedDuringThePause() {
+    start(NIGHTLY.job("report", recorded((_, _) -> failTheFirstAttempt())));
+    make(PAUSE);
+    requestARunThatFails();
+    make(PAUSE);
+    eventually(() -> assertEquals(2, runs.size()));
   }
 }

@@ -10,6 +10,7 @@ import dev.talma.internal.work.Work;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ final class JobControl {
   private final ActorType<?> type;
   private final Ownership ownership;
   private final Reminders reminders;
-  private boolean isPaused;
+  private Optional<Instant> pausedAt = Optional.empty();
   private CompletableFuture<JobMarks> lastRead =
       CompletableFuture.completedFuture(new JobMarks(Map.of()));
 
@@ -50,8 +51,8 @@ final class JobControl {
   }
 
   private void follow(JobMarks marks) {
-    isPaused = marks.isPaused(type.name());
-    if (!isPaused) {
+    pausedAt = marks.pausedAt(type.name());
+    if (pausedAt.isEmpty()) {
       reminders.ringPostponed(nextCheck());
     }
   }
@@ -88,7 +89,8 @@ final class JobControl {
 
   /// {@return whether a due reminder may run now} If not, it stays in the store.
   boolean admit(Work.Reminder work) {
-    if (JobMarks.isRun(work.id())) {
+    boolean isRequested = JobMarks.isRun(work.id());
+    if (isRequested && work.attempts() == 0 && work.retries() == 0) {
       return true;
     }
     try {
@@ -103,11 +105,13 @@ final class JobControl {
     } catch (ActorStoppingException _) {
       return false;
     }
-    if (isPaused) {
+    // The due time of a requested run is the time of its request.
+    boolean isHeld = pausedAt.filter(it -> !isRequested || work.due().isBefore(it)).isPresent();
+    if (isHeld) {
       Step internal = new Step();
       reminders.postpone(work, nextCheck(), internal);
       ownership.committer.addInternal(internal);
     }
-    return !isPaused;
+    return !isHeld;
   }
 }

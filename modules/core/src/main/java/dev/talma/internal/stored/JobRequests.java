@@ -7,14 +7,18 @@ import dev.talma.admin.Operation;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.CrashMarks;
 import dev.talma.durable.Store;
+import dev.talma.durable.StoredTimer;
 import dev.talma.internal.JobProbe;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.SystemCalls;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Stores what an operator wants of a cron job, and tells the job's actor.
 public final class JobRequests {
@@ -34,7 +38,14 @@ public final class JobRequests {
     if (verb != Operation.Verb.RESUME_JOB && !storage.isLocal(job) && isOnOlderNode(local, job)) {
       return Optional.of("The job runs on a node with an older Talma. Upgrade that node first");
     }
-    JobMarks.write(marks, job.type(), verb, local.time().now());
+    Instant now = local.time().now();
+    JobMarks.write(
+        marks,
+        job.type(),
+        verb,
+        verb == Operation.Verb.PAUSE_JOB
+            ? timeOfPause(system.settings().store().orElseThrow(), job, now)
+            : now);
     try {
       if (!storage.isHeldElsewhere(job)) {
         local.typedActors().wake(job, true);
@@ -43,6 +54,27 @@ public final class JobRequests {
       // the request is stored, and the job's process finds it within 5 s, or at its start
     }
     return Optional.empty();
+  }
+
+  /// {@return a time after all requested runs} The pause has to hold their retries, also if the clock
+  /// of a test stands still, or the clock of this node is behind. A repeated pause keeps its time.
+  private static Instant timeOfPause(Store store, ActorId job, Instant now) {
+    JobMarks marks = JobMarks.read(store);
+    if (marks.isPaused(job.type())) {
+      return marks.pausedAt(job.type()).orElseThrow();
+    }
+    // A request is first a mark and then a reminder, so this order of reads misses none.
+    Stream<Instant> marked = marks.runs(job.type()).values().stream();
+    Stream<Instant> taken =
+        store.admin().flatMap(it -> it.read(job)).stream()
+            .flatMap(it -> it.timers().stream())
+            .filter(it -> JobMarks.isRun(it.key()))
+            .map(StoredTimer::due);
+    return Stream.concat(marked, taken)
+        .map(it -> it.plus(1, ChronoUnit.MICROS))
+        .filter(now::isBefore)
+        .max(Instant::compareTo)
+        .orElse(now);
   }
 
   /// An older node rejects the probe at once. A newer node does not answer during a run.

@@ -1,6 +1,7 @@
 package dev.talma.internal.durable.actor;
 
 import dev.talma.ActorType;
+import dev.talma.admin.JobType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
@@ -75,7 +76,25 @@ public final class ReminderRetries {
     if (decision instanceof RetryDecision.Again) {
       return Optional.of(entry.with(failure, inARow));
     }
-    return giveUp(failure, entry, entry.next(now), step);
+    return giveUp(failure, entry, next(entry, now, step), step);
+  }
+
+  /// {@return the entry that follows an entry whose attempts are over} Logs the runs of a cron job that
+  /// became due during the retries, because these runs never come.
+  Optional<ReminderEntry> next(ReminderEntry entry, Instant now, Step step) {
+    Optional<ReminderEntry> next = entry.next(now);
+    boolean wasRetried = entry.failure().filter(it -> it.attempts() > 0).isPresent();
+    if (wasRetried && next.filter(entry::hasPeriodOf).isPresent() && JobType.isJob(type)) {
+      Instant due = entry.timer().due();
+      Instant resumes = next.get().timer().due();
+      entry
+          .next(due)
+          .map(it -> it.timer().due())
+          .filter(resumes::isAfter)
+          .ifPresent(
+              first -> step.outputs.add(() -> log.runsSkipped(type.name(), due, first, resumes)));
+    }
+    return next;
   }
 
   /// Parks a reminder, unless too many of its periods before were parked. {@return the next entry,

@@ -160,7 +160,7 @@ public final class Reminders implements StepPart {
   void complete(DueReminder work, Step step) {
     StoredFailure marker = begun.remove(work);
     if (marker == null) {
-      pass(work);
+      pass(work, step);
       step.works.add(work);
     } else {
       step.end(marker);
@@ -173,15 +173,15 @@ public final class Reminders implements StepPart {
     begun = Lazy.writable(begun);
     begun.put(work, marker);
     work.isBegun = true;
-    pass(work);
+    pass(work, step);
     step.put(marker);
     step.works.add(work);
   }
 
-  private void pass(DueReminder work) {
+  private void pass(DueReminder work, Step step) {
     ReminderEntry entry = present(work);
     if (entry != null) {
-      change(entry.slot(), entry.next(time.now()).orElse(null));
+      change(entry.slot(), retries.next(entry, time.now(), step).orElse(null));
     }
   }
 

@@ -12,6 +12,7 @@ import dev.talma.durable.ValueType;
 import dev.talma.remote.LogThrottle;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -274,6 +275,17 @@ public final class DurableLog {
                 work.origin(),
                 plain(work.summary()),
                 parked));
+  }
+
+  public void runsSkipped(String job, Instant retried, Instant first, Instant next) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The job {} skips its runs from {} until before {}, because the retries of its run of {} had not ended. If each run counts, do their work by hand, and give the job fewer attempts or a time limit",
+                plain(job),
+                first,
+                next,
+                retried));
   }
 
   public void notIndexed(ActorId actor, Index<?> index, Throwable failure) {

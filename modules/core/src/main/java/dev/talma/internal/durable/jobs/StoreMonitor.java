@@ -13,6 +13,7 @@ import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.io.StoreHealth;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.internal.support.Nanos;
 import dev.talma.jdbc.StoreDatabase;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem.Kind;
@@ -124,7 +125,7 @@ final class StoreMonitor {
           call(
               admin -> {
                 admission.shared.followReleases();
-                return new Findings(admin.backlog(own, now.minus(OVERDUE)), admin.requested());
+                return new Findings(backlog(admin, own, now.minus(OVERDUE)), admin.requested());
               });
       writer.storeHealth.answered();
       if (found.isPresent() && !host.isClosing()) {
@@ -153,6 +154,19 @@ final class StoreMonitor {
         throw failure;
       }
     }
+  }
+
+  /// The reminder of a job stays due while the job runs, so a job's time limit is added to its deadline.
+  private StoreAdmin.Backlog backlog(StoreAdmin admin, Set<String> own, Instant deadline) {
+    StoreAdmin.Backlog all = admin.backlog(own, deadline);
+    Map<String, Long> late = new HashMap<>(all.overdue());
+    late.replaceAll(
+        (type, count) ->
+            JobType.timeLimitOf(host.type(type))
+                .map(limit -> admin.backlog(Set.of(type), deadline.minusNanos(Nanos.of(limit))))
+                .map(it -> it.overdue().getOrDefault(type, 0L))
+                .orElse(count));
+    return new StoreAdmin.Backlog(all.parked(), late, all.stuck());
   }
 
   /// Wakes the jobs whose marks have changed. The process of the operator may not have reached them.
