@@ -3,6 +3,7 @@ package dev.talma.cli;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The named values of a result, in order. A value is a text, a number, a boolean, an instant, a
 /// [Json], further fields, or an optional or a list of these.
@@ -24,5 +25,9 @@ record Fields(Map<String, Object> values) {
   Fields and(String name, Object value) {
     values.put(name, value);
     return this;
+  }
+
+  Fields andIfPresent(String name, Optional<?> value) {
+    return value.isPresent() ? and(name, value.get()) : this;
   }
 }

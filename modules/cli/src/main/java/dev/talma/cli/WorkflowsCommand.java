@@ -100,6 +100,7 @@ final class WorkflowsCommand {
               .and("detail", status.detail())
               .and("until", status.until())
               .and("cancelled", workflow.isCancelled())
+              .andIfPresent("uncompensated", workflow.uncompensated())
               .and("result", workflow.result().map(Fields.Json::new))
               .and("progress", timeline.progress().map(Fields.Json::new))
               .and("origin", timeline.origin())

@@ -17,6 +17,7 @@ import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
@@ -300,5 +301,28 @@ class MendingCommandsTest {
 
   private Optional<Long> failingPosition() {
     return sums.status(shop).failure().flatMap(Projection.Failure::position);
+  }
+
+  @Test
+  @Tag("WF-43")
+  void operatorSeesWhatWasNotCompensated() {
+    var paid =
+        WorkflowType.resilient(
+            "paid",
+            String.class,
+            String.class,
+            (_, flow) -> {
+              flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));
+              flow.pivot("shipping");
+              return flow.step(
+                  "ship",
+                  String.class,
+                  _ -> {
+                    throw new StepRejectedException("no such address");
+                  });
+            });
+    var order = paid.on(shop, "a").start("tea");
+    Await.until("the order has failed", () -> order.status().phase() == Phase.FAILED);
+    run("workflows show paid a").prints("uncompensated:", "were not undone: \"charge\"");
   }
 }

@@ -89,7 +89,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "A commit was rejected",
             "Read the error, and fix the data, the code or the database. Then retry the stuck workflows and the parked work.");
 
-    /// Reminders were due more than 30 s ago. The subject is the type of their actors.
+    /// Reminders were due more than 30 s ago, plus the time limit for a cron job that has one. The
+    /// subject is the type of their actors.
     public static final Kind OVERDUE_REMINDERS =
         new Kind(
             "overdue_reminders",
@@ -121,8 +122,9 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "stuck_workflows",
             Severity.DEGRADED,
             "Workflows are stuck",
-            "Read the cause. If another service was down, retry the workflows. If the code is wrong, deploy"
-                + " mended code. To give up, cancel them: abandon skips their undos, such as refunds.");
+            "Read the cause. Steps that keep trying need no operator: they continue when their service is back."
+                + " If a step waits for help, retry its workflow. If the code is wrong, deploy a fix."
+                + " To give up, cancel the workflows: abandon skips their undos, such as refunds.");
 
     /// A projection is far behind its events. The subject is the name of the projection.
     public static final Kind LAGGING_PROJECTION =

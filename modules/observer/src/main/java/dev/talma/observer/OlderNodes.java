@@ -87,7 +87,15 @@ final class OlderNodes {
         old.timeline().map(it -> Offers.guessed(status.phase(), it)).orElse(Offers.NONE);
     var facts =
         new Reply.Facts(
-            status.isOpen(), offers, Map.of(), 0, List.of(), 0, !old.stored().hasMore(), List.of());
+            status.isOpen(),
+            offers,
+            Map.of(),
+            0,
+            List.of(),
+            0,
+            !old.stored().hasMore(),
+            List.of(),
+            Optional.empty());
     return new Reply.Workflow(
         old.actorType(), old.name(), old.stored(), old.timeline(), old.now(), Optional.of(facts));
   }

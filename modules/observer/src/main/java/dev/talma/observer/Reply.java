@@ -294,6 +294,7 @@ sealed interface Reply {
   /// @param leftOut how many steps the middle of the timeline lacks
   /// @param isWhole whether the timeline has its end
   /// @param keys the keys in the indexes of the type, each as `index=key`
+  /// @param uncompensated the side effects that an ended workflow may have left
   record Facts(
       boolean isOpen,
       Offers offers,
@@ -302,7 +303,8 @@ sealed interface Reply {
       List<Running> running,
       int leftOut,
       boolean isWhole,
-      List<String> keys) {}
+      List<String> keys,
+      Optional<String> uncompensated) {}
 
   /// An attempt of a step.
   ///

@@ -73,7 +73,8 @@ record WorkflowReader(ActorSystem system) {
                 .store()
                 .flatMap(Store::admin)
                 .map(it -> KeyFilter.keysOf(it, actor))
-                .orElse(List.of()));
+                .orElse(List.of()),
+            workflow.uncompensated());
     return new Reply.Workflow(
         actor.type(),
         actor.name(),

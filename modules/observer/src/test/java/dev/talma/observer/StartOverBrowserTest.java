@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowType;
@@ -70,6 +72,39 @@ class StartOverBrowserTest extends OperatorDesk {
       fill("//main//button[.='Start over']", "-again", "in stock again");
       shows(".notice", "1 done, 0 not done");
       assertEquals("tea", orders.on(shop, "C-again").result(SOON));
+      assertEquals(List.of(), errors(browser));
+    }
+  }
+
+  @Test
+  @Tag("WF-43")
+  @Timeout(300)
+  void operatorSeesWhatWasNotCompensated() {
+    var paid =
+        WorkflowType.resilient(
+            "paid",
+            String.class,
+            String.class,
+            (_, flow) -> {
+              flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));
+              flow.pivot("shipping");
+              return flow.step(
+                  "ship",
+                  String.class,
+                  _ -> {
+                    throw new StepRejectedException("no such address");
+                  });
+            });
+    try (ActorSystem shop =
+        ActorSystem.create(
+            "shop",
+            s -> s.withStore(new MemoryStore()).withAskTimeout(SOON).withTypes(paid.actors()))) {
+      var order = paid.on(shop, "A").start("tea");
+      assertThrows(WorkflowFailedException.class, () -> order.result(SOON));
+      browser.get(
+          Observer.open(shop, ObserverSettings::withControl).address()
+              + "#workflows/shop/%2Fpaid:A");
+      shows(".details", "were not undone: \"charge\"");
       assertEquals(List.of(), errors(browser));
     }
   }

@@ -10,6 +10,7 @@ import dev.talma.Backoff;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Limit;
+import dev.talma.workflow.NothingToUndoException;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
@@ -320,6 +321,40 @@ class TransactionalWorkflowTest {
           fork.retry();
           assertEquals("a", fork.result(PATIENCE));
           assertEquals(List.of("a", "b"), lines());
+        });
+  }
+
+  @Test
+  @Tag("WF-42")
+  void undoThatFindsNothingInAnInnerTransactionEndsAndLosesNoStep() throws SQLException {
+    type = type.strict();
+    Workflow.Undo<Object> refund =
+        (_, _) ->
+            new TransactionTemplate(manager)
+                .executeWithoutResult(
+                    _ -> {
+                      throw new NothingToUndoException("no such payment", Duration.ofMillis(300));
+                    });
+    inTransaction(
+        (_, flow) -> {
+          try {
+            flow.run(
+                "card",
+                _ -> {
+                  throw new IOException("no answer");
+                },
+                QUICK.thenFail().withUndo(refund));
+          } catch (StepFailedException _) {
+            flow.run("wallet", _ -> insert("wallet"));
+          }
+          flow.pivot("paid");
+          flow.run("ship", _ -> insert("ship"));
+          return "placed";
+        },
+        system -> {
+          assertEquals("placed", type.on(system, "1").start("in").result(PATIENCE));
+          assertEquals(List.of("ship", "wallet"), lines());
+          assertEquals(List.of("wallet", "ship"), attempts);
         });
   }
 }

@@ -85,7 +85,8 @@ public final class StepOptions<T> {
   /// have begun, even if that step has failed. It does not run for an ask that the actor has
   /// failed, for a transaction that was not committed, or for a step whose first attempt was
   /// [rejected][StepRejectedException]. Each attempt of the undo may take 5 minutes, or the timeout
-  /// of the step if that is longer.
+  /// of the step if that is longer; [#withUndoTimeout] changes that. An undo that finds no side
+  /// effect throws a [NothingToUndoException].
   ///
   /// In a [strict][WorkflowType#strict()] workflow, the undo also runs if the call has failed, or
   /// its promise was cancelled, and the function continues. So the undo must reverse only its own
@@ -102,6 +103,19 @@ public final class StepOptions<T> {
         isInterruptible,
         undoneBy,
         role);
+  }
+
+  /// {@return a copy with another timeout for each attempt of the [undo][#withUndo]} For example, a
+  /// video takes 12 hours to render, but a request that deletes it should answer within a minute.
+  ///
+  /// @param value a positive duration
+  public StepOptions<T> withUndoTimeout(Duration value) {
+    if (!value.isPositive()) {
+      throw new IllegalArgumentException("The timeout of an undo must be positive, not " + value);
+    }
+    return with(
+        new ServiceRules(
+            service.limit(), service.keyLife(), service.retryAfter(), Optional.of(value)));
   }
 
   /// {@return options with the [standard attempts][Retry#standard()], and with a limit}
@@ -133,7 +147,10 @@ public final class StepOptions<T> {
     }
     return with(
         new ServiceRules(
-            service.limit(), Optional.of(Durations.bounded(value)), service.retryAfter()));
+            service.limit(),
+            Optional.of(Durations.bounded(value)),
+            service.retryAfter(),
+            service.undoTimeout()));
   }
 
   /// {@return a copy in which a failure can ask for a wait, as the header `Retry-After` does} The next
@@ -142,7 +159,11 @@ public final class StepOptions<T> {
   /// @param wait returns the wait for the exception of an attempt; empty for the usual delay
   public StepOptions<T> withRetryAfter(Function<? super Exception, Optional<Duration>> wait) {
     return with(
-        new ServiceRules(service.limit(), service.keyLife(), Objects.requireNonNull(wait, "wait")));
+        new ServiceRules(
+            service.limit(),
+            service.keyLife(),
+            Objects.requireNonNull(wait, "wait"),
+            service.undoTimeout()));
   }
 
   private StepOptions<T> with(ServiceRules value) {
@@ -179,7 +200,8 @@ public final class StepOptions<T> {
   /// succeeded after an undone step.
   ///
   /// This option runs no undo. If the step fails, and the workflow ends without having run one of
-  /// these undos, its final status names the step. Before a fallback, give the step its own undo.
+  /// these undos, the observer and the command line name the step. Before a fallback, give the step
+  /// its own undo.
   ///
   /// @param undos the names of the undos; none if no undo reverses the step. A tied undo has the
   ///   name of its step

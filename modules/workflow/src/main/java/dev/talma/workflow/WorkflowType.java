@@ -155,7 +155,38 @@ public final class WorkflowType<I, R> {
     return new WorkflowType<>(name, input, result, body, copy);
   }
 
-  /// {@return a type of workflows}
+  /// {@return a type of workflows with the recommended rules} The type is [strict][#strict()], and its
+  /// steps [keep trying][#withKeepTrying] for 12 hours. This is exactly
+  /// `of(…).strict().withKeepTrying(Duration.ofHours(12))`, so open workflows notice no switch between
+  /// the two forms.
+  ///
+  /// @param name the name of the type, as for an [ActorType]; no actor type has the same name
+  /// @param input the class of the input
+  /// @param result the class of the result
+  /// @param body the function
+  /// @param <I> the type of the input
+  /// @param <R> the type of the result
+  /// @throws IllegalArgumentException if the name is not legal
+  public static <I, R> WorkflowType<I, R> resilient(
+      String name, Class<I> input, Class<R> result, Workflow.Body<I, R> body) {
+    return resilient(name, ValueType.of(input), ValueType.of(result), body);
+  }
+
+  /// {@return a type with the recommended rules whose input or result has type arguments}
+  ///
+  /// @param name as for [#resilient(String, Class, Class, Workflow.Body)]
+  /// @param input the type of the input
+  /// @param result the type of the result
+  /// @param body the function
+  /// @param <I> the type of the input
+  /// @param <R> the type of the result
+  public static <I, R> WorkflowType<I, R> resilient(
+      String name, ValueType<I> input, ValueType<R> result, Workflow.Body<I, R> body) {
+    return of(name, input, result, body).strict().withKeepTrying(Duration.ofHours(12));
+  }
+
+  /// {@return a type of workflows that is not strict, and does not keep trying} For a new type, use
+  /// [#resilient(String, Class, Class, Workflow.Body)].
   ///
   /// @param name the name of the type, as for an [ActorType]; no actor type has the same name
   /// @param input the class of the input
@@ -251,7 +282,8 @@ public final class WorkflowType<I, R> {
     return with(copy -> copy.maxRunning = Optional.of(value));
   }
 
-  /// {@return a copy of this type whose new workflows are strict} Use it for every new type.
+  /// {@return a copy of this type whose new workflows are strict} The factory `resilient` includes
+  /// this call.
   ///
   /// 1. A step that has used up its attempts [waits for help][#withWaitingForHelp()]. To outlast
   ///    an outage without an operator, add [#withKeepTrying].

@@ -3,6 +3,7 @@ package dev.talma.workflows;
 import static dev.talma.workflows.Office.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.support.LoggedErrors;
@@ -17,6 +18,7 @@ import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -325,5 +327,23 @@ class FallbacksTest extends Till {
     isNew.set(true);
     passMinutes(1);
     assertEquals("", detailIn(Phase.DONE));
+  }
+
+  @Tag("WF-37")
+  @ParameterizedTest
+  @CsvSource({"720, 2, 3, false", "720, 2, 1, true", "1, 8, 7, true"})
+  void undoHasTheTimeoutThatTheProgramSets(int ofStep, int ofUndo, int work, boolean finishes) {
+    StepOptions<Object> options =
+        Retry.upTo(1)
+            .withTimeout(Duration.ofMinutes(ofStep))
+            .thenFail()
+            .withUndoTimeout(Duration.ofMinutes(ofUndo))
+            .withKeyLife(Duration.ofDays(1))
+            .withRetryAfter(_ -> Optional.empty())
+            .withUndo((_, _) -> workMinutes(work));
+    start(flow -> flow.run("import", _ -> fail(), options));
+    passMinutes(work + 1);
+    assertEquals(finishes, order().status().phase().isEnded());
+    assertThrows(IllegalArgumentException.class, () -> options.withUndoTimeout(Duration.ZERO));
   }
 }

@@ -13,6 +13,7 @@ import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -182,5 +183,25 @@ class KeepTryingTest extends Till {
   @Test
   void timeMustBePositive() {
     assertThrows(IllegalArgumentException.class, () -> type.withKeepTrying(Duration.ZERO));
+  }
+
+  @Tag("WF-35")
+  @Test
+  void resilientTypeIsStrictAndKeepsTryingForTwelveHours() {
+    type =
+        WorkflowType.resilient(
+            "order",
+            String.class,
+            String.class,
+            (_, flow) -> {
+              flow.compensate(); // needs a strict type
+              return flow.step("card", String.class, _ -> loseAnswer("charge"));
+            });
+    order().start("tea");
+    passMinutes(1);
+    time.advance(Duration.ofHours(12).minusMinutes(4));
+    assertContains("keeps failing", detailIn(Phase.STUCK));
+    passMinutes(6);
+    assertContains("waits for help", detailIn(Phase.STUCK));
   }
 }

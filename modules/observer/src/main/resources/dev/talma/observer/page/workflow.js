@@ -19,7 +19,7 @@ const { a, button, code, details, div, h3, li, ol, p, section, span, strong, sum
  * @typedef {{ kind: string, name: string, attempt: number, age: number, isSeen: boolean, key?: string | null }} Running
  * @typedef {{ action: string, step: string, suffix: string }} Remedy
  * @typedef {{ isOpen: boolean, offers: { remedies: Remedy[], forkPoints: number[], canStartOver?: boolean, needsOverride?: boolean }, relatives: Record<string, string[]>,
- *   children: number, running: Running[], leftOut: number, isWhole: boolean, keys?: string[] }} Facts
+ *   children: number, running: Running[], leftOut: number, isWhole: boolean, keys?: string[], uncompensated?: string | null }} Facts
  * @typedef {{ actorType: string, name: string, stored: Stored, timeline: Timeline | null, now: string | null, facts: Facts }} Workflow
  * @typedef {{ first: number, last: number, now: number }} Scale
  * @typedef {{ state: import("./store.js").State, act: import("./store.js").Act, node: string, shown: Workflow }} View
@@ -71,6 +71,7 @@ export function workflow(view, actions) {
     null,
     head(view, now, actions.find(({ outcome }) => outcome !== "REFUSED")),
     view.state.control ? buttons(view, all) : null,
+    view.shown.facts.uncompensated ? [h3(null, "Not compensated"), p(null, view.shown.facts.uncompensated)] : null,
     stored.result === null ? null : [h3(null, "Result"), value(view, RESULT, stored.result, true)],
     timeline?.progress ? [h3(null, "Progress"), value(view, PROGRESS, timeline.progress, true)] : null,
     h3(null, "Timeline", times.length === 0 ? null : span({ class: "note" }, `${duration(scale.last - scale.first)} from ${date(scale.first)}`)),

@@ -424,6 +424,7 @@ public final class WorkflowActor {
               "The workflow {} may have left a side effect that was not compensated: {}. Before a fallback, give such a step its own undo. This is logged once for each type",
               self,
               steps);
+      case Action.Notice.FailedAfterPivot(String steps) -> failedAfterPivot(steps);
       case Action.Notice.StartedOver(String successor) ->
           LOG.info("The workflow {} starts over as {}", self, successor);
       case Action.Notice.UndoSkipped(Call undo) ->
@@ -433,6 +434,16 @@ public final class WorkflowActor {
               "The workflow {} is restarted. It was {}", self, PlainText.of(before.toString()));
       case Action.Notice.Forked(String fork, int entry) ->
           LOG.info("The workflow {} is forked as {}, from its entry {}", self, fork, entry);
+    }
+  }
+
+  private void failedAfterPivot(String steps) {
+    BehaviourContext.of(ctx).record(metrics -> metrics.failedAfterPivot(self.type().name()));
+    if (companion.runs.logged.isDue(Action.Notice.FailedAfterPivot.class)) {
+      LOG.warn(
+          "The workflow {} has failed after its point of no return, and {}. Finish or reverse its work by hand, and let the function catch the StepFailedException. This is logged at most once a minute for each type",
+          self,
+          steps);
     }
   }
 }

@@ -175,6 +175,9 @@ public sealed interface Action {
     /// The workflow has ended with failed steps whose `undoneBy` has not run.
     record Uncompensated(String steps) implements Notice {}
 
+    /// The uncaught failure of a step has ended a workflow whose pivot has dropped undos.
+    record FailedAfterPivot(String steps) implements Notice {}
+
     record StartedOver(String successor) implements Notice {}
 
     record Restarted(WorkflowStatus before) implements Notice {}

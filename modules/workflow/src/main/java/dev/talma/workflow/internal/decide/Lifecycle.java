@@ -18,6 +18,7 @@ import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Remains;
 import dev.talma.workflow.internal.model.Ties;
+import dev.talma.workflow.internal.model.Uncompensated;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -161,20 +162,24 @@ final class Lifecycle {
   }
 
   void finish(End reached) {
-    finish(reached, "");
+    finish(reached, Uncompensated.NONE);
   }
 
-  /// @param uncompensated see `Report.Finished`
-  void finish(End reached, String uncompensated) {
-    if (!uncompensated.isEmpty()) {
-      state.emit(new Action.Notice.Uncompensated(uncompensated));
+  /// The detail of a failure belongs to the program, whose callers may compare it with a code such as
+  /// `CARD_DECLINED`. So only the status of a workflow that is done repeats the note for operators.
+  void finish(End reached, Uncompensated left) {
+    if (!left.failedSteps().isEmpty()) {
+      state.emit(new Action.Notice.Uncompensated(left.failedSteps()));
+    }
+    if (!left.beforePivot().isEmpty()) {
+      state.emit(new Action.Notice.FailedAfterPivot(left.beforePivot()));
     }
     if (reached.status().phase() == Phase.DONE && !reached.status().detail().isEmpty()) {
       state.emit(new Action.Notice.UnusedUndos(reached.status().detail()));
     }
     End end =
         explained(reached)
-            .noting(uncompensated)
+            .noting(reached.status().phase() == Phase.DONE ? left.failedSteps() : "")
             .leaving(reached.remains().orElse(Remains.NONE).withPivot(state.history.hasPivot()));
     if (end.result().isEmpty() && state.extras().lineage().fork().isEmpty()) {
       state.change(Recipients::tellingAgain); // the fork of a done workflow has lost its result
@@ -186,6 +191,9 @@ final class Lifecycle {
     state.extras().permit().ifPresent(permit -> state.emit(new Action.ReleasePermit(permit)));
     state.become(new Activity.Ended(end.status()));
     state.change(it -> it.endedAs(end, Optional.of(state.now()).filter(_ -> rules.isNewStore())));
+    if (left.note().isPresent()) {
+      state.changeExtras(it -> it.withUncompensated(left.note()));
+    }
     new Retention(state).begin();
     if (state.extras().lineage().fork().isEmpty()) {
       Inbox.unread(state.history.entries()).forEach(it -> state.emit(new Action.Discard(it)));

@@ -18,6 +18,7 @@ import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.Uncompensated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,10 @@ final class Reports {
         rest(run, pause);
       }
       case Report.Stuck stuck -> stuck(run, stuck);
-      case Report.Finished(End end, Map<String, Lineage.Undone> undone, String uncompensated) -> {
+      case Report.Finished(
+              End end,
+              Map<String, Lineage.Undone> undone,
+              Uncompensated uncompensated) -> {
         function.forgetRun();
         if (!undone.isEmpty()) {
           state.changeExtras(it -> it.withLineage(it.lineage().withUndone(undone)));

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 /// @param child the cancelled child for which the undos wait
 /// @param cancels present if both a caller and the deadline have cancelled the workflow
 /// @param deadlock the advice for a workflow that waits in a deadlock
+/// @param uncompensated tells an operator which side effects an ended workflow may have left
 @KnownAs("dev.talma.workflow.Extras")
 public record Extras(
     Optional<WorkflowStatus> own,
@@ -34,7 +35,8 @@ public record Extras(
     Optional<Permit.Wanted> wanted,
     Optional<Cancels> cancels,
     Optional<String> deadlock,
-    Optional<String> child) {
+    Optional<String> child,
+    Optional<String> uncompensated) {
   public static final Extras NONE =
       new Extras(
           Optional.empty(),
@@ -45,6 +47,7 @@ public record Extras(
           Optional.empty(),
           Optional.empty(),
           Lineage.NONE,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -100,6 +103,10 @@ public record Extras(
     return copy(next -> next.child = value);
   }
 
+  public Extras withUncompensated(Optional<String> value) {
+    return copy(next -> next.uncompensated = value);
+  }
+
   /// {@return these parts, for a function that has gone on}
   public Extras withoutWait() {
     return withTicket(Optional.empty()).withBug(Optional.empty()).withChild(Optional.empty());
@@ -128,7 +135,8 @@ public record Extras(
         next.wanted,
         next.cancels,
         next.deadlock,
-        next.child);
+        next.child,
+        next.uncompensated);
   }
 
   /// The components that a copy can change.
@@ -145,5 +153,6 @@ public record Extras(
     Optional<Cancels> cancels = cancels();
     Optional<String> deadlock = deadlock();
     Optional<String> child = child();
+    Optional<String> uncompensated = uncompensated();
   }
 }

@@ -60,7 +60,6 @@ public sealed interface Report {
   /// The function and its undos have ended.
   ///
   /// @param undone see [Lineage#undone()]
-  /// @param uncompensated names the failed steps whose `undoneBy` has not run; usually empty
-  record Finished(End end, Map<String, Lineage.Undone> undone, String uncompensated)
+  record Finished(End end, Map<String, Lineage.Undone> undone, Uncompensated uncompensated)
       implements Report {}
 }

@@ -8,11 +8,12 @@ import java.util.function.Function;
 public record ServiceRules(
     Optional<LimitUse> limit,
     Optional<Duration> keyLife,
-    Function<? super Exception, Optional<Duration>> retryAfter) {
+    Function<? super Exception, Optional<Duration>> retryAfter,
+    Optional<Duration> undoTimeout) {
   public static final ServiceRules NONE =
-      new ServiceRules(Optional.empty(), Optional.empty(), _ -> Optional.empty());
+      new ServiceRules(Optional.empty(), Optional.empty(), _ -> Optional.empty(), Optional.empty());
 
   public ServiceRules withLimit(Optional<LimitUse> value) {
-    return new ServiceRules(value, keyLife, retryAfter);
+    return new ServiceRules(value, keyLife, retryAfter, undoTimeout);
   }
 }

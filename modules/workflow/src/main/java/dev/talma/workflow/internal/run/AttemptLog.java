@@ -1,11 +1,13 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.spi.PlainText;
 import dev.talma.workflow.internal.decide.KeyLife;
 import dev.talma.workflow.internal.decide.RetryRule;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.StepRules;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,22 +25,27 @@ record AttemptLog(Calls calls, Call call, RetryRule rule, StepRules<?> options) 
       return;
     }
     if (!rule.isStuck(after)) {
+      Cause cause = cause(thrown, LOG.isWarnEnabled());
       LOG.warn(
-          "An attempt of the {} of the workflow {} has failed; {}",
+          "An attempt of the {} of the workflow {} has failed; {}{}",
           call,
           calls.self,
           rule.isExhausted(after) ? "it was the last one" : "it is tried again",
-          thrown);
+          cause.text,
+          cause.trace);
     } else if (after.waitsForHelp()) {
+      Cause cause = cause(thrown, LOG.isErrorEnabled());
       LOG.error(
-          "The workflow {} waits for help at the {}. Nothing is undone. Repair the cause, and retry the workflow{}",
+          "The workflow {} waits for help at the {}. Nothing is undone. Repair the cause, and retry the workflow{}{}",
           calls.self,
           call,
           advice(after),
-          thrown);
+          cause.text,
+          cause.trace);
     } else if (calls.context.runs.showsStuck(!rule.isExhausted(before))) {
+      Cause cause = cause(thrown, LOG.isErrorEnabled());
       LOG.error(
-          "The workflow {} is stuck at the {}, which is tried again each minute. {}",
+          "The workflow {} is stuck at the {}, which is tried again each minute. {}{}",
           calls.self,
           call,
           call.kind() == Kind.UNDO
@@ -46,8 +53,19 @@ record AttemptLog(Calls calls, Call call, RetryRule rule, StepRules<?> options) 
               : calls.isPastPivot
                   ? "It is past its point of no return, so nothing is undone. Repair the cause"
                   : "Nothing is undone. After the time of withKeepTrying, it waits for help",
-          thrown);
+          cause.text,
+          cause.trace);
     }
+  }
+
+  /// An exception in the log: either a text at the end of the line, or a stack trace.
+  private record Cause(String text, @Nullable Throwable trace) {}
+
+  /// In an outage, all workflows fail in the same way, so one stack trace a minute is enough.
+  private Cause cause(Throwable thrown, boolean isLogged) {
+    return isLogged && calls.context.runs.logged.isDue(thrown.getClass())
+        ? new Cause("", thrown)
+        : new Cause(". The cause: " + PlainText.of(thrown.toString()), null);
   }
 
   /// {@return the end of the message for a step that waits only because its type does not keep trying}

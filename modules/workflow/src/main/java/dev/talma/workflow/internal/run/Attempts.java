@@ -6,6 +6,7 @@ import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
 import dev.talma.admission.WorkGate;
 import dev.talma.spi.Tracing.Span;
+import dev.talma.workflow.NothingToUndoException;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepInterceptor;
 import dev.talma.workflow.StepRejectedException;
@@ -64,8 +65,11 @@ final class Attempts<T> {
 
   private Pending pending;
 
-  /// For a tied undo, the key of its step.
-  private Optional<String> stepKey = Optional.empty();
+  /// For a tied undo, the call that it reverses.
+  private Undos.Origin origin = Undos.Origin.NONE;
+
+  /// Whether this undo has ended with a [NothingToUndoException].
+  private boolean hasFoundNothing;
 
   /// Whether no attempt with this key can have begun before the current one.
   private boolean isFirstAttempt;
@@ -103,9 +107,9 @@ final class Attempts<T> {
     calls.attempts = pending.attempts() == RetryRule.FINAL ? 1 : pending.attempts();
   }
 
-  /// {@return these attempts, as those of the undo of the step with a key}
-  Attempts<T> reversing(Optional<String> key) {
-    stepKey = key;
+  /// {@return these attempts, as those of the undo of a step}
+  Attempts<T> reversing(Undos.Origin step) {
+    origin = step;
     return this;
   }
 
@@ -240,7 +244,10 @@ final class Attempts<T> {
             : OuterTransaction.Way.NONE;
     Optional<Encoded> result = attempt(turn, way == OuterTransaction.Way.OWN);
     if (result.isPresent() && way == OuterTransaction.Way.JOINED) {
-      throw storeAfterCommit(result.get());
+      // The exception of an undo without work may have marked the transaction for a rollback.
+      throw hasFoundNothing
+          ? context.commitThen(_ -> context.add(calls.entry(call, result.get())))
+          : storeAfterCommit(result.get());
     }
     return result;
   }
@@ -249,6 +256,7 @@ final class Attempts<T> {
   private Optional<Encoded> attempt(StepTurn turn, boolean isOwn) {
     context.requireRunning();
     long begin = calls.time.nanoTime();
+    Instant begunAt = calls.time.now();
     Object attempt =
         context
             .run
@@ -282,7 +290,7 @@ final class Attempts<T> {
       result =
           ScopedValue.where(
                   RunningAttempt.CURRENT,
-                  new RunningAttempt(calls.self, before, context, attempt, stepKey))
+                  new RunningAttempt(calls.self, before, context, attempt, origin.key()))
               .call(
                   () ->
                       isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before));
@@ -295,8 +303,17 @@ final class Attempts<T> {
     context.release();
     pending = calls.inside.orElseThrow();
     calls.inside = Optional.empty();
-    flow.instruments().end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
+    NothingToUndoException nothing =
+        thrown instanceof NothingToUndoException it && origin.lacksSuccess().getAsBoolean()
+            ? it
+            : null;
+    Throwable failure = nothing == null ? thrown : null;
+    flow.instruments().end(span, isLate.get() ? late() : failure, calls.time.nanoTime() - begin);
     context.requireLive();
+    if (nothing != null) {
+      turn.answered();
+      return foundNothing(nothing, begunAt);
+    }
     if (thrown != null) {
       turn.failed();
       fail(thrown, WorkGate.isOverload(thrown));
@@ -311,6 +328,25 @@ final class Attempts<T> {
     halts.leavesOutcome(before);
     turn.succeeded();
     return Optional.of(encoded);
+  }
+
+  /// {@return the result of an undo that has found no side effect; empty if it has to look again}
+  ///
+  /// For example, a charge times out at 12:00, and its refund finds no payment at 12:01. The bank may
+  /// still book the charge, so only an attempt that begins at 12:10 or later ends the undo. The wait
+  /// is an ordinary pending retry. The bank has answered, so the count of failures begins again.
+  private Optional<Encoded> foundNothing(NothingToUndoException nothing, Instant begunAt) {
+    Instant undoBegan = pending.since().orElse(begunAt);
+    Instant stepEnded = origin.end().get().flatMap(Entry::endTime).orElse(undoBegan);
+    Instant certain = stepEnded.plus(Durations.bounded(nothing.gracePeriod()));
+    if (begunAt.isBefore(certain)) {
+      context.requireRunning();
+      pending = pending.begunAt(undoBegan).failed(failureOf(nothing), 0, Optional.of(certain));
+      return Optional.empty();
+    }
+    hasFoundNothing = true;
+    halts.leavesOutcome(pending);
+    return Optional.of(Encoded.NOTHING);
   }
 
   private Encoded encoded(T result) {

@@ -48,6 +48,7 @@ public final class LocalRuns {
   public final StepSweep steps;
   public final WorkGate gate;
   public final Rejections rejections = new Rejections();
+  public final OncePerMinute logged;
   final Runnable stepBegan;
 
   /// Names this start of the application: see [Pending.Halt].
@@ -87,6 +88,7 @@ public final class LocalRuns {
     this.system = system;
     this.storage = Storage.of(system);
     this.time = system.settings().timeSource();
+    this.logged = new OncePerMinute(time);
     this.hung = new HungSteps(system, type);
     this.steps = new StepSweep(type, system.settings().store().orElseThrow());
 

@@ -203,11 +203,15 @@ final class Parallel {
 
   /// A parallel step that the function has started.
   ///
+  /// @param label the name of the step's end in the journal
   /// @param end empty while the step is open
   /// @param isDiscarded whether the step may have had an effect, although it has failed, or the
   ///   function has cancelled it without using its result
   record Started<T>(
-      Promise<T> promise, Supplier<Optional<Encoded>> end, BooleanSupplier isDiscarded) {}
+      Promise<T> promise,
+      String label,
+      Supplier<Optional<Encoded>> end,
+      BooleanSupplier isDiscarded) {}
 
   /// Says that the call behind a promise has a tied undo.
   void tie(Promise<?> promise, FailedCalls.Tied call) {
@@ -233,6 +237,7 @@ final class Parallel {
     Supplier<Optional<Encoded>> end = () -> context.inbox().end(label);
     return new Started<>(
         task,
+        label,
         end,
         () ->
             end.get().filter(Encoded::mayHaveHadEffect).isPresent()

@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.run;
 import dev.talma.Actor;
 import dev.talma.Context;
 import dev.talma.Mailbox;
+import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
@@ -15,6 +16,7 @@ import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.LimitUse;
 import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.Uncompensated;
 import dev.talma.workflow.internal.type.Codecs;
 import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.Instruments;
@@ -103,7 +105,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
       flow.failed.compensate();
       flow.undos.requireNoneMissed();
       calls.replay.requireEnd();
-      context.uncompensated = flow.undos.named.uncompensated();
+      context.uncompensated = new Uncompensated(flow.undos.named.uncompensated(), "");
       return new End(
               new WorkflowStatus(Phase.DONE, flow.failed.unusedUndos(), Optional.empty()),
               Optional.of(context.converted(() -> codecs.write(type.result(), present(result)))))
@@ -133,7 +135,10 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
               context,
               () -> flow.undos.run(phase, isOwn ? why : Failure.of("Cancelled after " + why)));
       calls.replay.requireEnd();
-      context.uncompensated = flow.undos.named.uncompensated();
+      boolean isUnhandled = phase == Phase.FAILED && cause instanceof StepFailedException;
+      context.uncompensated =
+          new Uncompensated(
+              flow.undos.named.uncompensated(), isUnhandled ? flow.undos.dropped.inWords() : "");
       return end;
     }
   }

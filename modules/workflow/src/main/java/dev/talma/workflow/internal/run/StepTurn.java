@@ -98,6 +98,11 @@ final class StepTurn {
     }
   }
 
+  /// Called when an undo has found nothing. Its service is healthy, so the lane must not narrow.
+  void answered() {
+    lane.end(true);
+  }
+
   /// Called when the attempt has failed, also if its code still runs.
   void failed() {
     lane.end(false);

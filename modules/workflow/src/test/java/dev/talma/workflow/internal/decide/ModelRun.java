@@ -16,6 +16,7 @@ import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.Uncompensated;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,7 +99,7 @@ final class ModelRun implements RunNews.StepCode {
       beginAttempt(pending.orElseThrow().toCall());
     } else if (cancels.isCancelled() || place == world.script.size()) {
       End end = End.without(cancels.isCancelled() ? Phase.CANCELLED : Phase.DONE, "");
-      endWith(new Report.Finished(end, Map.of(), ""));
+      endWith(new Report.Finished(end, Map.of(), Uncompensated.NONE));
     } else if (world.script.get(place).kind() == Kind.ASYNC) {
       add(world.script.get(place));
       openSteps().forEach(it -> codes.put(it, this));
