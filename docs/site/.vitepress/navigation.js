@@ -36,6 +36,7 @@ const PARTS = {
     'An actor with a workflow': 'docs/manual/actor-and-workflow.md',
     'Concurrency and rate limits': 'docs/manual/limits.md',
     'Find workflows': 'docs/manual/find-workflows.md',
+    'Workflow recipes': 'docs/manual/workflow-recipes.md',
   },
   Test: {
     'Test actors': 'docs/manual/testing.md',

@@ -51,11 +51,11 @@ val SHOW: ActorType<Show> =
 data class Order(val show: String, val guest: Guest, val mail: String? = null)
 
 val BOOKING: WorkflowType<Order, Answer> =
-    WorkflowType.of("booking", Order::class.java, Answer::class.java) { order, flow ->
+    WorkflowType.resilient("booking", Order::class.java, Answer::class.java) { order, flow ->
         val answer = flow.ask("reserve", SHOW, order.show, Show.Reserve(order.guest))
         if (order.mail != null) flow.run("mail") { _ -> println("to ${order.mail}: $answer") }
         answer
-    }.strict().withKeepTrying(Duration.ofHours(12))
+    }
 
 fun sales(reports: DataSource) =
     Projection.sql("sales", SHOW, Sold::class.java, reports) { event, connection ->

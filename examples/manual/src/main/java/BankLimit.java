@@ -24,10 +24,7 @@ Integer pay(Integer cents, Workflow flow) {
 }
 
 void main() {
-  var payments =
-      WorkflowType.of("payment", Integer.class, Integer.class, this::pay)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+  var payments = WorkflowType.resilient("payment", Integer.class, Integer.class, this::pay);
   try (var system =
       ActorSystem.create(
           "shop",

@@ -19,9 +19,7 @@ String report(Integer customer, Workflow flow) {
 
 void main() {
   var reports =
-      WorkflowType.of("report", Integer.class, String.class, this::report)
-          .strict()
-          .withMaxRunning(4);
+      WorkflowType.resilient("report", Integer.class, String.class, this::report).withMaxRunning(4);
   var store = Stores.sqlite(Path.of("reports.db"));
   try (var system =
       ActorSystem.create("app", s -> s.withStore(store).withTypes(reports.actors()))) {

@@ -34,10 +34,7 @@ String order(String item, Workflow flow) {
 }
 
 void main() {
-  var orders =
-      WorkflowType.of("order", String.class, String.class, this::order)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+  var orders = WorkflowType.resilient("order", String.class, String.class, this::order);
   var store = Stores.sqlite(Path.of("shop.db"));
   try (var system =
       ActorSystem.create("shop", s -> s.withStore(store).withTypes(stock, orders.actors()))) {

@@ -52,10 +52,8 @@ String bill(String card, Workflow flow) {
 }
 
 final WorkflowType<String, String> bills =
-    WorkflowType.of("bill", String.class, String.class, this::bill)
-        .withMessages(Stopped.class)
-        .withKeepTrying(Duration.ofHours(12))
-        .strict();
+    WorkflowType.resilient("bill", String.class, String.class, this::bill)
+        .withMessages(Stopped.class);
 
 sealed interface Event {}
 

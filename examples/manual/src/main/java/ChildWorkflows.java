@@ -1,5 +1,6 @@
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
+import dev.talma.workflow.NothingToUndoException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
@@ -7,20 +8,25 @@ import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 interface Shop { // your client of the bank and the warehouse
   boolean charge(String key, String customer) throws IOException;
 
-  void refund(String key, String chargeKey) throws IOException, NoSuchPaymentException;
+  Optional<Payment> findPayment(String reference) throws IOException; // sends no idempotency key
+
+  void refund(String key, String payment) throws IOException;
 
   boolean reserve(String key, String customer) throws IOException;
 
-  void release(String key, String reservationKey) throws IOException; // ignores an unknown key
+  boolean wasReserved(String reservationKey) throws IOException; // also true after the release
+
+  void release(String key, String reservationKey) throws IOException;
 
   String ship(String key, String customer) throws IOException;
 }
 
-static final class NoSuchPaymentException extends Exception {}
+record Payment(String id, boolean isRefunded) {}
 
 static final class Orders {
   final WorkflowType<String, String> orders = type("order", this::order);
@@ -33,9 +39,7 @@ static final class Orders {
   }
 
   static WorkflowType<String, String> type(String name, Workflow.Body<String, String> function) {
-    return WorkflowType.of(name, String.class, String.class, function)
-        .strict()
-        .withKeepTrying(Duration.ofHours(12)); // a child does not inherit this
+    return WorkflowType.resilient(name, String.class, String.class, function);
   }
 
   String order(String customer, Workflow flow) {
@@ -57,7 +61,7 @@ static final class Orders {
             throw new StepRejectedException("sold out");
           }
         },
-        StepOptions.undo((key, _) -> shop.release(key, flow.attempt().stepKey())));
+        StepOptions.undo((key, _) -> release(key, flow.attempt().stepKey())));
     return flow.child(shipments, flow.name() + "-parcel", customer, StepOptions.pointOfNoReturn())
         .get();
   }
@@ -79,12 +83,20 @@ static final class Orders {
     return flow.step("ship", String.class, key -> shop.ship(key, customer));
   }
 
-  void refund(String key, String chargeKey) throws IOException {
-    try {
-      shop.refund(key, chargeKey);
-    } catch (NoSuchPaymentException _) {
-      // the charge has not arrived, so there is nothing to refund
+  void refund(String key, String reference) throws IOException {
+    Payment payment =
+        shop.findPayment(reference)
+            .orElseThrow(() -> new NothingToUndoException("no such payment"));
+    if (!payment.isRefunded()) {
+      shop.refund(key, payment.id());
     }
+  }
+
+  void release(String key, String reservationKey) throws IOException {
+    if (!shop.wasReserved(reservationKey)) {
+      throw new NothingToUndoException("no such reservation");
+    }
+    shop.release(key, reservationKey);
   }
 }
 
@@ -96,12 +108,22 @@ static final class SoldOutShop implements Shop {
   }
 
   @Override
-  public void refund(String key, String chargeKey) {
+  public Optional<Payment> findPayment(String reference) {
+    return Optional.of(new Payment("17", false));
+  }
+
+  @Override
+  public void refund(String key, String payment) {
     IO.println("Refunding the charge");
   }
 
   @Override
   public boolean reserve(String key, String customer) {
+    return false;
+  }
+
+  @Override
+  public boolean wasReserved(String reservationKey) {
     return false;
   }
 

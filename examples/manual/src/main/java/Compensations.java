@@ -69,14 +69,8 @@ String payAndShip(String item, Workflow flow) {
 }
 
 void main() throws InterruptedException {
-  var trips =
-      WorkflowType.of("trip", String.class, String.class, this::book)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
-  var orders =
-      WorkflowType.of("order", String.class, String.class, this::payAndShip)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+  var trips = WorkflowType.resilient("trip", String.class, String.class, this::book);
+  var orders = WorkflowType.resilient("order", String.class, String.class, this::payAndShip);
   try (var system =
       ActorSystem.create(
           "shop", s -> s.withStore(new MemoryStore()).withTypes(trips.actors(), orders.actors()))) {

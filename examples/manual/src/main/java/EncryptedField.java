@@ -55,7 +55,7 @@ void main() throws GeneralSecurityException {
   Converters.register(Personal.class, Sealed.class, it -> seal(it), it -> open(it));
   KEYS.put("4711", KeyGenerator.getInstance("AES").generateKey());
 
-  var letters = WorkflowType.of("letter", Personal.class, Personal.class, (to, _) -> to).strict();
+  var letters = WorkflowType.resilient("letter", Personal.class, Personal.class, (to, _) -> to);
   try (var system =
       ActorSystem.create("shop", s -> s.withStore(new MemoryStore()).withTypes(letters.actors()))) {
     var letter = letters.on(system, "1").start(new Personal("4711", Optional.of("Mill Lane")));

@@ -1,5 +1,6 @@
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
+import dev.talma.workflow.NothingToUndoException;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
@@ -9,6 +10,7 @@ import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 // The bank keeps the key of a charge or an authorization as its reference.
 interface Bank {
@@ -21,11 +23,14 @@ interface Bank {
   // Ends an authorization that is still open. It does nothing for any other, and moves no money.
   void release(String key, String authorization) throws IOException;
 
+  // Also finds an authorization. It sends no idempotency key, so the answer is never a cached one.
+  Optional<Payment> findPayment(String reference) throws IOException;
+
   // Also voids an authorization with its capture.
-  void refund(String key, String chargeKey) throws IOException, NoSuchPaymentException;
+  void refund(String key, String payment) throws IOException;
 }
 
-static final class NoSuchPaymentException extends Exception {}
+record Payment(String id, boolean isRefunded) {}
 
 record Card(String token) {}
 
@@ -36,12 +41,20 @@ record Payments(Bank bank) {
     }
   }
 
-  void refund(String key, String chargeKey) throws IOException {
-    try {
-      bank.refund(key, chargeKey);
-    } catch (NoSuchPaymentException _) {
-      // the charge has not arrived, so there is nothing to refund
+  void refund(String key, String reference) throws IOException {
+    Payment payment =
+        bank.findPayment(reference)
+            .orElseThrow(() -> new NothingToUndoException("no such payment"));
+    if (!payment.isRefunded()) {
+      bank.refund(key, payment.id());
     }
+  }
+
+  void release(String key, String authorization) throws IOException {
+    if (bank.findPayment(authorization).isEmpty()) {
+      throw new NothingToUndoException("no such authorization");
+    }
+    bank.release(key, authorization);
   }
 
   String cardOrWallet(String customer, Workflow flow) {
@@ -91,7 +104,7 @@ record Payments(Bank bank) {
               },
               Retry.upTo(2)
                   .thenFail()
-                  .withUndo((key, _) -> bank.release(key, flow.attempt().stepKey())));
+                  .withUndo((key, _) -> release(key, flow.attempt().stepKey())));
       flow.run(
           "capture",
           key -> bank.capture(key, authorization),
@@ -105,22 +118,19 @@ record Payments(Bank bank) {
 }
 
 static WorkflowType<String, String> bookings(Bank bank) {
-  return WorkflowType.of("booking", String.class, String.class, new Payments(bank)::cardOrWallet)
-      .strict()
-      .withKeepTrying(Duration.ofHours(12));
+  return WorkflowType.resilient(
+      "booking", String.class, String.class, new Payments(bank)::cardOrWallet);
 }
 
 static WorkflowType<String, String> cardPayments(Bank bank) {
-  return WorkflowType.of("card-payment", String.class, String.class, new Payments(bank)::anyCard)
-      .withMessages(Card.class)
-      .strict()
-      .withKeepTrying(Duration.ofHours(12));
+  return WorkflowType.resilient(
+          "card-payment", String.class, String.class, new Payments(bank)::anyCard)
+      .withMessages(Card.class);
 }
 
 static WorkflowType<String, String> captures(Bank bank) {
-  return WorkflowType.of("capture", String.class, String.class, new Payments(bank)::captureOrWallet)
-      .strict()
-      .withKeepTrying(Duration.ofHours(12));
+  return WorkflowType.resilient(
+      "capture", String.class, String.class, new Payments(bank)::captureOrWallet);
 }
 
 static final class LossyBank implements Bank {
@@ -148,7 +158,12 @@ static final class LossyBank implements Bank {
   }
 
   @Override
-  public void refund(String key, String chargeKey) {
+  public Optional<Payment> findPayment(String reference) {
+    return Optional.of(new Payment("17", false));
+  }
+
+  @Override
+  public void refund(String key, String payment) {
     IO.println("Refunding");
   }
 }

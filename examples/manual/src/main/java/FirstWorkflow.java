@@ -20,10 +20,7 @@ String signUp(String email, Workflow flow) {
 }
 
 void main() {
-  var signUps =
-      WorkflowType.of("sign-up", String.class, String.class, this::signUp)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+  var signUps = WorkflowType.resilient("sign-up", String.class, String.class, this::signUp);
   var store = Stores.sqlite(Path.of("sign-ups.db"));
   try (var system =
       ActorSystem.create("app", s -> s.withStore(store).withTypes(signUps.actors()))) {

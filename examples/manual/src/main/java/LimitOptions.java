@@ -33,9 +33,7 @@ String importFiles(Job job, Workflow flow) {
 
 void main() throws InterruptedException {
   var imports =
-      WorkflowType.of("import", Job.class, String.class, this::importFiles)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12))
+      WorkflowType.resilient("import", Job.class, String.class, this::importFiles)
           .withLimit(job -> IMPORTS.key(job.tenant()));
   try (var system =
       ActorSystem.create(

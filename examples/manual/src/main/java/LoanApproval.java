@@ -23,10 +23,8 @@ String decide(String customer, Workflow flow) {
 
 void main() {
   var loans =
-      WorkflowType.of("loan", String.class, String.class, this::decide)
-          .withMessages(Approved.class)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+      WorkflowType.resilient("loan", String.class, String.class, this::decide)
+          .withMessages(Approved.class);
   try (var system =
       ActorSystem.create("bank", s -> s.withStore(new MemoryStore()).withTypes(loans.actors()))) {
     var loan = loans.on(system, "4711").start("Ada");

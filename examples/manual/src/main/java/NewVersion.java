@@ -28,10 +28,8 @@ ActorSystem deploy(WorkflowType<String, String> orders) {
 
 void main() throws InterruptedException {
   var v1 =
-      WorkflowType.of("order", String.class, String.class, this::version1)
-          .withMessages(Packed.class)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+      WorkflowType.resilient("order", String.class, String.class, this::version1)
+          .withMessages(Packed.class);
   try (var system = deploy(v1)) {
     var order = v1.on(system, "old").start("old");
     while (order.status().phase() != Phase.WAITING) {
@@ -40,10 +38,8 @@ void main() throws InterruptedException {
   }
 
   var v2 =
-      WorkflowType.of("order", String.class, String.class, this::version2)
-          .withMessages(Packed.class)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+      WorkflowType.resilient("order", String.class, String.class, this::version2)
+          .withMessages(Packed.class);
   try (var system = deploy(v2)) {
     for (String name : List.of("old", "new")) {
       var order = v2.on(system, name).start(name); // does nothing if the order has started

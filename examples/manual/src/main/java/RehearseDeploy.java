@@ -21,7 +21,7 @@ void main() throws InterruptedException {
   Path file = Path.of("checkout.db");
 
   // Production: the old code leaves an open workflow in the database.
-  var old = WorkflowType.of("checkout", String.class, String.class, this::oldCode).strict();
+  var old = WorkflowType.resilient("checkout", String.class, String.class, this::oldCode);
   try (var system =
       ActorSystem.create("shop", s -> s.withStore(Stores.sqlite(file)).withTypes(old.actors()))) {
     var order = old.on(system, "o-17").start("tea");
@@ -31,7 +31,7 @@ void main() throws InterruptedException {
   }
 
   // The pipeline: check the new code against that database.
-  var next = WorkflowType.of("checkout", String.class, String.class, this::newCode).strict();
+  var next = WorkflowType.resilient("checkout", String.class, String.class, this::newCode);
   RehearsalReport report = Rehearsal.of(file, next.actors()).run();
   for (var finding : report.findings()) {
     IO.println(finding.type() + ", " + finding.kind() + ": " + finding.examples());

@@ -40,8 +40,8 @@ interface Reports { // your code
 
 static ActorType<?> report(Reports reports) {
   return Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin")) // each night at 02:30
-      .job("report", (due, ctx) -> reports.write(due))
-      .withRetries(new Retries(720, Backoff.between(Duration.ofSeconds(1), Duration.ofMinutes(1))));
+      .job("report", Duration.ofMinutes(30), (due, ctx) -> reports.write(due))
+      .withRetries(new Retries(20, Backoff.between(Duration.ofSeconds(1), Duration.ofHours(1))));
 }
 
 void main() {

@@ -17,8 +17,7 @@ Receipt checkOut(Order order, Workflow flow) {
 
 void main() throws SQLException, InterruptedException {
   var checkouts =
-      WorkflowType.of("checkout", Order.class, Receipt.class, this::checkOut)
-          .strict()
+      WorkflowType.resilient("checkout", Order.class, Receipt.class, this::checkOut)
           .withMessages(Approved.class)
           .withSqlStart()
           .withSqlMessages(Approved.class);

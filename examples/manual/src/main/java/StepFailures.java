@@ -77,14 +77,9 @@ String pay(Integer cents, Workflow flow) {
 }
 
 void main() throws InterruptedException {
-  var tours =
-      WorkflowType.of("tour", Integer.class, String.class, this::tour)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+  var tours = WorkflowType.resilient("tour", Integer.class, String.class, this::tour);
   var payments =
-      WorkflowType.of("payment", Integer.class, String.class, this::pay)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12))
+      WorkflowType.resilient("payment", Integer.class, String.class, this::pay)
           .withDeadline(Duration.ofDays(3));
   try (var system =
       ActorSystem.create(

@@ -28,10 +28,7 @@ String pay(Integer cents, Workflow flow) {
 }
 
 void main() {
-  var payments =
-      WorkflowType.of("payment", Integer.class, String.class, this::pay)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+  var payments = WorkflowType.resilient("payment", Integer.class, String.class, this::pay);
   try (var system =
       ActorSystem.create(
           "shop", s -> s.withStore(new MemoryStore()).withTypes(payments.actors()))) {

@@ -25,10 +25,7 @@ String book(String city, Workflow flow) {
 }
 
 void main() {
-  var trips =
-      WorkflowType.of("trip", String.class, String.class, this::book)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+  var trips = WorkflowType.resilient("trip", String.class, String.class, this::book);
   try (var system =
       ActorSystem.create("travel", s -> s.withStore(new MemoryStore()).withTypes(trips.actors()))) {
     var trip = trips.on(system, "4711").start("Rome");

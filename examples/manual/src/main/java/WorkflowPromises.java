@@ -45,9 +45,7 @@ String process(Order order, Workflow flow) {
 
 void main() {
   var orders =
-      WorkflowType.of("order", Order.class, String.class, this::process)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12))
+      WorkflowType.resilient("order", Order.class, String.class, this::process)
           .withProgress(Stage.class)
           .withWrapper((order, code) -> ScopedValue.where(TENANT, order.tenant()).run(code));
   try (var system =

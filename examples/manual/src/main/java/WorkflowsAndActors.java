@@ -36,7 +36,7 @@ String checkOut(String customer, Workflow flow) {
 }
 
 final WorkflowType<String, String> checkouts =
-    WorkflowType.of("checkout", String.class, String.class, this::checkOut).strict();
+    WorkflowType.resilient("checkout", String.class, String.class, this::checkOut);
 
 final CountDownLatch ended = new CountDownLatch(1);
 

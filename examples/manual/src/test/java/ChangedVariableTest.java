@@ -27,7 +27,7 @@ class ChangedVariableTest {
   int paidWithCrashes(Workflow.Body<Integer, String> function) {
     var orders =
         TestWorkflows.crashing(
-            WorkflowType.of("order", Integer.class, String.class, function).strict());
+            WorkflowType.resilient("order", Integer.class, String.class, function));
     try (var system =
         TestSystem.create(
             "test",

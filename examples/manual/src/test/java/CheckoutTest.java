@@ -7,7 +7,6 @@ import dev.talma.testkit.Trial;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -19,16 +18,14 @@ class CheckoutTest {
 
   // The code under test: a workflow that charges a card.
   static WorkflowType<Integer, String> checkout(Bank bank) {
-    return WorkflowType.of(
-            "checkout",
-            Integer.class,
-            String.class,
-            (cents, flow) -> {
-              flow.run("charge", key -> bank.charge(key, cents));
-              return "paid";
-            })
-        .strict()
-        .withKeepTrying(Duration.ofHours(12));
+    return WorkflowType.resilient(
+        "checkout",
+        Integer.class,
+        String.class,
+        (cents, flow) -> {
+          flow.run("charge", key -> bank.charge(key, cents));
+          return "paid";
+        });
   }
 
   // Like the real bank, the fake charges once for each idempotency key.

@@ -34,10 +34,8 @@ class TripTest {
   }
 
   final WorkflowType<String, String> trips =
-      WorkflowType.of("trip", String.class, String.class, this::trip)
-          .withMessages(Approved.class)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12));
+      WorkflowType.resilient("trip", String.class, String.class, this::trip)
+          .withMessages(Approved.class);
 
   // A fake hotel. Like the real one, it makes one booking for each idempotency key.
   final Map<String, String> bookings = new ConcurrentHashMap<>();
@@ -106,7 +104,7 @@ class TripTest {
 
   @Test
   void crashesRevealTheMistake(TestSystem system) {
-    var type = WorkflowType.of("total", String.class, Integer.class, this::wrongTotal).strict();
+    var type = WorkflowType.resilient("total", String.class, Integer.class, this::wrongTotal);
     var total = TestWorkflows.crashing(type).on(system, "4711").start("Oslo");
     assertEquals(0, TestWorkflows.finish(system, total)); // 60 without the crashes
   }

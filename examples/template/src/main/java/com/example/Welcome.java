@@ -8,9 +8,7 @@ import java.time.Duration;
 /// A workflow: it calls other services, and goes on after a crash.
 final class Welcome {
   static final WorkflowType<String, Done> TYPE =
-      WorkflowType.of("welcome", String.class, Done.class, Welcome::welcome)
-          .strict()
-          .withKeepTrying(Duration.ofHours(12)); // outlasts an outage of the mail service
+      WorkflowType.resilient("welcome", String.class, Done.class, Welcome::welcome);
 
   private Welcome() {}
 

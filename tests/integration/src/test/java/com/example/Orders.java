@@ -12,9 +12,7 @@ import java.time.Duration;
 /// The workflow of the tutorial. A folder stands for the service of a warehouse.
 record Orders(Path warehouse) {
   WorkflowType<String, Done> type() {
-    return WorkflowType.of("order", String.class, Done.class, this::order)
-        .strict()
-        .withKeepTrying(Duration.ofHours(12));
+    return WorkflowType.resilient("order", String.class, Done.class, this::order);
   }
 
   private Done order(String item, Workflow flow) {

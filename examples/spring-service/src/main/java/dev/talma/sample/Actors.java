@@ -24,8 +24,7 @@ class Actors {
 
   @Bean
   WorkflowType<Order, String> order() {
-    return WorkflowType.of("order", Order.class, String.class, Order::ship)
-        .strict()
+    return WorkflowType.resilient("order", Order.class, String.class, Order::ship)
         .withIndex(Order.CUSTOMER);
   }
 

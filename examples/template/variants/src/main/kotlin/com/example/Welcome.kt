@@ -9,9 +9,7 @@ import kotlinx.coroutines.runBlocking
 
 /** A workflow: it calls other services, and goes on after a crash. */
 val WELCOME: WorkflowType<String, Done> =
-    WorkflowType.of("welcome", String::class.java, Done::class.java, ::welcome)
-        .strict()
-        .withKeepTrying(Duration.ofHours(12)) // outlasts an outage of the mail service
+    WorkflowType.resilient("welcome", String::class.java, Done::class.java, ::welcome)
 
 private fun welcome(address: String, flow: Workflow): Done {
     flow.run("greeting") { key -> runBlocking { mail(address, "Welcome", key) } }

@@ -22,13 +22,11 @@ class Shop {
 
   @Bean
   WorkflowType<String, Done> checkout(ActorRefs<Order> orders) {
-    return WorkflowType.of(
-            "checkout",
-            String.class,
-            Done.class,
-            (item, flow) ->
-                flow.ask("confirm", orders.type(), flow.name(), new Order.Confirm(item)))
-        .strict();
+    return WorkflowType.resilient(
+        "checkout",
+        String.class,
+        Done.class,
+        (item, flow) -> flow.ask("confirm", orders.type(), flow.name(), new Order.Confirm(item)));
   }
 
   @Bean

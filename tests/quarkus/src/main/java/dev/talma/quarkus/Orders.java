@@ -18,7 +18,7 @@ class Orders {
   @Inject DataSource source;
 
   private final WorkflowType<String, String> type =
-      WorkflowType.of("order", String.class, String.class, this::ship).strict();
+      WorkflowType.resilient("order", String.class, String.class, this::ship);
 
   WorkflowType<String, String> type() {
     return type;

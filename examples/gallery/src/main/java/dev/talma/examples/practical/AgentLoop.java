@@ -77,12 +77,10 @@ final class AgentLoop {
             : Path.of(System.getProperty("java.io.tmpdir"), "talma-agent.db");
     try (var model = new StandInModel()) {
       var type =
-          WorkflowType.of(
+          WorkflowType.resilient(
                   "agent", String.class, String.class, (task, flow) -> agent(model, task, flow))
               .withMessages(Approved.class)
-              .withProgress(Stage.class)
-              .strict()
-              .withKeepTrying(Duration.ofHours(12));
+              .withProgress(Stage.class);
       try (var system =
           ActorSystem.create(
               "travel",

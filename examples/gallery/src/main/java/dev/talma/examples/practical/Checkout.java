@@ -2,9 +2,12 @@ package dev.talma.examples.practical;
 
 import dev.talma.ActorSystem;
 import dev.talma.store.Stores;
+import dev.talma.workflow.NothingToUndoException;
+import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
@@ -22,17 +25,22 @@ final class Checkout {
     /// {@return the id of the payment; empty if the card was declined}
     Optional<String> charge(String key, Order order) throws IOException, InterruptedException;
 
-    void refund(String key, String chargeKey)
-        throws IOException, InterruptedException, NoSuchPaymentException;
+    /// {@return a booked payment} Sends no idempotency key, so the answer is never a cached one.
+    ///
+    /// @param reference the id of the payment, or the key of its charge
+    Optional<Payment> findPayment(String reference) throws IOException, InterruptedException;
 
-    String ship(String key, String payment) throws IOException, InterruptedException;
+    void refund(String key, String payment) throws IOException, InterruptedException;
+
+    /// {@return the id of the parcel; empty if the carrier has rejected the address}
+    Optional<String> ship(String key, String payment) throws IOException, InterruptedException;
+
+    Optional<String> findParcel(String payment) throws IOException, InterruptedException;
 
     void mail(String key, String parcel) throws IOException, InterruptedException;
   }
 
-  static final class NoSuchPaymentException extends Exception {
-    private static final long serialVersionUID = 1L;
-  }
+  record Payment(String id, boolean isRefunded) {}
 
   private final Shop shop;
 
@@ -50,24 +58,44 @@ final class Checkout {
                     .orElseThrow(() -> new StepRejectedException("card declined")),
             StepOptions.undo((key, _) -> refund(key, flow.attempt().stepKey())));
     flow.sleep("time to cancel", Duration.ofSeconds(1)); // or days: it holds no thread
-    flow.pivot("shipping"); // from here on, no refund: a failing step is reported and retried
-    String parcel = flow.step("ship", String.class, key -> shop.ship(key, payment));
+    flow.pivot("shipping"); // from here on, no cancellation and no undo
+    String parcel = ship(payment, flow);
     flow.run("mail", key -> shop.mail(key, parcel));
     return parcel;
   }
 
-  void refund(String key, String chargeKey) throws Exception {
+  void refund(String key, String reference) throws Exception {
+    Payment payment =
+        shop.findPayment(reference)
+            .orElseThrow(() -> new NothingToUndoException("no such payment"));
+    if (!payment.isRefunded()) {
+      shop.refund(key, payment.id());
+    }
+  }
+
+  String ship(String payment, Workflow flow) {
     try {
-      shop.refund(key, chargeKey);
-    } catch (NoSuchPaymentException _) {
-      // the charge has not arrived, so there is nothing to refund
+      return flow.step(
+          "ship",
+          String.class,
+          key ->
+              shop.ship(key, payment)
+                  .orElseThrow(() -> new StepRejectedException("no such address")));
+    } catch (StepFailedException rejected) {
+      flow.sleep("late parcel", Duration.ofMinutes(10)); // an earlier attempt may have shipped
+      String parcel =
+          flow.step("find parcel", String.class, _ -> shop.findParcel(payment).orElse(""));
+      if (parcel.isEmpty()) {
+        flow.run("refund", key -> refund(key, payment));
+        throw new WorkflowFailedException(rejected.reason());
+      }
+      return parcel;
     }
   }
 
   static WorkflowType<Order, String> type(Shop shop) {
-    return WorkflowType.of("checkout", Order.class, String.class, new Checkout(shop)::checkout)
-        .strict()
-        .withKeepTrying(Duration.ofHours(12));
+    return WorkflowType.resilient(
+        "checkout", Order.class, String.class, new Checkout(shop)::checkout);
   }
 
   /// Finishes the order that the last run has left, or begins a new one.

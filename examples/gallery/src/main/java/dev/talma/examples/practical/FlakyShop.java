@@ -15,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,6 +32,9 @@ final class FlakyShop implements Checkout.Shop, AutoCloseable {
 
   /// The calls that have taken effect, each as its path and key. The file has the same lines.
   private final List<String> served = new ArrayList<>();
+
+  /// The ids that this process has answered, by the path and the body of their requests.
+  private final Map<String, String> answers = new HashMap<>();
 
   private final Set<String> refused = new HashSet<>();
 
@@ -53,18 +58,29 @@ final class FlakyShop implements Checkout.Shop, AutoCloseable {
   }
 
   @Override
-  public void refund(String key, String chargeKey)
-      throws IOException, InterruptedException, Checkout.NoSuchPaymentException {
-    var response = post("/refund", key, chargeKey);
-    if (response.statusCode() == 404) {
-      throw new Checkout.NoSuchPaymentException();
-    }
-    String _ = bodyOf(response);
+  public synchronized Optional<Checkout.Payment> findPayment(String reference) {
+    return served.stream()
+        .filter(call -> call.equals("/charge " + reference) || idOf(call).equals(reference))
+        .findFirst()
+        .map(this::idOf)
+        .map(id -> new Checkout.Payment(id, answers.containsKey("/refund " + id)));
   }
 
   @Override
-  public String ship(String key, String payment) throws IOException, InterruptedException {
-    return bodyOf(post("/ship", key, payment));
+  public void refund(String key, String payment) throws IOException, InterruptedException {
+    String _ = bodyOf(post("/refund", key, payment));
+  }
+
+  @Override
+  public Optional<String> ship(String key, String payment)
+      throws IOException, InterruptedException {
+    var response = post("/ship", key, payment);
+    return response.statusCode() == 422 ? Optional.empty() : Optional.of(bodyOf(response));
+  }
+
+  @Override
+  public synchronized Optional<String> findParcel(String payment) {
+    return Optional.ofNullable(answers.get("/ship " + payment));
   }
 
   @Override
@@ -93,6 +109,10 @@ final class FlakyShop implements Checkout.Shop, AutoCloseable {
     return served.stream().filter(call -> call.startsWith("/mail ")).count();
   }
 
+  private String idOf(String call) {
+    return call.substring(1, call.indexOf(' ')) + "-" + served.indexOf(call);
+  }
+
   private synchronized void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
@@ -112,7 +132,9 @@ final class FlakyShop implements Checkout.Shop, AutoCloseable {
           afterShipping.run();
         }
       }
-      byte[] answer = (path.substring(1) + "-" + served.indexOf(call)).getBytes(UTF_8);
+      answers.put(
+          path + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8), idOf(call));
+      byte[] answer = idOf(call).getBytes(UTF_8);
       exchange.sendResponseHeaders(200, answer.length);
       exchange.getResponseBody().write(answer);
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BadDayTest {
   static Stream<Arguments> table() {
     return Stream.of(Program.values())
-        .filter(it -> it != Program.CHECKOUT_OF_RELEASE_6)
+        .filter(it -> !it.isControl())
         .flatMap(
             program ->
                 Stream.of(Event.values())
@@ -58,6 +58,28 @@ class BadDayTest {
   void checkoutOfRelease6PassesOnAGoodDay(Event event) throws ReflectiveOperationException {
     try (var day = new Day(Program.CHECKOUT_OF_RELEASE_6, event)) {
       day.run();
+    }
+  }
+
+  @Tag("WF-39")
+  @ParameterizedTest
+  @EnumSource(names = {"REFUND_WITHOUT_WAIT", "REFUND_WITHOUT_LOOK_UP"})
+  void hastyRefundLeavesACancelledOrderPaid(Program program) throws ReflectiveOperationException {
+    try (var day = new Day(program, Event.CANCELLATION_AT_SLOW_BANK)) {
+      String verdict = assertThrows(AssertionError.class, day::run).toString();
+      assertTrue(verdict.contains(" is CANCELLED") && verdict.contains("[PAID]"), verdict);
+    }
+  }
+
+  @Tag("WF-39")
+  @ParameterizedTest
+  @EnumSource(names = {"CHECKOUT", "SECOND_CARD"})
+  void judgeNoticesThatHalfOfTheCancellationsAreIgnored(Program program)
+      throws ReflectiveOperationException {
+    try (var day = new Day(program, Event.CANCELLATION_IN_OUTAGE)) {
+      day.losesCancellation = customer -> customer % 2 == 0;
+      String verdict = assertThrows(AssertionError.class, day::run).toString();
+      assertTrue(verdict.contains("has cancelled in time"), verdict);
     }
   }
 }

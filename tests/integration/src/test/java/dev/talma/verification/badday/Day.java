@@ -1,6 +1,7 @@
 package dev.talma.verification.badday;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
@@ -20,9 +21,12 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /// Runs a program for 100 customers through an event, without an operator, and judges the result by
 /// the records of the [Services]. The cron job runs through the event in each of many nights instead.
@@ -45,12 +49,18 @@ final class Day implements AutoCloseable {
   /// The customers whose second try is a new workflow.
   private final Set<Integer> reordered = new HashSet<>();
 
+  /// When the customers have cancelled.
+  private final Map<Integer, Instant> cancellations = new HashMap<>();
+
+  /// Stands for a bug that ignores the cancellations of some customers, which the judge has to notice.
+  IntPredicate losesCancellation = _ -> false;
+
   private TestSystem system;
 
   Day(Program program, Event event) throws ReflectiveOperationException {
     this.program = program;
     this.event = event;
-    services = new Services(event == Event.DECLINE);
+    services = new Services(event);
     network = new Network(program, event);
     types = program.load(new Source(services, network));
     system = open();
@@ -96,7 +106,7 @@ final class Day implements AutoCloseable {
     if (event == Event.DECLINE) {
       assertEquals(0, services.unknownRefunds(), "refunds of declined cards");
     } else if (event != Event.NONE && event != Event.CANCELLATION) {
-      assertTrue(network.hits.get() > 0, "the event has hit no call");
+      assertTrue(network.hits.get() + services.rejections() > 0, "the event has hit no call");
     }
   }
 
@@ -115,7 +125,7 @@ final class Day implements AutoCloseable {
     }
     beginEvent();
     pass(TICK);
-    pass(event.length.plus(RECOVERY));
+    pass(event.length.plus(program.lagAfter(event)).plus(RECOVERY));
     assertEquals(program.effects(), services.standing(customer(night)), "night " + night);
     assertEquals(List.of(), services.standing(customer(night + 1)), "a second report");
     requireHealth();
@@ -142,7 +152,7 @@ final class Day implements AutoCloseable {
     for (int tick = 0; tick < TICKS + span; tick++) {
       if (tick == TICKS / 2) {
         beginEvent();
-        end = time.now().plus(event.length).plus(RECOVERY);
+        end = time.now().plus(event.length).plus(program.lagAfter(event)).plus(RECOVERY);
       }
       for (int i = 0; i < RUNS; i++) {
         int arrival = event == Event.BURST_AT_POOL ? TICKS / 2 : i % TICKS;
@@ -156,7 +166,7 @@ final class Day implements AutoCloseable {
         pass(TICK.multipliedBy(batch));
       }
     }
-    if (event == Event.DECLINE) {
+    if (event.declines()) {
       pass(Duration.ofMinutes(2));
       tryAgain();
     }
@@ -229,6 +239,10 @@ final class Day implements AutoCloseable {
   }
 
   private void cancel(int number) {
+    cancellations.put(number, time.now());
+    if (losesCancellation.test(number)) {
+      return;
+    }
     try {
       order(number).cancel();
     } catch (IllegalStateException tooLate) {
@@ -258,9 +272,14 @@ final class Day implements AutoCloseable {
         if (event.cancels() && phase == Phase.CANCELLED) {
           cancelled++;
         } else {
+          assertFalse(
+              hasCancelledInTime(i), customer(i) + " has cancelled in time, but is " + status);
           boolean isSoldOut =
               program == Program.PARENT_WITH_CHILDREN && Services.isSoldOut(customer(i));
-          assertEquals(isSoldOut ? Phase.FAILED : served, phase, customer(i) + " is " + status);
+          assertEquals(
+              isSoldOut || event == Event.REJECTED_PARCEL ? Phase.FAILED : served,
+              phase,
+              customer(i) + " is " + status);
         }
       }
       assertEquals(
@@ -281,6 +300,12 @@ final class Day implements AutoCloseable {
       }
     }
     requireHealth();
+  }
+
+  private boolean hasCancelledInTime(int number) {
+    return cancellations
+        .getOrDefault(number, Instant.MAX)
+        .isBefore(network.commitments.getOrDefault(customer(number), Instant.MAX));
   }
 
   /// The health is `UP` if there is no problem.

@@ -7,19 +7,28 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /// The way to the [Services], on which the event happens. A slow answer takes a second.
 ///
 /// *Threading*: any thread.
 final class Network {
   private static final int POOL = 8;
+  private static final Set<String> BOOKINGS =
+      Set.of("charge", "authorize", "capture", "confirm", "reserve");
 
   /// How many calls the event has hit.
   final AtomicInteger hits = new AtomicInteger();
 
+  /// For each customer, the time from which a cancellation may be too late.
+  final Map<String, Instant> commitments = new ConcurrentHashMap<>();
+
+  private final Program program;
   private final Event event;
   private final Duration clientTimeout;
   private final int slowEvery;
@@ -33,6 +42,7 @@ final class Network {
   private volatile Optional<TestSystem> client = Optional.empty();
 
   Network(Program program, Event event) {
+    this.program = program;
     this.event = event;
     // Talma ends a step that hangs. A handler relies on the timeout of its client.
     clientTimeout = program.isWorkflow() ? Duration.ofDays(1) : Duration.ofMinutes(1);
@@ -68,9 +78,12 @@ final class Network {
     return now.isBefore(lastAnswer);
   }
 
-  /// @param request is the same for each repeat of a call
-  <T> T send(String request, Callable<T> call) throws Exception {
+  /// @param key is the same for each repeat of a call
+  <T> T send(String request, Object key, Supplier<String> customer, Callable<T> call)
+      throws Exception {
     TestSystem system = client.orElseThrow(() -> new IOException("no network"));
+    Instant sent = system.time().now();
+    boolean isAnswered = false;
     Event now = system.time().now().isBefore(end) ? event : Event.NONE;
     try {
       if (open.incrementAndGet() > POOL && event == Event.BURST_AT_POOL) {
@@ -83,6 +96,13 @@ final class Network {
           pause(system, clientTimeout);
           throw timeout;
         }
+        case SLOW_BANK, CANCELLATION_AT_SLOW_BANK -> {
+          if (BOOKINGS.contains(request)) {
+            var _ = system.time().schedule(Duration.ofMinutes(2), new FutureTask<>(call));
+            pause(system, Duration.ofSeconds(10));
+            throw hit("no answer yet");
+          }
+        }
         default -> {}
       }
       T answer = call.call();
@@ -91,11 +111,15 @@ final class Network {
         pause(system, Duration.ofSeconds(1));
       }
       boolean isLossy = now == Event.LOST_ANSWERS || now == Event.CANCELLATION_WITH_LOST_ANSWERS;
-      if (client.isEmpty() || (isLossy && losesAnswer(request))) {
+      if (client.isEmpty() || (isLossy && losesAnswer(request + key))) {
         throw hit("connection reset");
       }
+      isAnswered = true;
       return answer;
     } finally {
+      if (program.commitsWith(request, isAnswered)) {
+        commitments.putIfAbsent(customer.get(), sent);
+      }
       lastCall = system.time().now();
       open.decrementAndGet();
     }

@@ -1,5 +1,6 @@
 package dev.talma.verification.badday;
 
+import dev.talma.workflow.NothingToUndoException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
@@ -19,8 +20,10 @@ enum Program {
   PARENT_WITH_CHILDREN("PAID RESERVED SHIPPED"),
   CRON_JOB("WRITTEN"),
   REMINDERS("MAILED"),
-  /// The control, which the judge has to reject.
-  CHECKOUT_OF_RELEASE_6("MAILED PAID SHIPPED");
+  // The controls, which the judge has to reject.
+  CHECKOUT_OF_RELEASE_6("MAILED PAID SHIPPED"),
+  REFUND_WITHOUT_WAIT("PAID"),
+  REFUND_WITHOUT_LOOK_UP("PAID");
 
   private static final String README = "dev.talma.examples.practical.Checkout";
 
@@ -38,10 +41,52 @@ enum Program {
     return this != CRON_JOB && this != REMINDERS;
   }
 
+  boolean isControl() {
+    return compareTo(CHECKOUT_OF_RELEASE_6) >= 0;
+  }
+
+  /// Whether a cancellation may be too late once a request has begun. Only a pivot lets a request
+  /// without an answer have that effect.
+  boolean commitsWith(String request, boolean isAnswered) {
+    return request.equals("ship")
+        || (isAnswered
+            && switch (this) {
+              case PAYMENT_GUIDE -> request.equals("confirm");
+              case FALLBACK_AFTER_CAPTURE -> request.equals("capture") || request.equals("charge");
+              case SECOND_CARD -> request.equals("charge");
+              case PARENT_WITH_CHILDREN -> request.equals("reserve");
+              default -> false;
+            });
+  }
+
+  /// {@return the longest wait that the manual announces after an event}
+  Duration lagAfter(Event event) {
+    if (this == CRON_JOB) { // the longest delay between two attempts, with its jitter
+      return event.length.toHours() > 0 ? Duration.ofMinutes(72) : Duration.ZERO;
+    }
+    // An order that is sold out after a failed attempt looks for its reservation again.
+    boolean undoesFailedStep = (fallsBack() || this == PARENT_WITH_CHILDREN) && event != Event.NONE;
+    boolean looksAgain = undoesFailedStep || event.cancels() || event.rejectsParcels();
+    return looksAgain && this != PAYMENT_GUIDE ? Duration.ofMinutes(10) : Duration.ZERO;
+  }
+
+  private boolean fallsBack() {
+    return this == FALLBACK || this == FALLBACK_AFTER_CAPTURE;
+  }
+
   boolean meets(Event event) {
+    if (event == Event.SLOW_BANK) {
+      return fallsBack(); // for the others, it is like lost answers, unless the customer cancels
+    }
+    if (event.rejectsParcels()) {
+      return this == CHECKOUT;
+    }
+    if (event == Event.DECLINE_AFTER_LOST_ANSWER && this == PAYMENT_GUIDE) {
+      return false; // it reads the state of its payment, and not the answer
+    }
     return isWorkflow()
         || !(event.cancels()
-            || event == Event.DECLINE
+            || event.declines()
             || (this == CRON_JOB && event == Event.BURST_AT_POOL));
   }
 
@@ -67,6 +112,8 @@ enum Program {
       case CRON_JOB -> List.of(source.call("RepeatingReminders", "report"));
       case REMINDERS -> List.of(source.call("TrialReminder", "trials"));
       case CHECKOUT_OF_RELEASE_6 -> List.of(oldCheckout(source.client(OldShop.class)));
+      case REFUND_WITHOUT_WAIT, REFUND_WITHOUT_LOOK_UP ->
+          List.of(hastyPayment(source.client(OldShop.class)));
     };
   }
 
@@ -82,6 +129,8 @@ enum Program {
 
   interface OldShop {
     Optional<String> charge(String key, String order) throws IOException;
+
+    void refund(String key, String chargeKey) throws IOException, Services.UnknownPaymentException;
 
     void refundOrder(String key, String order) throws IOException;
 
@@ -108,5 +157,27 @@ enum Program {
           return parcel;
         };
     return WorkflowType.of("checkout", String.class, String.class, checkout).strict();
+  }
+
+  private WorkflowType<String, String> hastyPayment(OldShop shop) {
+    return WorkflowType.resilient(
+        "payment",
+        String.class,
+        String.class,
+        (order, flow) -> {
+          Workflow.Undo<Object> refund =
+              (key, _) -> {
+                try {
+                  shop.refund(key, flow.attempt().stepKey());
+                } catch (Services.UnknownPaymentException _) {
+                  if (this == REFUND_WITHOUT_LOOK_UP) {
+                    throw new NothingToUndoException("no such payment");
+                  }
+                }
+              };
+          flow.run("charge", key -> shop.charge(key, order), StepOptions.undo(refund));
+          flow.sleep("time to cancel", Duration.ofMinutes(1));
+          return "paid";
+        });
   }
 }

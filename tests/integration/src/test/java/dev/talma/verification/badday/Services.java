@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// A bank, a warehouse, a carrier, a mail service and an archive. They honour keys, reject the refund
-/// of an unknown payment, and share no code with Talma. [Source] calls them by their methods' names.
+/// of an unknown payment, and cache that answer under its key. They share no code with Talma. [Source]
+/// calls them by their methods' names.
 ///
 /// *Threading*: any thread.
 final class Services {
@@ -21,20 +22,28 @@ final class Services {
     private static final long serialVersionUID = 1L;
   }
 
+  record Payment(String id, boolean isRefunded) {}
+
   private record Effect(String customer, String state) {}
 
   private final Map<String, Effect> byKey = new HashMap<>();
   private final Set<String> declined = new HashSet<>();
   private final Set<String> refundKeys = new HashSet<>();
-  private final boolean declinesFirstCard;
-  private int unknownRefunds;
+  private final Set<String> cached404s = new HashSet<>();
 
-  Services(boolean declinesFirstCard) {
-    this.declinesFirstCard = declinesFirstCard;
+  /// For each customer, the key whose first answer was lost.
+  private final Map<String, String> lostKeys = new HashMap<>();
+
+  private final Event event;
+  private int unknownRefunds;
+  private int rejections;
+
+  Services(Event event) {
+    this.event = event;
   }
 
   /// @param subject names a customer, or is the key of an earlier call
-  private String customerOf(Object subject) {
+  synchronized String customerOf(Object subject) {
     var name = CUSTOMER.matcher(subject.toString());
     return name.find()
         ? name.group()
@@ -52,9 +61,28 @@ final class Services {
   }
 
   private boolean decide(String payment, String accepted) {
-    boolean isDeclined = declinesFirstCard && declined.add(customerOf(payment));
+    boolean isDeclined = event == Event.DECLINE && declined.add(customerOf(payment));
     change(payment, "NEW", isDeclined ? "DECLINED" : accepted);
-    return !state(payment).equals("DECLINED");
+    return !state(payment).equals("DECLINED")
+        && !(event == Event.DECLINE_AFTER_LOST_ANSWER && rejectsRepeat(payment));
+  }
+
+  /// Loses the first answer for a customer. {@return whether a request repeats the key of that answer}
+  private boolean rejectsRepeat(String key) {
+    String lost = lostKeys.putIfAbsent(customerOf(key), key);
+    if (lost == null) {
+      throw new IllegalStateException("the answer is lost");
+    }
+    rejections += lost.equals(key) ? 1 : 0;
+    return lost.equals(key);
+  }
+
+  synchronized Optional<Payment> findPayment(String reference) {
+    if (!byKey.containsKey(reference) || state(reference).equals("DECLINED")) {
+      unknownRefunds++;
+      return Optional.empty();
+    }
+    return Optional.of(new Payment(reference, state(reference).equals("REFUNDED")));
   }
 
   synchronized Optional<String> charge(String key, Object order) {
@@ -86,8 +114,8 @@ final class Services {
   }
 
   synchronized void refund(String key, String payment) throws UnknownPaymentException {
-    if (!byKey.containsKey(payment) || state(payment).equals("DECLINED")) {
-      unknownRefunds++;
+    if (cached404s.contains(key) || findPayment(payment).isEmpty()) {
+      cached404s.add(key);
       throw new UnknownPaymentException();
     }
     if (refundKeys.add(key)) {
@@ -118,13 +146,27 @@ final class Services {
     return isSoldOut(customer) ? Optional.empty() : Optional.of(add(key, customer, "RESERVED"));
   }
 
+  synchronized boolean wasReserved(String reservation) {
+    return byKey.containsKey(reservation);
+  }
+
   synchronized void release(String key, String reservation) {
     change(reservation, "RESERVED", "CANCELLED");
     change(reservation, "AUTHORIZED", "CANCELLED");
   }
 
-  synchronized String ship(String key, String subject) {
-    return add(key, subject, "SHIPPED");
+  synchronized Optional<String> ship(String key, String subject) {
+    if (event == Event.REJECTED_PARCEL) {
+      rejections++;
+      return Optional.empty();
+    }
+    String parcel = add(key, subject, "SHIPPED");
+    return event.rejectsParcels() && rejectsRepeat(parcel) ? Optional.empty() : Optional.of(parcel);
+  }
+
+  synchronized Optional<String> findParcel(String payment) {
+    var shipped = new Effect(customerOf(payment), "SHIPPED");
+    return byKey.keySet().stream().filter(it -> shipped.equals(byKey.get(it))).findAny();
   }
 
   synchronized void mail(String key, String text) {
@@ -148,5 +190,9 @@ final class Services {
 
   synchronized int unknownRefunds() {
     return unknownRefunds;
+  }
+
+  synchronized int rejections() {
+    return rejections;
   }
 }

@@ -45,7 +45,11 @@ record Source(Services services, Network network) {
             service.getClassLoader(),
             new Class<?>[] {service},
             (_, called, arguments) ->
-                network.send(called.getName() + arguments[0], () -> serve(called, arguments))));
+                network.send(
+                    called.getName(),
+                    arguments[0],
+                    () -> services.customerOf(arguments[1]),
+                    () -> serve(called, arguments))));
   }
 
   /// {@return the answer, or throws the error, in the classes of the program}
@@ -58,12 +62,21 @@ record Source(Services services, Network network) {
       if (wanted == boolean.class && answer instanceof Optional<?> accepted) {
         return accepted.isPresent();
       }
+      if (wanted == String.class && answer instanceof Optional<?> accepted) {
+        return accepted.orElseThrow();
+      }
+      if (answer instanceof Optional<?> found
+          && found.orElse(null) instanceof Services.Payment(String id, boolean isRefunded)) {
+        return Optional.of(
+            create(
+                called.getDeclaringClass().getNestHost().getName() + "$Payment", id, isRefunded));
+      }
       return wanted.isEnum() ? field(wanted, answer.toString()) : answer;
     } catch (InvocationTargetException failure) {
       for (Class<?> declared : called.getExceptionTypes()) {
-        if (failure.getCause() instanceof Services.UnknownPaymentException
-            && declared.getSimpleName().equals("NoSuchPaymentException")) {
-          throw (Exception) create(declared.getName());
+        if (failure.getCause() instanceof Services.UnknownPaymentException unknown
+            && declared.isInstance(unknown)) {
+          throw unknown;
         }
       }
       throw new IOException("400", failure);

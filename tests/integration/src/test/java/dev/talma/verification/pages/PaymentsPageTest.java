@@ -68,11 +68,9 @@ class PaymentsPageTest {
               e -> e instanceof BusyException busy ? Optional.of(busy.pause) : Optional.empty());
 
   static WorkflowType<Long, String> payments(Provider provider) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
             "payment", Long.class, String.class, (cents, flow) -> pay(provider, cents, flow))
-        .withMessages(Changed.class)
-        .strict()
-        .withKeepTrying(Duration.ofHours(12));
+        .withMessages(Changed.class);
   }
 
   static String pay(Provider provider, long cents, Workflow flow) {
