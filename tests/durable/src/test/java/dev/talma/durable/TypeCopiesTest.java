@@ -12,6 +12,7 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -126,5 +127,21 @@ class TypeCopiesTest {
           system.actor(WALLET.durable(), "bob").ask(new Add(1));
         });
     assertEquals(warnings, log.all("runs without durable()").size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true, 1", "false, false, 0", "true, true, 0", "true, false, 1"})
+  @Tag("N-14")
+  void lostStrictnessIsReportedOnce(boolean inCluster, boolean registersStrict, int warnings) {
+    var lax = WorkflowType.of("order", String.class, String.class, (item, _) -> item);
+    var called = registersStrict ? lax : lax.strict();
+    run(
+        inCluster,
+        (registersStrict ? lax.strict() : lax).actors(),
+        system -> {
+          called.on(system, "1").start("tea");
+          called.on(system, "2").start("tea");
+        });
+    assertEquals(warnings, log.all("order runs without strict()").size());
   }
 }

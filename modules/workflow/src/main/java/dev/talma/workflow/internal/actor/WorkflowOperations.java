@@ -64,6 +64,11 @@ public record WorkflowOperations(
   }
 
   @Override
+  public boolean isStrict() {
+    return definition.get().isStrict();
+  }
+
+  @Override
   public List<Index<?>> indexes() {
     return List.copyOf(definition.get().indexes());
   }
