@@ -12,8 +12,7 @@ record Order(String customer, String item) {}
 final Index<Order> byCustomer = Index.of("customer", Order.class, it -> Set.of(it.customer()));
 
 final WorkflowType<Order, String> orders =
-    WorkflowType.of("order", Order.class, String.class, (order, _) -> "sent " + order.item())
-        .strict()
+    WorkflowType.resilient("order", Order.class, String.class, (order, _) -> "sent " + order.item())
         .withIndex(byCustomer);
 
 void main() {

@@ -49,8 +49,7 @@ final class CrashHistory {
   private volatile boolean wasDelayed;
 
   // What the current run has completed, each up to GOOD_RUN. As bytes, the counts fit into the
-  // padding
-  // of this object.
+  // padding of this object.
   private byte asks;
   private byte storedMessages;
   private byte allMessages;

@@ -253,7 +253,7 @@ class ArchitectureTest {
   @Test
   void dispatchAndMailboxShowOnlyTheirInterfaces() {
     assertEquals(
-        Set.of("Dispatcher", "RetryQueue", "Task", "Worker"),
+        Set.of("Dispatcher", "RetryQueue", "Task", "TimeSlice", "Worker"),
         publicTypes("dev.talma.internal.dispatch"));
     assertEquals(
         Set.of("BoundedInbox", "Entry", "Inbox"), publicTypes("dev.talma.internal.mailbox"));
