@@ -34,6 +34,16 @@
       <artifactId>talma-workflow</artifactId>
       <version>${talma.version}</version>
     </dependency>
+    <dependency> <!-- GenServer, Supervisor, Registry, Task -->
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-otp</artifactId>
+      <version>${talma.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-cluster</artifactId>
+      <version>${talma.version}</version>
+    </dependency>
     <dependency> <!-- prints the log -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>

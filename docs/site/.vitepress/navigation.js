@@ -2,7 +2,8 @@ import { PAGES } from './repository.js'
 
 const PARTS = {
   Start: {
-    Tutorial: 'docs/manual/tutorial.md',
+    'First actors': 'docs/manual/first-actors.md',
+    'A durable shop': 'docs/manual/tutorial.md',
     Concepts: 'docs/manual/concepts.md',
     'Spring Boot': 'docs/manual/spring-boot.md',
     Quarkus: 'docs/manual/quarkus.md',
@@ -180,7 +181,7 @@ function entries(group) {
 export const sidebar = entries(PARTS)
 
 export const nav = [
-  { text: 'Manual', link: '/manual/tutorial' },
+  { text: 'Manual', link: '/manual/first-actors' },
   { text: 'Reference', link: '/reference/' },
   { text: 'Contributors', link: '/contributors/architecture' },
   { text: 'Javadoc', link: '/api/index.html', target: '_self' },
@@ -194,7 +195,7 @@ export const home = {
     text: 'Actors and durable workflows for Java',
     tagline: 'State without locks, and methods that resume after a crash, on the PostgreSQL that you already have.',
     actions: [
-      { text: 'Get started', link: '/manual/tutorial' },
+      { text: 'Get started', link: '/manual/first-actors' },
       { text: 'Concepts', link: '/manual/concepts', theme: 'alt' },
       { text: 'Coming from Akka', link: '/reference/coming-from/akka', theme: 'alt' },
     ],

@@ -43,6 +43,8 @@ dependencies {
     testImplementation("dev.talma:talma-spring-boot-starter-test")
 #end
 #if plain
+    implementation("dev.talma:talma-otp") // GenServer, Supervisor, Registry, Task
+    implementation("dev.talma:talma-cluster")
     runtimeOnly("ch.qos.logback:logback-classic:@logback.version@") // prints the log
     testImplementation("dev.talma:talma-testkit-junit")
     testImplementation("org.junit.jupiter:junit-jupiter:@junit.version@")

@@ -9,7 +9,7 @@ const README = join(ROOT, 'README.md')
 export default {
   watch: [README],
   async load() {
-    const [actor] = readFileSync(README, 'utf8').match(/Actor<Visit> counter\(\) \{[^]*?\n\}/)
+    const [actor] = readFileSync(README, 'utf8').match(/Actor<Counter> counter\(\) \{[^]*?\n\}/)
     const markdown = await createMarkdownRenderer(ROOT)
     return markdown.render(`\`\`\`java\n${actor.replace(/ *\/\/.*/g, '')}\n\`\`\``, { path: README })
   },

@@ -15,6 +15,8 @@ module dev.talma.examples {
   requires static org.jspecify;
 
   // gives Talma access to the records that it stores, or sends to other nodes
+  opens dev.talma.examples.basics to
+      dev.talma.codec;
   opens dev.talma.examples.distributed to
       dev.talma.codec;
   opens dev.talma.examples.patterns to

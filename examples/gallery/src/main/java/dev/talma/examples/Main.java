@@ -13,6 +13,7 @@ final class Main {
   static final List<Example> EXAMPLES =
       List.of(
           new Example("quickstart", "basics.Quickstart", "an actor that counts"),
+          new Example("tour", "basics.Tour", "[STEP...]: the further steps of the README"),
           new Example("ping-pong", "basics.PingPong", "two actors that play to each other"),
           new Example("ask-pattern", "basics.AskPattern", "all ways to ask, all ways to fail"),
           new Example("parent-child", "basics.ParentChild", "children, restarts, ordered stop"),

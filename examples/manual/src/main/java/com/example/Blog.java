@@ -1,0 +1,41 @@
+package com.example;
+
+import dev.talma.ActorType;
+import dev.talma.TalmaException;
+import dev.talma.cluster.Cluster;
+import java.time.Duration;
+
+final class Blog {
+  static final ActorType<Post> POST =
+      ActorType.of(
+              "post",
+              Post.class,
+              name -> Post.actor(likes -> IO.println(name + " lives here, with " + likes)))
+          .withState(Integer.class);
+
+  static void main(String[] args) {
+    int port = Integer.parseInt(args[0]);
+    String seeds = "127.0.0.1:8001,127.0.0.1:8002,127.0.0.1:8003";
+    try (var node =
+        Cluster.join(
+            c ->
+                c.withNode("blog-" + port)
+                    .withBind("127.0.0.1", port)
+                    .withSeeds(seeds)
+                    .withTypes(POST))) {
+      IO.println("Process " + ProcessHandle.current().pid() + ": type a post's name, or quit");
+      for (String name = IO.readln(); name != null && !name.equals("quit"); name = IO.readln()) {
+        try {
+          var post = node.actor(POST, name);
+          post.send(new Post.Like());
+          IO.println(
+              "Likes of " + name + ": " + post.ask(new Post.Count(), Duration.ofSeconds(30)));
+        } catch (TalmaException | IllegalArgumentException failure) {
+          IO.println("Failed: " + failure.getMessage());
+        }
+      }
+    }
+  }
+
+  private Blog() {}
+}

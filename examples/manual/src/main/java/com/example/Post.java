@@ -1,0 +1,39 @@
+package com.example;
+
+import dev.talma.Actor;
+import dev.talma.Request;
+import dev.talma.Restart;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+sealed interface Post {
+  record Like() implements Post {}
+
+  record Count() implements Post, Request<Post, Integer> {}
+
+  record Refresh() implements Post {}
+
+  static Actor<Post> actor(Consumer<Integer> screen) {
+    return (mailbox, ctx) -> {
+      int likes = ctx.saved(Integer.class).orElse(0);
+      var display = ctx.spawn("display", display(screen).supervised(Restart.always()));
+      for (Post message : mailbox) {
+        switch (message) {
+          case Like _ -> {
+            likes++;
+            ctx.save(likes);
+            if (!ctx.timers().isActive("refresh")) {
+              ctx.timers().start("refresh", new Refresh(), Duration.ofSeconds(1));
+            }
+          }
+          case Count count -> ctx.reply(count, likes);
+          case Refresh _ -> display.send(likes);
+        }
+      }
+    };
+  }
+
+  static Actor<Integer> display(Consumer<Integer> screen) {
+    return (mailbox, _) -> mailbox.forEach(screen);
+  }
+}
