@@ -46,6 +46,9 @@ public final class AskWait implements Stay {
 
   private boolean hasStayed;
 
+  /// Whether the actor is handling a timer that has overtaken the messages which a close holds back.
+  private boolean hasTimerOvertaken;
+
   /// The work that was open at the limit; null before.
   private @Nullable Cut cut;
 
@@ -88,11 +91,17 @@ public final class AskWait implements Stay {
   }
 
   /// {@return the life of an actor that ends now} An end that the move has not caused calls the move
-  /// off: a session that logs out must not start again on its new node.
+  /// off: a session that logs out must not start again on its new node. But a cart that ends
+  /// because a close has held its items back still moves.
   @SuppressWarnings("ReferenceEquality") // a linked actor can end with an equal reason
   static Life atEnd(ActorRuntime<?> cell, Life life, ExitReason reason) {
     Handoff move = life.move();
-    if (move == null || of(cell) == null || reason == move.reason() || Passivation.hasEnded(cell)) {
+    AskWait wait = of(cell);
+    if (move == null
+        || wait == null
+        || wait.hasTimerOvertaken
+        || reason == move.reason()
+        || Passivation.hasEnded(cell)) {
       return life;
     }
     boolean isOwnEnd =
@@ -111,11 +120,14 @@ public final class AskWait implements Stay {
   /// comes again after the messages that were [held back][HeldBack]}
   static boolean postpones(ActorRuntime<?> cell, Envelope envelope) {
     AskWait wait = of(cell);
-    if (wait == null || !isDueTimer(envelope) || !wait.delaysTimer()) {
+    if (wait == null || wait.heldBack.takeReleased(envelope) || !isDueTimer(envelope)) {
       return false;
     }
-    wait.heldBack.keep(envelope);
-    return true;
+    boolean waits = wait.delaysTimer() || (cell.current == null && wait.heldBack.hasReleased());
+    if (waits) {
+      wait.heldBack.keep(envelope);
+    }
+    return waits;
   }
 
   private static boolean isDueTimer(Envelope envelope) {
@@ -133,6 +145,7 @@ public final class AskWait implements Stay {
   }
 
   private boolean delaysTimer() {
+    hasTimerOvertaken |= cell.current == null && hasLimit() && heldBack.hasMessages();
     if (cell.current != null || hasLimit() || !heldBack.delaysTimer(begin)) {
       return false;
     }
@@ -185,6 +198,7 @@ public final class AskWait implements Stay {
 
   /// Called between two messages. {@return whether the actor has to stay for now}
   boolean holds() {
+    hasTimerOvertaken = false;
     heldBack.releaseTimers(cell);
     ActorResources has = cell.resourcesIfAny();
     if (has == null || !has.awaitsOutcome() || !awaitLease(has) || isOver) {

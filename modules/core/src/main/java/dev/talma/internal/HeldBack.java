@@ -3,8 +3,10 @@ package dev.talma.internal;
 import dev.talma.remote.Stay;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the timers of an actor that [stays][AskWait] from overtaking the messages that its new node
@@ -21,6 +23,9 @@ final class HeldBack {
   private boolean fetchesAll;
 
   private final List<Envelope> timers = new ArrayList<>(0);
+
+  /// The timers that are back in the mailbox. Later timers have to go behind them.
+  private final Set<Envelope> released = new HashSet<>();
 
   /// The `System.nanoTime()` at which the first timer had to wait.
   private OptionalLong firstDue = OptionalLong.empty();
@@ -70,7 +75,18 @@ final class HeldBack {
   /// Puts the messages of the timers at the end of the mailbox, unless they still have to wait.
   void releaseTimers(ActorRuntime<?> cell) {
     while (!timers.isEmpty() && !timersWait()) {
-      cell.deliver(timers.removeFirst());
+      Envelope timer = timers.removeFirst();
+      released.add(timer);
+      cell.deliver(timer);
     }
+  }
+
+  /// {@return whether this is the message of a timer that has waited already}
+  boolean takeReleased(Envelope envelope) {
+    return hasReleased() && released.remove(envelope);
+  }
+
+  boolean hasReleased() {
+    return !released.isEmpty();
   }
 }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -184,21 +185,37 @@ class StaysTest {
     assertEquals(numbers, seen);
   }
 
+  private final CompletableFuture<ActorRef<Message>> device = new CompletableFuture<>();
+
+  /// The messages of an asked actor are never held back, so its echoes show whether the others are.
+  private final ActorType<Message> archive =
+      BusyPatterns.service(
+          "archive",
+          (message, ctx) -> {
+            if (message instanceof Read read) {
+              var _ = patterns.answer.thenAccept(ctx.deferReply(read)::reply);
+            } else {
+              device.join().send(message);
+            }
+          });
+
+  private void watchUntilAReadingIsHeldBack() {
+    device.join().send(new Event("watch"));
+    Await.until(
+        "a reading is held back",
+        PATIENCE,
+        () -> {
+          seen.clear();
+          device.join().send(new Event("reading"));
+          cluster.caller().actor(archive, "1").send(new Event("echo"));
+          Await.until("the echo", PATIENCE, () -> seen.contains("echo"));
+          return !seen.contains("reading");
+        });
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"timer", "reminder", "receive"})
   void dueTimerComesAfterTheMessagesThatWereHeldBack(String kind) {
-    var device = new CompletableFuture<ActorRef<Message>>();
-    // The messages of an asked actor are never held back, so they show whether the others are.
-    var archive =
-        BusyPatterns.service(
-            "archive",
-            (message, ctx) -> {
-              if (message instanceof Read read) {
-                var _ = patterns.answer.thenAccept(ctx.deferReply(read)::reply);
-              } else {
-                device.join().send(message);
-              }
-            });
     BusyPatterns.Rule rule =
         (event, ctx) -> {
           if (event.equals("begin") || event.equals("watch")) {
@@ -216,17 +233,7 @@ class StaysTest {
     var type = kind.equals("reminder") ? plain.durable() : plain;
     start(30, type, archive);
     device.complete(staying(type, 1).getFirst());
-    device.join().send(new Event("watch"));
-    Await.until(
-        "a reading is held back",
-        PATIENCE,
-        () -> {
-          seen.clear();
-          device.join().send(new Event("reading"));
-          cluster.caller().actor(archive, "1").send(new Event("echo"));
-          Await.until("the echo", PATIENCE, () -> seen.contains("echo"));
-          return !seen.contains("reading");
-        });
+    watchUntilAReadingIsHeldBack();
 
     cluster.time.advance(SILENCE);
 
@@ -235,6 +242,77 @@ class StaysTest {
     if (!kind.equals("receive")) { // the reading has ended that receive
       Await.until("the timer", PATIENCE, () -> seen.contains("due"));
     }
+  }
+
+  /// The second timer is in the mailbox before the first one returns to it.
+  @Test
+  void timersKeepTheirOrder() {
+    var type =
+        patterns.type(
+            "device",
+            _ -> {},
+            (event, ctx) -> {
+              switch (event) {
+                case "begin" -> ask(ctx, archive, "done");
+                case "watch" -> {
+                  ask(ctx, archive, "done");
+                  ctx.timers().start("open", new Event("open"), SILENCE);
+                }
+                case "slow" -> {
+                  ctx.timers().start("close", new Event("close"), Duration.ofMillis(1));
+                  cluster.time.advance(Duration.ofMillis(1));
+                  new CompletableFuture<>().completeOnTimeout("", 300, TimeUnit.MILLISECONDS).get();
+                }
+                default -> seen.add(event);
+              }
+            });
+    start(30, type, archive);
+    device.complete(staying(type, 1).getFirst());
+    watchUntilAReadingIsHeldBack();
+    device.join().send(new Event("slow"));
+
+    cluster.time.advance(SILENCE);
+
+    Await.until("both timers", PATIENCE, () -> seen.size() == 4);
+    assertEquals(List.of("echo", "reading", "open", "close"), seen);
+  }
+
+  @Test
+  void actorThatEndsBecauseACloseHoldsItsMessagesBackStillMoves() {
+    var restored = new CompletableFuture<String>();
+    var type =
+        patterns.type(
+            "device",
+            ctx ->
+                ctx.onRestore(
+                    String.class,
+                    state -> {
+                      restored.complete(state);
+                      return state;
+                    }),
+            (event, ctx) -> {
+              switch (event) {
+                case "begin" -> ask(ctx, archive, "done");
+                case "watch" -> {
+                  ask(ctx, archive, "done");
+                  ctx.schedule(new Event("idle"), SILENCE);
+                }
+                case "idle" -> ctx.stopNow();
+                default -> seen.add(event);
+              }
+            });
+    start(30, type, archive);
+    device.complete(staying(type, 1).getFirst());
+    Cluster old = cluster.oldest();
+    var left = CompletableFuture.runAsync(() -> cluster.leave(old), Thread::startVirtualThread);
+    watchUntilAReadingIsHeldBack();
+
+    cluster.time.advance(SILENCE);
+
+    Await.until("the move", PATIENCE, restored::isDone);
+    assertEquals("idle", restored.join());
+    patterns.answer.complete("paid");
+    left.join();
   }
 
   /// No message is fetched for an actor in the middle of a message, so a detour would never end.
