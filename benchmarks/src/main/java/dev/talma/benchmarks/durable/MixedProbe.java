@@ -87,8 +87,11 @@ public final class MixedProbe {
         service.beginWork();
         long[] busy = times(call.getValue(), ROUND);
         busyUntil = System.nanoTime();
-        nanos += busyUntil - begin;
-        pieces += PIECES.sum();
+        if (call.getKey().equals("ask")
+            || call.getKey().equals("timer")) { // all systems have these
+          nanos += busyUntil - begin;
+          pieces += PIECES.sum();
+        }
         print(round, call.getKey() + "-idle", idle[idle.length / 2] / 1e6);
         print(round, call.getKey() + "-median", busy[busy.length / 2] / 1e6);
         print(round, call.getKey() + "-slow", busy[busy.length * 99 / 100] / 1e6);

@@ -17,7 +17,9 @@ import dev.talma.streams.TopicType;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A node that works through one backlog of each kind, and does other work beside each. It prints
@@ -85,6 +87,7 @@ final class BusyNode {
                     .withTypes(importers, orders.actors(), news.actors())
                     .withSystem(s -> s.withStore(new MemoryStore()).withAskTimeout(PATIENCE)));
     otherWork(node, "first");
+    IO.println("> reports: " + (medianDelayOfReports(node) < 500 * CARRIERS ? "fair" : "starved"));
     Lease lease = node.lock("all the time", PATIENCE).orElseThrow();
     for (Kind kind : Kind.values()) {
       var before = new AtomicInteger(1);
@@ -98,9 +101,35 @@ final class BusyNode {
       for (int i = 0; i < 3; i++) {
         otherWork(node, kind + "-" + i);
       }
+      int rest = left.get();
+      Await.until("the backlog continues", PATIENCE, () -> left.get() <= Math.max(0, rest - 2_000));
       boolean isFair = left.getAndSet(0) > 0 && node.isReady() && lease.isHeld();
       IO.println("> " + kind + (isFair ? ": fair" : ": starved"));
     }
+  }
+
+  /// An importer reports to an idle handler. {@return the median number of messages that the busy actors
+  /// have handled before a report has arrived}
+  private int medianDelayOfReports(ActorSystem node) {
+    List<Integer> delays = new CopyOnWriteArrayList<>();
+    var sent = new AtomicInteger();
+    ActorRef<Integer> display =
+        node.spawn(Actor.handler(() -> (then, _) -> delays.add(then - left.get())));
+    Handler<Piece> importer =
+        (piece, ctx) -> {
+          if (sent.get() == delays.size()) {
+            sent.incrementAndGet();
+            display.send(left.get());
+          }
+          worker.handle(piece, ctx);
+        };
+    left.set(BACKLOG);
+    for (int i = 0; i < 4 * CARRIERS; i++) {
+      node.spawn(actor(false, i == 0 ? importer : worker)).send(PIECE);
+    }
+    Await.until("the reports", PATIENCE, () -> delays.size() > 100 || left.get() <= 0);
+    List<Integer> sorted = delays.stream().sorted().toList();
+    return left.getAndSet(0) > 0 ? sorted.get(sorted.size() / 2) : BACKLOG;
   }
 
   private void work(Runnable next) {

@@ -71,7 +71,9 @@ class CarriersTest {
     try (var output = node.inputReader()) {
       List<String> lines = output.readAllLines();
       assertEquals(
-          Stream.of(BusyNode.Kind.values()).map(it -> "> " + it + ": fair").toList(),
+          Stream.concat(Stream.of("reports"), Stream.of(BusyNode.Kind.values()).map(Enum::name))
+              .map(it -> "> " + it + ": fair")
+              .toList(),
           lines.stream().filter(it -> it.startsWith("> ")).toList(),
           () -> String.join("\n", lines));
     } finally {

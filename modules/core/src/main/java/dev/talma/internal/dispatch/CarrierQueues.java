@@ -50,6 +50,17 @@ final class CarrierQueues {
     return known == null || known.hasQueuedSubmissions() || known.getQueuedTaskCount() > 0;
   }
 
+  /// {@return about how many virtual threads wait for each carrier; at least 1}
+  long threadsPerCarrier() {
+    ForkJoinPool known = pool;
+    return known == null
+        ? 1
+        : Math.max(
+            1,
+            (known.getQueuedSubmissionCount() + known.getQueuedTaskCount())
+                / known.getParallelism());
+  }
+
   /// Lets the outsiders run when the calling virtual thread next yields or parks.
   void admitOutsiders() {
     StackReserve.require(2);

@@ -7,11 +7,13 @@ package dev.talma.internal.dispatch;
 ///
 /// *Threading*: only the thread that handles the messages.
 public final class TimeSlice {
-  private static final long NANOS = 100_000;
+  private static final long MIN_NANOS = 100_000;
+  private static final long MAX_NANOS = 1_000_000;
   private static final int MAX_STRIDE = 64;
 
   private long begin = System.nanoTime();
   private long lastReading = begin;
+  private long length = MIN_NANOS;
   private int stride = 1;
   private int left = 1;
 
@@ -25,28 +27,43 @@ public final class TimeSlice {
 
   private boolean isOverNow() {
     long now = System.nanoTime();
-    stride = now - lastReading < NANOS / 4 ? Math.min(2 * stride, MAX_STRIDE) : 1;
+    stride = now - lastReading < MIN_NANOS / 4 ? Math.min(2 * stride, MAX_STRIDE) : 1;
     left = stride;
     lastReading = now;
-    if (now - begin < NANOS) {
+    if (now - begin < length) {
       return false;
     }
-    begin = now;
+    restart(now);
     return true;
   }
 
   void restart(long now) {
     begin = now;
     lastReading = now;
+    length = MIN_NANOS;
   }
 
   /// Counts a message of a loop. At the end of the slice, lets the waiting virtual threads run.
   public void afterMessageOfLoop() {
-    CarrierQueues queues = Dispatcher.SHARED.carriers.queues;
-    if (isOverAfterMessage() && queues.haveThreads()) {
-      queues.admitOutsiders();
-      Thread.yield();
-      restart(System.nanoTime());
+    if (isOverAfterMessage()) {
+      boolean _ = yieldTo(Dispatcher.SHARED.carriers.queues);
     }
+  }
+
+  /// Lets the waiting virtual threads run. {@return false if there are none}
+  ///
+  /// Beside threads that compute for 1 ms each, a short slice would leave an actor almost no time. So
+  /// the next slice is half of their average turn. Among busy actors alone, it shrinks to the minimum.
+  boolean yieldTo(CarrierQueues queues) {
+    if (!queues.haveThreads()) {
+      return false;
+    }
+    long others = queues.threadsPerCarrier();
+    long away = System.nanoTime();
+    queues.admitOutsiders();
+    Thread.yield();
+    restart(System.nanoTime());
+    length = Math.clamp((begin - away) / others / 2, MIN_NANOS, MAX_NANOS);
+    return true;
   }
 }

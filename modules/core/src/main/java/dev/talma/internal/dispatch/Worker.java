@@ -228,12 +228,9 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
     Dispatcher.shareCarrier();
     if (isSliceOver) {
       isSliceOver = false;
-      nextRuns = MAX_NEXT;
       servesGlobal = !servesGlobal;
-      if (mayYield() && dispatcher.carriers.queues.haveThreads()) {
-        dispatcher.carriers.queues.admitOutsiders();
-        Thread.yield();
-        beginSlice();
+      if (mayYield() && slice.yieldTo(dispatcher.carriers.queues)) {
+        runsSince = System.nanoTime();
       }
     } else if (turns >= YIELD_EVERY) {
       turns = 0;
