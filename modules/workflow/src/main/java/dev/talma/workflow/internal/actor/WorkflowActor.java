@@ -441,7 +441,7 @@ public final class WorkflowActor {
     BehaviourContext.of(ctx).record(metrics -> metrics.failedAfterPivot(self.type().name()));
     if (companion.runs.logged.isDue(Action.Notice.FailedAfterPivot.class)) {
       LOG.warn(
-          "The workflow {} has failed after its point of no return, and {}. Finish or reverse its work by hand, and let the function catch the StepFailedException. This is logged at most once a minute for each type",
+          "The workflow {} has failed after its point of no return, and {}. Unless a later step has reversed that work, finish or reverse it by hand, and let the function catch the StepFailedException. This is logged at most once a minute for each type",
           self,
           steps);
     }

@@ -191,7 +191,7 @@ final class Lifecycle {
     state.extras().permit().ifPresent(permit -> state.emit(new Action.ReleasePermit(permit)));
     state.become(new Activity.Ended(end.status()));
     state.change(it -> it.endedAs(end, Optional.of(state.now()).filter(_ -> rules.isNewStore())));
-    if (left.note().isPresent()) {
+    if (!left.note().equals(state.extras().uncompensated())) {
       state.changeExtras(it -> it.withUncompensated(left.note()));
     }
     new Retention(state).begin();
