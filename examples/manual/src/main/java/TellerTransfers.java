@@ -35,8 +35,8 @@ Actor<Transfer> teller() {
         // An invalid name throws here, before any money has moved.
         ActorRef<Add> from = ctx.system().actor(accounts, transfer.from());
         ActorRef<Add> to = ctx.system().actor(accounts, transfer.to());
-        from.askOnce("debit " + transfer.id(), new Add(-transfer.cents()), timeout);
-        to.askOnce("credit " + transfer.id(), new Add(transfer.cents()), timeout);
+        from.askOnce("from " + transfer.id(), new Add(-transfer.cents()), timeout);
+        to.askOnce("into " + transfer.id(), new Add(transfer.cents()), timeout);
         ctx.reply(transfer);
       };
   return Actor.handler(Transfer.class, () -> handler)

@@ -33,6 +33,7 @@ public sealed interface Supervision permits Restart, Supervision.Plain, Supervis
   ///
   /// A durable [Handler] restarts instead, with its stored state and its waiting messages, because
   /// Talma cannot reset its fields. It waits for [Backoff#standard()], which a run of ten messages resets.
+  /// After a crash at an ask or a plain send, one completed message is enough.
   static Supervision resume() {
     return Plain.RESUME;
   }

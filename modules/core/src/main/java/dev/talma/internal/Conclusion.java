@@ -202,7 +202,7 @@ final class Conclusion {
     if (cell.crashes == null) {
       cell.crashes = new CrashHistory();
     }
-    cell.crashes.resetAfterGoodMessages();
+    cell.crashes.resetAfterGoodMessages(cell.current);
     return restarted(cell, Restart.always(), reason, cause);
   }
 

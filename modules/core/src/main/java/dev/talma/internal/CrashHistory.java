@@ -118,9 +118,13 @@ final class CrashHistory {
     }
   }
 
-  /// Resets the back-off of an actor that restarts only because it cannot resume.
-  void resetAfterGoodMessages() {
-    if (allMessages >= GOOD_RUN) {
+  /// Resets the back-off of an actor that restarts only because it cannot resume. Talma never repeats
+  /// an ask or a plain send, so after a crash at one of these, one good message is enough.
+  ///
+  /// @param failed the message at which the actor has crashed
+  void resetAfterGoodMessages(@Nullable Envelope failed) {
+    boolean isOfCaller = failed != null && failed.isCounted() && !(failed instanceof Delivered);
+    if (allMessages >= (isOfCaller ? 1 : GOOD_RUN)) {
       inARow = 0;
     }
   }

@@ -111,7 +111,10 @@ class BadMessagesTest {
     "always, 10, askOnce, askOnce, false",
     "always, 20, send, ask, true",
     "resume, 10, send, send, false",
-    "resume, 9, send, send, true",
+    "resume, 1, send, send, false",
+    "resume, 1, ask, ask, false",
+    "resume, 0, ask, ask, true",
+    "resume, 9, ask, stored, true",
     "resume, 10, ask, stored, false"
   })
   @Tag("S-7")

@@ -5,7 +5,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class SessionManager {
   }
 
   static final ActorType<User> USER =
-      ActorType.of("user", User.class, () -> user().supervised(Restart.always()))
+      ActorType.of("user", User.class, () -> user().supervised(Supervision.resume()))
           .withState(Sessions.class)
           .durable();
 
