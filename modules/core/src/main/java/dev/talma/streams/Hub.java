@@ -2,11 +2,14 @@ package dev.talma.streams;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
+import dev.talma.ActorStoppingException;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
+import dev.talma.SendInterruptedException;
 import dev.talma.TalmaException;
+import dev.talma.internal.LeaseGate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,14 +98,16 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
     }
   }
 
-  /// Sends an event to a subscriber, and never waits. {@return false if the subscriber has not got
-  /// the event}
+  /// Sends an event to a subscriber, and waits only for the lease of the node. {@return false if
+  /// the subscriber has not got the event}
   private boolean pass(E event, ActorRef<E> to, Member member, Context<?> ctx) {
     if (to.isEnding()) {
       return true; // a `Left` follows
     }
     try {
-      return to.trySend(event);
+      return LeaseGate.trySendWithLease(to, event);
+    } catch (ActorStoppingException | SendInterruptedException killed) {
+      throw killed; // the actor ends, too, so the stream subscribes again
     } catch (TalmaException refused) { // the event cannot be sent to the node of the subscriber
       LOG.warn("{} cannot send an event to {}, and ends its subscription", ctx.self(), to, refused);
       member.end.fail(refused);

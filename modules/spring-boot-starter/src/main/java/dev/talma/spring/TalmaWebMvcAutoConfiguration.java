@@ -1,8 +1,10 @@
 package dev.talma.spring;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
@@ -10,12 +12,18 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(WebMvcConfigurer.class)
+@EnableConfigurationProperties(StreamProperties.class)
 public final class TalmaWebMvcAutoConfiguration {
   TalmaWebMvcAutoConfiguration() {}
 
   @Bean
   AskExceptionResolver talmaExceptionResolver() {
     return new AskExceptionResolver();
+  }
+
+  @Bean
+  static ReturnedStreams talmaReturnedStreams(BeanFactory beans) {
+    return new ReturnedStreams(beans);
   }
 
   @Bean
