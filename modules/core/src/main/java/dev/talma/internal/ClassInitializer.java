@@ -117,6 +117,7 @@ final class ClassInitializer implements Runnable {
       internal.named.AlwaysRunning
       internal.named.Eviction
       internal.observe.LogContext
+      internal.observe.OpenStreams
       internal.observe.ProblemBoard
       internal.observe.RejectedCommits
       internal.observe.RuntimeLog

@@ -18,6 +18,7 @@ import dev.talma.internal.observe.Events;
 import dev.talma.internal.observe.Listeners;
 import dev.talma.internal.observe.LogContext;
 import dev.talma.internal.observe.Observations;
+import dev.talma.internal.observe.OpenStreams;
 import dev.talma.internal.observe.OverloadReport;
 import dev.talma.internal.observe.ProblemBoard;
 import dev.talma.internal.observe.RuntimeLog;
@@ -367,6 +368,10 @@ public final class LocalSystem implements ActorSystem {
     }
     if (envelope.message instanceof WakeUp) {
       return; // nothing is lost: the next search for due actors sends it again
+    }
+    if ((reason == DeadLetter.Reason.NO_PROCESS || reason == DeadLetter.Reason.STOPPED)
+        && OpenStreams.isFollower(target)) {
+      return; // an event for a reader that has left, such as a closed browser tab
     }
     StackReserve.require(2);
     systemCounters.dead(reason);

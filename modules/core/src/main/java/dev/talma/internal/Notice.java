@@ -1,8 +1,10 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
+import dev.talma.Context;
 import dev.talma.internal.observe.Events;
 import dev.talma.spi.Tracing.Trace;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A message that the runtime creates for a signal, a timer or an event. The counters ignore a
@@ -28,6 +30,22 @@ public class Notice extends Envelope {
   @Override
   public boolean isExempt() {
     return true;
+  }
+
+  /// {@return what any thread can call to give a message to the current run of an actor}
+  ///
+  /// @param isCurrent asked when the actor takes the message; false drops the message
+  public static Runnable prepare(Context<?> ctx, Object message, BooleanSupplier isCurrent) {
+    ActorRuntime<?> receiver = ActorRuntime.of(ctx);
+    int run = receiver.restarts();
+    return () ->
+        receiver.deliver(
+            new Notice(message, null, Trace.NONE) {
+              @Override
+              boolean isWanted() {
+                return run == receiver.restarts() && isCurrent.getAsBoolean();
+              }
+            });
   }
 
   /// A notice that only one run of the receiver may get: the outcome of an ask, the end of a

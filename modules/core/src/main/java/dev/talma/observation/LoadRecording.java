@@ -27,9 +27,20 @@ public interface LoadRecording extends AutoCloseable {
   /// their totals, so only the [difference][Load#minus] of two results has a meaning.
   Map<String, Load> totals();
 
+  /// {@return the streams that are read on this node now, by the type of the watched actor or topic}
+  default Map<String, Streams> streams() {
+    return Map.of();
+  }
+
   /// Ends the recording. A second call does nothing.
   @Override
   void close();
+
+  /// The streams of one type of actors.
+  ///
+  /// @param open the number of open streams
+  /// @param slow how many of them have a buffer that has not been empty for a second
+  record Streams(int open, int slow) {}
 
   /// The work of one type of actors.
   ///

@@ -3,6 +3,7 @@ package dev.talma.streams;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.internal.Instruments;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,7 +36,8 @@ import java.util.function.Supplier;
 ///
 /// *Back-pressure*: a subscriber gets only as many events as it has requested. The next events wait
 /// in a buffer, 1,000 by default. If the buffer is full, the stream ends with a
-/// [SlowSubscriberException], or [drops events][#droppingOldest]. Each subscriber has its own
+/// [SlowSubscriberException], unless it [drops events][#droppingOldest] or keeps
+/// [only the latest one][#latestOnly]. Each subscriber has its own
 /// buffer, so a slow subscriber slows down neither the actor nor other subscribers.
 ///
 /// *Threading*: every thread may call every method. A virtual thread calls the subscriber, which
@@ -43,22 +45,22 @@ import java.util.function.Supplier;
 ///
 /// @param <E> the type of the events
 public final class ActorStream<E> implements Flow.Publisher<E> {
-  private static final int BUFFER = 1_000;
-
   private final ActorSystem system;
   private final Function<Delivery<E>, Follower<?, E>> follower;
-  private final int buffer;
-  private final Optional<LongFunction<? extends E>> lostEvents;
+  private final Buffering<E> buffer;
+
+  /// The type of the watched actor or topic, for the metrics.
+  private final String type;
 
   private ActorStream(
       ActorSystem system,
       Function<Delivery<E>, Follower<?, E>> follower,
-      int buffer,
-      Optional<LongFunction<? extends E>> lostEvents) {
+      Buffering<E> buffer,
+      String type) {
     this.system = Objects.requireNonNull(system, "system");
     this.follower = follower;
     this.buffer = buffer;
-    this.lostEvents = lostEvents;
+    this.type = type;
   }
 
   /// {@return the events of a named actor} The stream starts the actor if it does not run. If the
@@ -79,19 +81,20 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(message, "message");
-    return following(system, () -> system.actor(type, name), message);
+    return following(system, type.name(), () -> system.actor(type, name), message);
   }
 
   /// {@return the events of a source that is replaced when it ends}
   static <M, E> ActorStream<E> following(
       ActorSystem system,
+      String type,
       Supplier<? extends ActorRef<M>> source,
       Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message) {
     return new ActorStream<>(
         system,
         delivery -> new Follower<>(source, true, message, delivery),
-        BUFFER,
-        Optional.empty());
+        Buffering.standard(),
+        type);
   }
 
   /// {@return the events of an actor that is not named} The stream goes on when the actor restarts.
@@ -112,8 +115,8 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
     return new ActorStream<>(
         system,
         delivery -> new Follower<>(() -> actor, false, message, delivery),
-        BUFFER,
-        Optional.empty());
+        Buffering.standard(),
+        Instruments.typeOf(actor));
   }
 
   /// {@return the same stream with another buffer}
@@ -125,7 +128,8 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
       throw new IllegalArgumentException(
           "The buffer must have room for at least 1 event, but the capacity is " + capacity);
     }
-    return new ActorStream<>(system, follower, capacity, lostEvents);
+    return new ActorStream<>(
+        system, follower, new Buffering<>(capacity, buffer.drops(), buffer.gap()), type);
   }
 
   /// {@return the same stream, which drops the oldest waiting events if a subscriber is too slow}
@@ -137,8 +141,16 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
   ///
   /// @param lostEvents gets the number of dropped events, and makes an event for the subscriber
   public ActorStream<E> droppingOldest(LongFunction<? extends E> lostEvents) {
+    Objects.requireNonNull(lostEvents, "lostEvents");
     return new ActorStream<>(
-        system, follower, buffer, Optional.of(Objects.requireNonNull(lostEvents, "lostEvents")));
+        system, follower, new Buffering<>(buffer.capacity(), true, Optional.of(lostEvents)), type);
+  }
+
+  /// {@return the same stream, in which only the latest event waits for a slow subscriber} A new
+  /// event replaces the waiting one, and nothing tells the subscriber about the gap. Use it if each
+  /// event has the whole value, such as a price. A later [#withBuffer] keeps more of the latest events.
+  public ActorStream<E> latestOnly() {
+    return new ActorStream<>(system, follower, new Buffering<>(1, true, Optional.empty()), type);
   }
 
   /// Starts a new stream for a subscriber.
@@ -147,9 +159,9 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
   @Override
   public void subscribe(Flow.Subscriber<? super E> subscriber) {
     Objects.requireNonNull(subscriber, "subscriber");
-    Delivery<E> delivery = new Delivery<>(subscriber, buffer, lostEvents);
+    Delivery<E> delivery = new Delivery<>(subscriber, buffer, system.settings().timeSource());
     subscriber.onSubscribe(delivery);
-    delivery.begin(system, follower);
+    delivery.begin(system, type, follower);
   }
 
   /// Calls a function for each event, on the calling thread. Returns when the stream completes. If

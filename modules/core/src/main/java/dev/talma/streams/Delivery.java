@@ -5,14 +5,15 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Overflow;
 import dev.talma.SystemClosedException;
+import dev.talma.internal.observe.OpenStreams;
+import dev.talma.spi.DirectSubscriber;
+import dev.talma.spi.TimeSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +33,12 @@ final class Delivery<E> implements Flow.Subscription {
   /// source ends the subscription, see [Subscribe.End#MISSED].
   private static final int BURST = 1_000;
 
-  private final int capacity;
+  /// A subscriber counts as slow when its buffer has not been empty for this time.
+  private static final long SLOW_NANOS = 1_000_000_000;
 
-  /// Makes the event that tells the subscriber how many events it has lost. Empty if the stream
-  /// ends when the subscriber loses an event.
-  private final Optional<LongFunction<? extends E>> lostEvents;
+  private final Buffering<E> buffer;
+  private final TimeSource time;
+  private final boolean isDirect;
 
   /// The context class loader of the thread that calls the subscriber.
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -46,6 +48,9 @@ final class Delivery<E> implements Flow.Subscription {
 
   private final Deque<E> waiting = new ArrayDeque<>();
   private long requested;
+
+  /// When [#waiting] was last empty.
+  private long waitingSince;
 
   /// How many events the subscriber has lost since its last event.
   private long lost;
@@ -58,23 +63,25 @@ final class Delivery<E> implements Flow.Subscription {
 
   private @Nullable ActorRef<?> follower;
 
-  Delivery(
-      Flow.Subscriber<? super E> subscriber,
-      int capacity,
-      Optional<LongFunction<? extends E>> lostEvents) {
+  Delivery(Flow.Subscriber<? super E> subscriber, Buffering<E> buffer, TimeSource time) {
     this.subscriber = subscriber;
-    this.capacity = capacity;
-    this.lostEvents = lostEvents;
+    this.buffer = buffer;
+    this.time = time;
+    this.isDirect = subscriber instanceof DirectSubscriber;
   }
 
   /// Starts the follower. Called once, after `onSubscribe`.
-  void begin(ActorSystem system, Function<Delivery<E>, Follower<?, E>> code) {
+  void begin(ActorSystem system, String type, Function<Delivery<E>, Follower<?, E>> code) {
     Actor<Object> actor = Actor.handler(() -> code.apply(this));
+    // A full mailbox would lose the latest event, which a stream without gap events must keep.
+    if (!buffer.drops() || buffer.gap().isPresent()) {
+      actor = actor.bounded(Math.max(buffer.capacity(), BURST), Overflow.DROP_NEWEST);
+    }
     try {
-      ActorRef<?> started =
-          system.spawn(actor.bounded(Math.max(capacity, BURST), Overflow.DROP_NEWEST));
+      ActorRef<?> started = system.spawn(OpenStreams.newFollowerName(), actor);
+      Runnable uncount = OpenStreams.add(started, type, this::isSlow);
       // if the follower has not ended the stream, the system has stopped the follower
-      var _ = started.onExit().thenRun(() -> fail(closed(system)));
+      var _ = started.onExit().thenRun(uncount).thenRun(() -> fail(closed(system)));
       synchronized (this) {
         follower = started;
       }
@@ -88,6 +95,13 @@ final class Delivery<E> implements Flow.Subscription {
       isCalling = false;
     }
     wake();
+  }
+
+  private boolean isSlow() {
+    long now = time.nanoTime();
+    synchronized (this) {
+      return !waiting.isEmpty() && now - waitingSince >= SLOW_NANOS;
+    }
   }
 
   private synchronized boolean isCancelled() {
@@ -132,13 +146,16 @@ final class Delivery<E> implements Flow.Subscription {
 
   /// Adds an event. {@return whether the subscriber wants more events}
   boolean add(E event) {
+    long now = time.nanoTime();
     boolean goesOn;
     synchronized (this) {
-      boolean isFull = waiting.size() == capacity;
+      boolean isFull = waiting.size() == buffer.capacity();
       goesOn = isOpen() && (!isFull || lose());
       if (goesOn) {
         if (isFull) {
           waiting.removeFirst();
+        } else if (waiting.isEmpty()) {
+          waitingSince = now;
         }
         waiting.addLast(event);
       }
@@ -186,16 +203,16 @@ final class Delivery<E> implements Flow.Subscription {
   /// Called when the subscriber loses an event: counts the event, or ends the stream. {@return
   /// whether the stream goes on}
   private boolean lose() {
-    if (lostEvents.isPresent()) {
-      lost++;
+    if (buffer.drops()) {
+      lost += buffer.gap().isPresent() ? 1 : 0;
       return true;
     }
     endNow(
         new SlowSubscriberException(
             "The subscriber is too slow: more than "
-                + capacity
+                + buffer.capacity()
                 + " events wait for it. Give the stream a larger buffer, or let it drop events with"
-                + " droppingOldest"));
+                + " droppingOldest or latestOnly"));
     return false;
   }
 
@@ -223,6 +240,10 @@ final class Delivery<E> implements Flow.Subscription {
         return;
       }
       isCalling = true;
+    }
+    if (isDirect) {
+      callSubscriber();
+      return;
     }
     Thread thread =
         Thread.ofVirtual()
@@ -261,7 +282,7 @@ final class Delivery<E> implements Flow.Subscription {
     if (lost > 0) {
       long count = lost;
       lost = 0;
-      return () -> receiver.onNext(lostEvents.orElseThrow().apply(count));
+      return () -> receiver.onNext(buffer.gap().orElseThrow().apply(count));
     }
     E event = waiting.removeFirst();
     return () -> receiver.onNext(event);

@@ -42,11 +42,13 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
 
   /// @param end ends the ask of the subscriber, see [Subscribe]
   /// @param monitor watches the actor of the subscriber
-  private record Member(ReplyTo<Subscribe.End> end, Cancellable monitor) {}
+  /// @param onLeave tells the [Subscribers] that the subscription has ended
+  private record Member(ReplyTo<Subscribe.End> end, Cancellable monitor, Runnable onLeave) {}
 
   sealed interface Message<E> {}
 
-  record Add<E>(ActorRef<E> to, List<E> first, ReplyTo<Subscribe.End> end) implements Message<E> {}
+  record Add<E>(ActorRef<E> to, List<E> first, ReplyTo<Subscribe.End> end, Runnable onLeave)
+      implements Message<E> {}
 
   record Event<E>(E event) implements Message<E> {}
 
@@ -73,9 +75,9 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
   @Override
   public void handle(Message<E> message, Context<Message<E>> ctx) {
     switch (message) {
-      case Add<E>(ActorRef<E> to, List<E> first, ReplyTo<Subscribe.End> end) -> {
+      case Add<E>(ActorRef<E> to, List<E> first, ReplyTo<Subscribe.End> end, Runnable onLeave) -> {
         remove(to, Subscribe.End.MISSED, ctx);
-        Member member = new Member(end, ctx.monitor(to, _ -> new Left<>(to)));
+        Member member = new Member(end, ctx.monitor(to, _ -> new Left<>(to)), onLeave);
         subscribers.put(to, member);
         if (!first.stream().allMatch(event -> pass(event, to, member, ctx))) {
           remove(to, Subscribe.End.MISSED, ctx);
@@ -121,6 +123,7 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
       return;
     }
     member.monitor.cancel();
+    member.onLeave.run();
     if (member.end.isOpen()) {
       member.end.reply(why);
     }

@@ -4,10 +4,13 @@ import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
+import dev.talma.internal.Notice;
 import dev.talma.spi.BehaviourContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The subscribers that get the events of an actor. A subscriber that has ended disappears by
 /// itself.
@@ -71,6 +74,9 @@ public final class Subscribers<E> {
   /// The present hub and its reference; empty until the first subscriber.
   private Optional<Running<E>> hub = Optional.empty();
 
+  /// Identifies the latest subscription of each reference. The actor adds, and the hub removes.
+  private final Map<ActorRef<E>, Object> current = new ConcurrentHashMap<>();
+
   private record Running<E>(Hub<E> code, ActorRef<Hub.Message<E>> ref) {}
 
   /// The key for [BehaviourContext#ofRun].
@@ -101,14 +107,53 @@ public final class Subscribers<E> {
   ///   subscriber gets them before all later events
   /// @throws IllegalStateException if this actor is not handling the message now
   @SafeVarargs
-  @SuppressWarnings({"unchecked", "varargs"}) // deferReply refuses a message of another actor
+  @SuppressWarnings("varargs") // the array is only copied
   public final void add(Subscribe<?, E> subscriber, E... first) {
+    register(subscriber, List.of(first), () -> {});
+  }
+
+  /// As [#add], and this actor gets a message when the subscriber has left: it has cancelled or
+  /// ended, was too slow, was [completed][#complete()], or its node is lost.
+  ///
+  /// No message comes if the same reference has subscribed again meanwhile, or after this actor has
+  /// restarted or moved. So keep a list of subscribers by their [Subscribe#to()], and not in the
+  /// saved state.
+  ///
+  /// @param subscriber the message that this actor is handling
+  /// @param onLeave the message for this actor; a full mailbox accepts it, too
+  /// @param first events only for this subscriber
+  /// @param <M> the protocol of the actor
+  /// @throws IllegalStateException if this actor is not handling the message now
+  @SafeVarargs
+  @SuppressWarnings("varargs") // the array is only copied
+  public final <M> void addMonitored(Subscribe<M, E> subscriber, M onLeave, E... first) {
+    Objects.requireNonNull(onLeave, "onLeave");
+    ActorRef<E> to = subscriber.to();
+    register(
+        subscriber, List.of(first), Notice.prepare(ctx, onLeave, () -> !current.containsKey(to)));
+  }
+
+  /// {@return the number of subscribers, on all nodes} It includes a subscriber as soon as [#add]
+  /// returns, and no longer when the message of [#addMonitored] arrives.
+  public int count() {
+    return current.size();
+  }
+
+  @SuppressWarnings("unchecked") // deferReply refuses a message of another actor
+  private void register(Subscribe<?, E> subscriber, List<E> events, Runnable tellActor) {
     ActorRef<E> to = Objects.requireNonNull(subscriber.to(), "the reference of the subscriber");
-    List<E> events = List.of(first);
     ReplyTo<Subscribe.End> end = ctx.deferReply((Request<Object, Subscribe.End>) subscriber);
     Running<E> present = hub.filter(each -> each.code.admits()).orElseGet(this::start);
     hub = Optional.of(present);
-    present.ref.send(new Hub.Add<>(to, events, end));
+    var subscription = new Object();
+    current.put(to, subscription);
+    Runnable onLeave =
+        () -> {
+          if (current.remove(to, subscription)) {
+            tellActor.run();
+          }
+        };
+    present.ref.send(new Hub.Add<>(to, events, end, onLeave));
   }
 
   private Running<E> start() {

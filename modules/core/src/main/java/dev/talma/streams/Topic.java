@@ -98,6 +98,7 @@ public final class Topic<E> {
     ActorRef<?> _ = actor(); // a cluster refuses an unknown type
     return ActorStream.<Relay.Message, E>following(
         system,
+        type.name(),
         this::relay,
         to ->
             (Subscribe<Relay.Message, E>)

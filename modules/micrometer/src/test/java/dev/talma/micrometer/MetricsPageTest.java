@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.talma.Actor;
+import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
@@ -12,7 +13,10 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.observation.Gauge;
 import dev.talma.spi.Metrics.AskOutcome;
 import dev.talma.store.MemoryStore;
+import dev.talma.streams.ActorStream;
+import dev.talma.streams.Subscribe;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.Probe;
 import dev.talma.workflow.WorkflowType;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -62,6 +66,8 @@ class MetricsPageTest {
         });
   }
 
+  private record Watch(ActorRef<String> to) implements Subscribe<Watch, String> {}
+
   @Test
   void pageListsAllMetrics() throws IOException {
     String page = Files.readString(Path.of("../../docs/reference/metrics.md"));
@@ -77,6 +83,10 @@ class MetricsPageTest {
                                 .withMetrics(new TalmaMetrics(registry))))) {
       int _ = cluster.actor(SAVED, "ada").ask(new Save());
       String _ = JOB.on(cluster.node(0), "ada").start("in").result(Duration.ofMinutes(1));
+      Probe<Watch> feed = Probe.in(cluster.node(0), "feed");
+      var _ =
+          Probe.in(
+              cluster.node(0), "viewer", ActorStream.of(cluster.node(0), feed.ref(), Watch::new));
       Stream.of(Gauge.PROJECTION_LAG, Gauge.BEHIND, Gauge.INBOX_AGE)
           .forEach(gauge -> cluster.node(0).problems().publish(gauge, "sales", 0));
       Await.until(

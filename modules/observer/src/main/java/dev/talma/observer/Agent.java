@@ -60,6 +60,10 @@ final class Agent implements Handler<Question> {
 
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.observer");
   private static final String HIDDEN = "/" + TYPE.name();
+
+  /// Each open stream has such an actor. The page shows their number under the watched type.
+  private static final String STREAM_READERS = "/talma-stream-";
+
   private static final Duration QUIET = Duration.ofSeconds(30);
 
   /// The agent looks at all actors at most once in this time, however many pages are open.
@@ -214,7 +218,8 @@ final class Agent implements Handler<Question> {
   }
 
   private static boolean isHidden(ActorRef<?> actor) {
-    return actor.path().startsWith(HIDDEN);
+    String path = actor.path();
+    return path.startsWith(HIDDEN) || path.startsWith(STREAM_READERS);
   }
 
   // --- the load

@@ -2,10 +2,12 @@ package dev.talma.observer;
 
 import dev.talma.observation.LoadRecording;
 import dev.talma.observation.LoadRecording.Load;
+import dev.talma.observation.LoadRecording.Streams;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,20 +31,22 @@ final class Rates {
   /// @param failed the asks per second that got no reply
   /// @param median the time in which half of the asks have ended, in milliseconds
   /// @param slowest the same for 99 % of the asks
+  /// @param streams the streams that are read on this node; empty from a node of release 7
   record OfType(
       String actorType,
       double handled,
       double asks,
       double failed,
       Optional<Double> median,
-      Optional<Double> slowest) {}
+      Optional<Double> slowest,
+      Optional<Streams> streams) {}
 
   Rates(LoadRecording recording, long nanos) {
     this.recording = recording;
     samples.add(new Sample(nanos, recording.totals()));
   }
 
-  /// {@return the types that have had work since the recording began, sorted by name}
+  /// {@return the types that have had streams, or work since the recording began, sorted by name}
   List<OfType> at(long nanos) {
     Sample first = samples.getFirst();
     if (nanos > samples.getLast().nanos) {
@@ -52,9 +56,12 @@ final class Rates {
       samples.removeFirst();
     }
     double seconds = Math.max(1, (double) (nanos - first.nanos) / 1e9);
-    return samples.getLast().totals.entrySet().stream()
+    Map<String, Streams> streams = recording.streams();
+    Map<String, Load> totals = new HashMap<>(samples.getLast().totals);
+    streams.keySet().forEach(type -> totals.putIfAbsent(type, new Load(0, 0, List.of())));
+    return totals.entrySet().stream()
         .filter(each -> isShown(each.getKey()))
-        .map(each -> rates(each.getKey(), each.getValue(), first, seconds))
+        .map(each -> rates(each.getKey(), each.getValue(), first, seconds, streams))
         .sorted(Comparator.comparing(OfType::actorType))
         .toList();
   }
@@ -62,10 +69,12 @@ final class Rates {
   private static boolean isShown(String type) {
     return !type.equals(UNKNOWN)
         && !type.equals(Agent.TYPE.name())
-        && !type.matches("dev\\.talma\\.(observer\\.Agent|(internal|workflow|cluster)\\..*)");
+        && !type.matches(
+            "dev\\.talma\\.(observer\\.Agent|(internal|workflow|cluster|streams)\\..*)");
   }
 
-  private static OfType rates(String type, Load total, Sample first, double seconds) {
+  private static OfType rates(
+      String type, Load total, Sample first, double seconds, Map<String, Streams> streams) {
     Load earlier = first.totals.get(type);
     Load load = earlier == null ? total : total.minus(earlier);
     return new OfType(
@@ -74,7 +83,8 @@ final class Rates {
         (double) load.asks() / seconds,
         (double) load.failedAsks() / seconds,
         load.askTime(0.5).map(Rates::millis),
-        load.askTime(0.99).map(Rates::millis));
+        load.askTime(0.99).map(Rates::millis),
+        Optional.ofNullable(streams.get(type)));
   }
 
   private static double millis(Duration time) {

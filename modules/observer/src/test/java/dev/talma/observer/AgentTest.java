@@ -20,6 +20,9 @@ import dev.talma.observer.Reply.Step;
 import dev.talma.observer.Reply.Trouble;
 import dev.talma.observer.Reply.Trouble.Kind;
 import dev.talma.store.MemoryStore;
+import dev.talma.streams.ActorStream;
+import dev.talma.streams.Subscribe;
+import dev.talma.streams.Subscribers;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
@@ -33,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what an agent sees, on virtual time.
@@ -365,5 +369,31 @@ class AgentTest {
     system.advance(SECOND);
     system.awaitStopped(agent);
     assertEquals(List.of(), system.snapshot().children());
+  }
+
+  record Watch(ActorRef<String> to) implements Subscribe<Watch, String> {}
+
+  @Test
+  @Tag("ST-17")
+  void streamsAppearUnderTheWatchedType() {
+    var _ = pulse();
+    var feeds =
+        ActorType.of(
+            "feed",
+            Watch.class,
+            () ->
+                Actor.handler(
+                    () -> (watch, ctx) -> Subscribers.of(ctx, Watch.class).add(watch, "first")));
+    system.probe(ActorStream.of(system, feeds, "news", Watch::new)).expect("first");
+    system.advance(SECOND);
+    List<Rates.OfType> loads = pulse().loads();
+    assertEquals(
+        List.of("feed 1"),
+        loads.stream()
+            .flatMap(
+                it -> it.streams().stream().map(streams -> it.actorType() + " " + streams.open()))
+            .toList());
+    assertTrue(loads.stream().noneMatch(it -> it.actorType().startsWith("dev.talma.streams")));
+    assertEquals(new Reply.Rows(List.of(), 0), agent.ask(new Question.Search("stream", 10)));
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -74,6 +75,18 @@ public final class Probe<M> {
     return system instanceof TestSystem testSystem
         ? testSystem.probe(name)
         : start(new TestContext(system, Deadline.DEFAULT), name);
+  }
+
+  /// {@return a new probe that gets the events of a stream} See [TestSystem#probe(Flow.Publisher)].
+  ///
+  /// @param system any system, or a node of a cluster
+  /// @param name the name of the probe
+  /// @param stream the stream
+  /// @param <M> the type of the events
+  public static <M> Probe<M> in(ActorSystem system, String name, Flow.Publisher<M> stream) {
+    Probe<M> probe = in(system, name);
+    stream.subscribe(new ProbeSubscriber(probe.self));
+    return probe;
   }
 
   /// {@return the same probe with another patience} The old and the new probe object share the

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -109,6 +110,15 @@ public final class TestSystem implements ActorSystem {
   /// @param <M> the type of the messages that the probe understands
   public <M> Probe<M> probe() {
     return probe("probe-" + probes.incrementAndGet());
+  }
+
+  /// {@return a new probe that gets the events of a stream} [Probe#stop()] cancels the subscription.
+  /// The probe stops when the stream completes, and [crashes][#crashes()] with the error of the stream.
+  ///
+  /// @param stream the stream, such as a [dev.talma.streams.ActorStream]
+  /// @param <M> the type of the events
+  public <M> Probe<M> probe(Flow.Publisher<M> stream) {
+    return Probe.in(this, "probe-" + probes.incrementAndGet(), stream);
   }
 
   /// {@return a new, closed gate} When the system closes, the gate opens by itself.

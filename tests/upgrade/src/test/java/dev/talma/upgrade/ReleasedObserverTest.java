@@ -4,12 +4,16 @@ import static dev.talma.upgrade.ReleasedCode.RELEASE_4;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.ActorRef;
 import dev.talma.cluster.Cluster;
 import dev.talma.durable.Index;
 import dev.talma.observer.ObserverPage;
+import dev.talma.streams.ActorStream;
+import dev.talma.streams.Subscribe;
 import dev.talma.support.JavaProcess;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.Probe;
 import dev.talma.workflow.WorkflowPage;
 import dev.talma.workflow.WorkflowQuery;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -39,6 +43,8 @@ class ReleasedObserverTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String CANCEL = "'remedy':{'action':'cancel','step':'','suffix':''}";
   private static final String START = "'after':{'type':'','name':''}";
+
+  private record Watch(ActorRef<String> to) implements Subscribe<Watch, String> {}
 
   @ParameterizedTest
   @ValueSource(
@@ -81,6 +87,11 @@ class ReleasedObserverTest {
       assertContains("'mayBeUndone':true", ofOld.apply(preview(second)));
       awaitReply(
           question -> ObservedNode.ask(page, "new", question), details(second), "'verb':'cancel'");
+
+      Probe<Watch> feed = Probe.in(node, "feed");
+      var _ = Probe.in(node, "viewer", ActorStream.of(node, feed.ref(), Watch::new));
+      assertContains("'streams':{'open':1", ObservedNode.ask(page, "new", "{'type':'Pulse'}"));
+      assertContains("ProbeActor", ask(old, "{'type':'Pulse'}"));
       old.outputWriter().close();
       assertTrue(old.waitFor(PATIENCE));
     } finally {

@@ -22,6 +22,8 @@ public final class Observations {
   /// A path costs time in proportion to its depth, and a deep tree can crash as a whole.
   private static final int CRASHES_PER_SECOND = 10;
 
+  final OpenStreams streams = new OpenStreams();
+
   /// Null while no tool records the load. Other threads may see an older value for a moment, which
   /// does no harm.
   private @Nullable LoadByType load;
@@ -82,6 +84,11 @@ public final class Observations {
       @Override
       public Map<String, Load> totals() {
         return shared.totals();
+      }
+
+      @Override
+      public Map<String, Streams> streams() {
+        return streams.now();
       }
 
       @Override

@@ -50,6 +50,7 @@ public final class ProblemBoard implements Problems {
     private final Gauge gauge;
     private final String subject;
     private volatile double value;
+    private volatile DoubleSupplier source = () -> value;
 
     Series(Gauge gauge, String subject) {
       this.gauge = gauge;
@@ -58,7 +59,7 @@ public final class ProblemBoard implements Problems {
 
     @Override
     public double getAsDouble() {
-      return value;
+      return source.getAsDouble();
     }
 
     void addTo(Metrics.Recorder recorder) {
@@ -143,6 +144,11 @@ public final class ProblemBoard implements Problems {
   @Override
   public void publish(Gauge gauge, String subject, double value) {
     series(gauge, Objects.requireNonNull(subject, "subject")).value = value;
+  }
+
+  /// Publishes a gauge whose value is computed each time that it is read.
+  void publishOnDemand(Gauge gauge, String subject, DoubleSupplier value) {
+    series(gauge, subject).source = value;
   }
 
   private Series series(Gauge gauge, String subject) {

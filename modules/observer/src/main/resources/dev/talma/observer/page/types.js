@@ -7,7 +7,7 @@ const { span } = tag;
 
 /**
  * @typedef {{ actorType: string, handled: number, asks: number, failed: number, median: number | null,
- *   slowest: number | null }} Load
+ *   slowest: number | null, streams: { open: number, slow: number } | null }} Load
  */
 
 /** @param {number} value */
@@ -27,6 +27,15 @@ function latency(millis) {
  */
 const longer = (one, other) => (one === null || other === null ? (one ?? other) : Math.max(one, other));
 
+/** @param {Load} load */
+const open = (load) => load.streams?.open ?? 0;
+
+/** @param {Load} load */
+const slow = (load) => load.streams?.slow ?? 0;
+
+/** @param {Load} load */
+const weight = (load) => load.handled + load.asks + open(load);
+
 /**
  * @param {Load} one
  * @param {Load} other
@@ -39,6 +48,7 @@ const sum = (one, other) => ({
   failed: one.failed + other.failed,
   median: longer(one.median, other.median),
   slowest: longer(one.slowest, other.slowest),
+  streams: { open: open(one) + open(other), slow: slow(one) + slow(other) },
 });
 
 /** @param {[string, { loads: Load[] }][]} nodes */
@@ -49,14 +59,17 @@ export function types(nodes) {
     const known = all.get(load.actorType);
     all.set(load.actorType, known === undefined ? load : sum(known, load));
   }
-  const busiest = [...all.values()].sort((one, other) => other.handled + other.asks - one.handled - one.asks).slice(0, 20);
+  const busiest = [...all.values()].sort((one, other) => weight(other) - weight(one)).slice(0, 20);
+  const hasStreams = busiest.some((load) => open(load) > 0);
+  /** @type {[string, string][]} */
+  const streamColumns = hasStreams ? [["Open streams", "number"], ["Slow readers", "number minor"]] : [];
   return card(
     "Types of actors",
     nodes.length > 1 ? "in the last 10 s; the times are those of the slowest node" : "in the last 10 s",
     busiest.length === 0
       ? nothing("No actor has had a message since this page was opened.")
       : list(
-          [["Type", "main"], ["Messages/s", "number"], ["Asks/s", "number"], ["Failed asks/s", "number minor"], ["Median ask", "number minor"], ["99 % of asks", "number"]],
+          [["Type", "main"], ["Messages/s", "number"], ["Asks/s", "number"], ["Failed asks/s", "number minor"], ["Median ask", "number minor"], ["99 % of asks", "number"], ...streamColumns],
           busiest.map((load) => ({
             key: load.actorType,
             cells: [
@@ -66,6 +79,7 @@ export function types(nodes) {
               span({ class: load.failed > 0 ? "error" : "" }, rate(load.failed)),
               latency(load.median),
               latency(load.slowest),
+              ...(hasStreams ? [open(load), slow(load)].map((count) => (count === 0 ? "–" : number(count))) : []),
             ],
           })),
         ),
