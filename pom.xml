@@ -37,6 +37,7 @@
     <module>modules/spring-boot-starter</module>
     <module>modules/spring-boot-starter-test</module>
     <module>examples/agent</module>
+    <module>examples/auction</module>
     <module>examples/gallery</module>
     <module>examples/kafka</module>
     <module>examples/kotlin</module>

@@ -16,6 +16,7 @@ const PARTS = {
     Supervision: 'docs/manual/supervision.md',
     'OTP behaviours': 'docs/manual/otp.md',
     'Streams and topics': 'docs/manual/streams.md',
+    'Browsers in production': 'docs/manual/browsers.md',
     Recipes: 'docs/manual/recipes.md',
   },
   'Durable actors': {

@@ -82,6 +82,7 @@ final class Main {
           new Example("supervision-tree", "otp.SupervisionTree", "a tree that heals, drawn"));
 
   private static final String AGENT = "[--once]: an AI agent with a chat page, on LangChain4j";
+  private static final String AUCTION = "[--once]: live auctions that browsers watch";
 
   private static final List<String> HELP = List.of("help", "-h", "--help");
 
@@ -112,8 +113,10 @@ final class Main {
       }
       list.append("  %-20s %s%n".formatted(example.name(), example.summary()));
     }
-    // The script starts this example, because it is a project of its own.
-    return list.append("%nSpring Boot%n  %-20s %s%n".formatted("agent", AGENT)).toString();
+    // The script starts these examples, because they are projects of their own.
+    return list.append("%nSpring Boot%n  %-20s %s%n".formatted("agent", AGENT))
+        .append("  %-20s %s%n".formatted("auction", AUCTION))
+        .toString();
   }
 
   /// An example.

@@ -336,6 +336,7 @@ class ArchitectureTest {
     for (JavaClass each : MAIN) {
       if (each.getPackageName().startsWith("dev.talma.benchmarks")
           || each.getPackageName().startsWith("dev.talma.agent")
+          || each.getPackageName().startsWith("dev.talma.auction")
           || each.getPackageName().startsWith("dev.talma.cli")
           || each.getPackageName().startsWith("dev.talma.examples.kafka")
           || each.getName().startsWith("dev.talma.workflow.internal.tx.Spring")

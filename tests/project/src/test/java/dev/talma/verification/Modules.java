@@ -46,6 +46,7 @@ final class Modules {
                   "workflow")),
           entry("spring.test", Set.of("core", "spring", "store", "testkit", "workflow")),
           entry("agent", Set.of("core", "codec", "spring", "workflow")),
+          entry("auction", Set.of("core", "spring", "workflow")),
           entry("sample", Set.of("core", "spring", "cron", "workflow")),
           entry("examples", Set.of("core", "otp", "cluster", "store", "observer", "workflow")),
           entry(
