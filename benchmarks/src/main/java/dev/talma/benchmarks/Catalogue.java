@@ -135,6 +135,7 @@ final class Catalogue {
         firstRemoteMessages(),
         ScaleRow.row(),
         ScaleRow.calls(),
+        ViewersRow.row(),
         cores());
   }
 

@@ -12,6 +12,8 @@ enum Side {
   DBOS("DBOS"),
   /// DBOS Transact, with 50 connections.
   DBOS_50("DBOS, 50 connections"),
+  /// A sink of Reactor behind Spring MVC, without actors.
+  SINK("Reactor sink"),
   /// Another version of Talma, such as the last release.
   BASELINE("Talma baseline"),
   EVENTS("Talma events"),
