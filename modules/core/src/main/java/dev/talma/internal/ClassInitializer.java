@@ -116,6 +116,7 @@ final class ClassInitializer implements Runnable {
       internal.mailbox.UnboundedInbox
       internal.named.AlwaysRunning
       internal.named.Eviction
+      internal.named.SharedHandlers
       internal.observe.LogContext
       internal.observe.OpenStreams
       internal.observe.ProblemBoard

@@ -171,7 +171,7 @@ public final class Subscribers<E> {
   }
 
   /// Tells all subscribers that there are no more events: their streams complete. Later subscribers
-  /// are not affected.
+  /// are not affected. [#count()] falls a moment later.
   public void complete() {
     hub.filter(each -> each.code.hasSubscribers())
         .ifPresent(each -> each.ref.send(new Hub.Complete<>()));
