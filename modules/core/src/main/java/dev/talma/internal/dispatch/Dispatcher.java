@@ -198,9 +198,13 @@ public class Dispatcher {
   }
 
   void signalIfWork() {
-    if (idleCount != 0 && hasQueuedWork()) {
+    if (hasWorkForIdleLane()) {
       signal();
     }
+  }
+
+  boolean hasWorkForIdleLane() {
+    return idleCount != 0 && hasQueuedWork();
   }
 
   /// Gives an idle lane to a worker.

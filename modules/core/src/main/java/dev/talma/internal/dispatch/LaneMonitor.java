@@ -23,8 +23,8 @@ final class LaneMonitor implements Runnable {
   private static final int QUIET_TICKS = 20;
   private static final long LONGEST_SLEEP_NANOS = 1_000_000_000;
 
-  /// The time after which the monitor wakes the spare workers, if a worker is ready to run but
-  /// takes no actor. The monitor then assumes that the worker gets no carrier thread.
+  /// The time for which a worker may be ready to run without taking an actor. The monitor then
+  /// assumes that the worker gets no carrier thread, or is lost.
   private static final long STARVED_NANOS = 100_000_000;
 
   /// The greatest number of workers that may compute without a lane at the same time. The JDK has
@@ -37,6 +37,9 @@ final class LaneMonitor implements Runnable {
 
   /// The workers that lost their lane while they computed.
   private final List<Worker> runaways = new ArrayList<>();
+
+  /// The time since which each look has found a waiting actor and an idle lane.
+  private long unservedSince = System.nanoTime();
 
   private volatile Runnable wakeStranded = () -> {};
   private volatile boolean open;
@@ -171,7 +174,12 @@ final class LaneMonitor implements Runnable {
         lane.betweenSince = now;
       } else if (now - lane.betweenSince > STARVED_NANOS) {
         lane.betweenSince = now;
-        dispatcher.wakeSpares();
+        if (dispatcher.carriers.queues.haveThreads()) {
+          dispatcher.wakeSpares();
+        } else {
+          // The worker does not wait for a carrier, so the JDK may have lost it in a full heap.
+          dispatcher.takeOver(lane, owner);
+        }
       }
       if (moved || between) {
         lane.seenOwner = owner;
@@ -181,8 +189,22 @@ final class LaneMonitor implements Runnable {
         stuck(lane, owner, now - lane.seenSince);
       }
     }
-    dispatcher.signalIfWork();
+    wakeWorkerForIdleLane(now);
     return (open && dispatcher.carriers.look(now)) || hasWork();
+  }
+
+  /// No worker is woken while another one searches. So a search that takes too long counts as ended:
+  /// otherwise one lost worker would stop all actors.
+  private void wakeWorkerForIdleLane(long now) {
+    if (!dispatcher.hasWorkForIdleLane()) {
+      unservedSince = now;
+      return;
+    }
+    if (now - unservedSince > STARVED_NANOS) {
+      unservedSince = now;
+      dispatcher.stopSearching();
+    }
+    dispatcher.signal();
   }
 
   private void stuck(Lane lane, Worker owner, long nanos) {
