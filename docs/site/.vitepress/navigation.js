@@ -74,6 +74,7 @@ const PARTS = {
       'Durable actors': 'docs/reference/durable.md',
       Workflows: 'docs/reference/workflows.md',
       'Workflow queries': 'docs/reference/workflow-queries.md',
+      'Restarts and forks': 'docs/reference/restarts.md',
       'Workflows that are not strict': 'docs/reference/non-strict-workflows.md',
       'Indexes, transactions, projections': 'docs/reference/data.md',
       'SQL functions and views': 'docs/reference/sql.md',

@@ -23,6 +23,12 @@ void main() throws Exception {
         call.sendResponseHeaders(node.isReady() ? 200 : 503, -1);
         call.close();
       });
+  web.createContext(
+      "/live",
+      call -> {
+        call.sendResponseHeaders(node.isTerminated() ? 503 : 200, -1); // needs no database
+        call.close();
+      });
   web.start();
 
   // A real service would keep running here. This one probes itself, and exits.

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 class Alerts {
   private static final Logger LOG = LoggerFactory.getLogger(Alerts.class);
 
-  void send(String text) {
-    LOG.warn("Alert: {}", text);
+  void send(String key, String text) {
+    LOG.warn("Alert {}: {}", key, text);
   }
 }

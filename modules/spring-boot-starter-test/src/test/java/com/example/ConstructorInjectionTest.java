@@ -2,6 +2,8 @@ package com.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.verify;
 
 import dev.talma.ActorRef;
@@ -33,6 +35,6 @@ class ConstructorInjectionTest {
     assertEquals(0, door.ask(new Device.Temperature()));
     devices.get("door").send(new Device.Report(21));
     system.advance(Duration.ofHours(1));
-    verify(alerts).send("door is silent");
+    verify(alerts).send(any(), eq("door is silent"));
   }
 }

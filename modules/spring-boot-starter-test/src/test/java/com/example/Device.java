@@ -3,7 +3,9 @@ package com.example;
 import dev.talma.Actor;
 import dev.talma.Done;
 import dev.talma.Request;
+import dev.talma.spring.WorkflowRefs;
 import java.time.Duration;
+import java.util.UUID;
 
 sealed interface Device {
   record Report(int temperature) implements Device, Request<Device, Done> {}
@@ -12,7 +14,7 @@ sealed interface Device {
 
   record Silence() implements Device {}
 
-  static Actor<Device> actor(String name, Alerts alerts) {
+  static Actor<Device> actor(String name, WorkflowRefs<String, Done> alerts) {
     return Actor.stateful(
         () -> 0, // the last temperature
         (last, message, ctx) ->
@@ -27,7 +29,7 @@ sealed interface Device {
                 yield last;
               }
               case Silence _ -> {
-                alerts.send(name + " is silent");
+                alerts.start(ctx, UUID.randomUUID().toString(), name + " is silent");
                 yield last;
               }
             });

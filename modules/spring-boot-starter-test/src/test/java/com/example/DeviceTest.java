@@ -1,6 +1,8 @@
 package com.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.verify;
 
 import dev.talma.spring.ActorRefs;
@@ -27,6 +29,6 @@ class DeviceTest {
   void silentDeviceCausesAlert() {
     devices.get("door").send(new Device.Report(21));
     system.advance(Duration.ofHours(1));
-    verify(alerts).send("door is silent");
+    verify(alerts).send(any(), eq("door is silent"));
   }
 }

@@ -1,6 +1,8 @@
 package com.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.verify;
 
 import dev.talma.spring.test.AutoConfigureTestSystem;
@@ -33,6 +35,6 @@ class DevicesApplicationTest {
     assertThat(web.get().uri("/devices/door")).bodyText().isEqualTo("21");
 
     system.advance(Duration.ofHours(1));
-    verify(alerts).send("door is silent");
+    verify(alerts).send(any(), eq("door is silent"));
   }
 }

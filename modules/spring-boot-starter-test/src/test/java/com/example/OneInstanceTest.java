@@ -2,6 +2,8 @@ package com.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.verify;
 
 import dev.talma.spring.ActorRefs;
@@ -33,7 +35,7 @@ class OneInstanceTest {
     assertEquals(0, devices.get("door").ask(new Device.Temperature()));
     devices.get("door").send(new Device.Report(21));
     system.advance(Duration.ofHours(1));
-    verify(alerts).send("door is silent");
+    verify(alerts).send(any(), eq("door is silent"));
   }
 
   @RepeatedTest(3)

@@ -2,6 +2,7 @@ package org.example.shop;
 
 import dev.talma.ActorType;
 import dev.talma.Done;
+import dev.talma.Restart;
 import dev.talma.spring.ActorRefs;
 import dev.talma.spring.WorkflowRefs;
 import dev.talma.store.Projection;
@@ -14,7 +15,8 @@ import org.springframework.context.annotation.Bean;
 class Shop {
   @Bean
   ActorType<Order> order(WorkflowRefs<String, Done> checkouts) {
-    return ActorType.of("order", Order.class, name -> Order.actor(name, checkouts))
+    return ActorType.of(
+            "order", Order.class, name -> Order.actor(name, checkouts).supervised(Restart.always()))
         .withState(String.class)
         .durable()
         .withEvents(Order.Sold.class);

@@ -6,34 +6,34 @@ import dev.talma.Restart;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Retries;
 import dev.talma.store.Stores;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 record Place(String item) {}
 
-record Mail(String text) {}
+record Sale(String item) {}
 
-final AtomicBoolean mailServerIsUp = new AtomicBoolean(false);
+final Map<String, Integer> prices = new ConcurrentHashMap<>();
 final CountDownLatch delivered = new CountDownLatch(1); // only lets main wait
 
-Actor<Mail> mailer() {
+Actor<Sale> ledger() {
   return Actor.stateful(
       () -> 0,
-      (sent, mail, ctx) -> {
-        if (!mailServerIsUp.get()) {
-          throw new IOException("the mail server is down");
+      (cents, sale, ctx) -> {
+        if (!prices.containsKey(sale.item())) {
+          throw new IllegalStateException("no price for " + sale.item());
         }
-        IO.println("Sent: " + mail.text());
+        IO.println("Booked: " + sale.item());
         delivered.countDown();
-        return sent + 1;
+        return cents + prices.get(sale.item());
       });
 }
 
-final ActorType<Mail> mailers =
-    ActorType.of("mailer", Mail.class, () -> mailer().supervised(Restart.always()))
+final ActorType<Sale> ledgers =
+    ActorType.of("ledger", Sale.class, () -> ledger().supervised(Restart.always()))
         .withState(Integer.class)
         .durable()
         .withRetries(new Retries(3, Backoff.fixed(Duration.ofMillis(100))));
@@ -42,7 +42,7 @@ Actor<Place> order() {
   return Actor.stateful(
       () -> "",
       (_, place, ctx) -> {
-        ctx.system().actor(mailers, "shop").send(new Mail("Your " + place.item())); // is stored
+        ctx.system().actor(ledgers, "shop").send(new Sale(place.item())); // is stored
         return place.item();
       });
 }
@@ -51,9 +51,9 @@ final ActorType<Place> orders =
     ActorType.of("order", Place.class, () -> order()).withState(String.class).durable();
 
 void main() throws InterruptedException {
-  var store = Stores.sqlite(Path.of("mails.db"));
+  var store = Stores.sqlite(Path.of("sales.db"));
   try (var system =
-      ActorSystem.create("shop", s -> s.withStore(store).withTypes(orders, mailers))) {
+      ActorSystem.create("shop", s -> s.withStore(store).withTypes(orders, ledgers))) {
     system.actor(orders, "4711").send(new Place("tea"));
 
     ParkedWork parked = system.parkedWork();
@@ -63,7 +63,7 @@ void main() throws InterruptedException {
     ParkedWork.Item item = parked.list(10).getFirst();
     IO.println("Parked after " + item.attempts() + " attempts: " + item.error());
 
-    mailServerIsUp.set(true);
+    prices.put("tea", 250);
     parked.retry(item.id());
     delivered.await();
   }
