@@ -26,7 +26,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 ///   void silentDeviceCausesAlert() {
 ///     devices.get("door").send(new Device.Report(21));
 ///     system.advance(Duration.ofHours(1));
-///     verify(alerts).send("door is silent");
+///     verify(alerts).send(any(), eq("door is silent"));
 ///   }
 /// }
 /// }
