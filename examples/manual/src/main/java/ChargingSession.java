@@ -3,6 +3,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Request;
+import dev.talma.Restart;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.Retry;
@@ -108,7 +109,9 @@ void main() throws InterruptedException {
       ActorType.of(
               "charger",
               Event.class,
-              name -> Actor.stateful(() -> new Charger(name, 0, false), this::handle))
+              name ->
+                  Actor.stateful(Event.class, _ -> new Charger(name, 0, false), this::handle)
+                      .supervised(Restart.always()))
           .withState(Charger.class)
           .durable();
   try (var system =

@@ -1,6 +1,7 @@
 package dev.talma.sample;
 
 import dev.talma.ActorType;
+import dev.talma.Restart;
 import dev.talma.spring.ActorRefs;
 import dev.talma.streams.TopicType;
 import dev.talma.workflow.WorkflowType;
@@ -16,7 +17,10 @@ class Actors {
   @Bean
   ActorType<Device> device(
       @Value("${sample.patience:1m}") Duration patience, ActorRefs<Alerts> alerts) {
-    return ActorType.of("device", Device.class, name -> Device.actor(name, patience, alerts))
+    return ActorType.of(
+            "device",
+            Device.class,
+            name -> Device.actor(name, patience, alerts).supervised(Restart.always()))
         .withState(Device.Status.class)
         .durable()
         .withIndex(Device.STATE);
@@ -35,7 +39,8 @@ class Actors {
 
   @Bean
   ActorType<Alerts> alerts(TopicType<Alerts.Raise> news) {
-    return ActorType.of("alerts", Alerts.class, () -> Alerts.actor(news))
+    return ActorType.of(
+            "alerts", Alerts.class, () -> Alerts.actor(news).supervised(Restart.always()))
         .withState(Alerts.Log.class)
         .durable();
   }
