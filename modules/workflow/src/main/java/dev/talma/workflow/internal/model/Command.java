@@ -285,7 +285,7 @@ public sealed interface Command extends Pinned {
   /// A limit asks whether the workflow needs a permit.
   ///
   /// @param isOffer whether the permit has not been taken yet
-  /// @param limit empty if a node of `a6cd283a` asks
+  /// @param limit empty if a node of release 3 asks
   record NeedsPermit(String ticket, boolean isOffer, Optional<String> limit)
       implements Command, Request<Command, Boolean> {
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param attempts how many attempts have failed
 /// @param failure the exception of the last attempt
 /// @param refusals for an undo, how often an actor has refused each of its asks
-/// @param since when the call has begun; empty if `95c412dd` has stored it
+/// @param since when the call has begun; empty if release 2 has stored it
 /// @param halt read it with [#halted()]
 /// @param exhaustion read it with [#exhaustedSince()]
 /// @param join read it with [#joinCondition()]
@@ -63,7 +63,7 @@ public record Pending(
     }
   }
 
-  /// A [Call] with only the kinds of `95c412dd`. A node of that release refuses a store whose
+  /// A [Call] with only the kinds of release 2. A node of that release refuses a store whose
   /// states may have a further constant.
   ///
   /// @param isJoin whether the kind stands for [Call.Kind#JOIN]

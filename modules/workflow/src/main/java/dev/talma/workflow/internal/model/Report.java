@@ -49,7 +49,7 @@ public sealed interface Report {
   /// The run has ended, and goes on when a limit offers a permit.
   record Queued(Permit.Queue queue, Activity.AwaitingPermit pause) implements Report {}
 
-  /// The run has ended, and goes on when one of its cancelled `Children` has news.
+  /// The run has ended, and goes on when one of its cancelled children has news.
   ///
   /// @param call the wait of the function; empty before the undos
   record AwaitsChild(Activity.AwaitingChild pause, Optional<Pending> call) implements Report {}
