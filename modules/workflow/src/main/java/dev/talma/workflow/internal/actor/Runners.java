@@ -11,6 +11,7 @@ import dev.talma.admission.WorkGate;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.decide.Action;
 import dev.talma.workflow.internal.decide.Event;
+import dev.talma.workflow.internal.frozen.Frozen;
 import dev.talma.workflow.internal.limit.RunQueue;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Cancels;
@@ -105,7 +106,7 @@ final class Runners {
   void awaited() {
     boolean isNeeded = demand == WorkGate.Demand.ACTOR || ctx.sender().isPresent();
     demand = isNeeded ? WorkGate.Demand.ACTOR : WorkGate.Demand.RESULT;
-    slots.values().forEach(it -> it.run.demand = demand);
+    slots.values().forEach(it -> it.run.awaitedBy(demand));
     hurry();
   }
 
@@ -181,7 +182,7 @@ final class Runners {
         runs.gate.loaded(
             RUNNER_BYTES
                 + journal.stream().mapToLong(it -> 300 + 6L * it.value().json().length()).sum());
-        var start = new RunStart(self, state, journal, runs);
+        var start = new RunStart(self, state, journal, runs, new Frozen(state));
         start(Event.FUNCTION, next, run -> new Runner<>(self, start, run));
       }
       case Action.StartStep step -> startStep(step);
@@ -216,7 +217,7 @@ final class Runners {
   }
 
   private void startStep(Action.StartStep step) {
-    var start = new RunStart(self, step.state(), List.of(), runs);
+    var start = new RunStart(self, step.state(), List.of(), runs, new Frozen(step.state()));
     var code = (ParallelCode) step.code();
     start(
         step.slot(), step.next(), run -> code.runner(start, run, step.label(), step.isPastPivot()));
@@ -226,9 +227,8 @@ final class Runners {
   private void start(int slot, Next next, Function<Run, Actor<Run.Signal>> work) {
     ActorSystem system = ctx.system();
     long number = NUMBERS.incrementAndGet();
-    var run = new Run(self, log, ctx.self(), next);
-    run.demand = demand;
-    run.uncommitted = new Uncommitted.Slot(uncommitted, slot);
+    var run = new Run(self, log, ctx.self(), next, new Uncommitted.Slot(uncommitted, slot));
+    run.awaitedBy(demand);
     Actor<Run.Signal> code =
         new LogSubject.Loop<>(log, work.apply(run)).stopTimeout(self.type().stopTimeout());
     try {

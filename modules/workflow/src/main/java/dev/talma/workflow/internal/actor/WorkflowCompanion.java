@@ -16,6 +16,7 @@ import dev.talma.jdbc.Pinned;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.decide.Action;
+import dev.talma.workflow.internal.frozen.Frozen;
 import dev.talma.workflow.internal.limit.Deadlocks;
 import dev.talma.workflow.internal.limit.RetiredLimits;
 import dev.talma.workflow.internal.limit.RunQueue;
@@ -245,7 +246,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
 
   @Override
   public void rehearse(String name, Object state, List<JournalEntry> journal) throws Exception {
-    new DryRun<>(type.on(system, name), runs).check((Progress) state, journal);
+    new DryRun<>(type.on(system, name), runs, Frozen::new).check((Progress) state, journal);
   }
 
   @Override

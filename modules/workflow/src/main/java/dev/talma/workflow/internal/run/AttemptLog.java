@@ -50,7 +50,7 @@ record AttemptLog(Calls calls, Call call, RetryRule rule, StepRules<?> options) 
           call,
           call.kind() == Kind.UNDO
               ? "Later undos wait. Repair the cause, or skip this undo"
-              : calls.isPastPivot
+              : calls.stage.isPastPivot()
                   ? "It is past its point of no return, so nothing is undone. Repair the cause"
                   : "Nothing is undone. After the time of withKeepTrying, it waits for help",
           cause.text,

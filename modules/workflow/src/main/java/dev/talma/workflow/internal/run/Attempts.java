@@ -65,8 +65,8 @@ final class Attempts<T> {
 
   private Pending pending;
 
-  /// For a tied undo, the call that it reverses.
-  private Undos.Origin origin = Undos.Origin.NONE;
+  /// Present if these are the attempts of a tied undo.
+  private Optional<RegisteredUndo> tied = Optional.empty();
 
   /// Whether this undo has ended with a [NothingToUndoException].
   private boolean hasFoundNothing;
@@ -93,8 +93,8 @@ final class Attempts<T> {
         RetryRule.of(
             call.kind(),
             options,
-            calls.isPastPivot,
-            calls.waitsForHelp(),
+            calls.stage.isPastPivot(),
+            calls.mode.waitsForHelp(),
             calls.self.type().keepTrying());
     this.log = new AttemptLog(calls, call, rule, options);
     this.halts = new Halts(calls, call);
@@ -102,49 +102,36 @@ final class Attempts<T> {
     if (pending.failure().isEmpty() && context.run.next() == Frontier.Next.BEGUN) {
       // A crash has hidden when the first attempt began.
       pending = Entry.endOfLastCall(context.journal()).map(pending::begunAt).orElse(pending);
-      calls.since = pending.since();
     }
-    calls.attempts = pending.attempts() == RetryRule.FINAL ? 1 : pending.attempts();
+    calls.resume(pending, pending.attempts() == RetryRule.FINAL ? 1 : pending.attempts());
   }
 
   /// {@return these attempts, as those of the undo of a step}
-  Attempts<T> reversing(Undos.Origin step) {
-    origin = step;
+  Attempts<T> reversing(RegisteredUndo undo) {
+    tied = Optional.of(undo);
     return this;
   }
 
   /// {@return the result, or the mark of a failure or a cancellation}
   Encoded make() {
-    Optional<Encoded> refusal = context.lineage.refusal(pending.key());
-    if (refusal.isPresent()) {
-      return refusal.get();
+    Optional<Encoded> kept = calls.reruns.keptRejection(pending.key());
+    if (kept.isPresent()) {
+      return kept.get();
     }
     while (!isOver()) { // a step whose last attempt has failed is not cancelled any more
       context.announce(call);
-      boolean mayHaveBegun =
-          calls.replay.wasBegunEarlier(call)
-              || pending.failure().isPresent()
-              || context.run.next() != Frontier.Next.NOT_BEGUN;
-      isFirstAttempt = !mayHaveBegun && !context.lineage.hasSucceeded(pending.key());
+      boolean mayHaveBegun = mayHaveUsedKey() || calls.reruns.hasBegunLast(call, calls.replay);
+      isFirstAttempt = !mayHaveBegun && !calls.reruns.hasSucceeded(pending.key());
       // A repeated ask has no second effect, and tells its undo what has happened.
       boolean mustFinish = mayHaveBegun && hasUndo && call.kind() == Kind.ASK;
-      if (calls.isCancelDue() && !mustFinish) {
-        context.release();
-        if (pending.attempts() > 0) {
-          context.runs.gate.retries().withdraw(calls.self.name(), pending.key());
-        }
-        if (mayHaveBegun) {
-          return Encoded.CANCELLED_AFTER;
-        }
-        return hasUndo ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
+      if (calls.stage.isCancelDue() && !mustFinish) {
+        return cancel(mayHaveBegun);
       }
-      context.announce(
-          call); // the workflow's actor has to know that a cancellation has come too late
-      Optional<Encoded> earlier =
-          context.lineage.result(pending.key()).filter(_ -> oldKey().isPresent());
-      if (earlier.isPresent()) {
-        calls.attempts = 1;
-        return earlier.get();
+      context.announce(call); // the actor has to know that a cancellation has come too late
+      kept = calls.reruns.keptResult(pending.key()).filter(_ -> oldKey().isPresent());
+      if (kept.isPresent()) {
+        calls.resume(pending, 1);
+        return kept.get();
       }
       halts.requireNone(pending);
       if (rule.isDue(pending, calls.time.now())) {
@@ -168,6 +155,24 @@ final class Attempts<T> {
     return needsNoUndo(why) ? new Encoded(Encoded.REFUSED, failure.json()) : failure;
   }
 
+  /// Whether an attempt has failed, or a crash may have hidden one.
+  private boolean mayHaveUsedKey() {
+    return pending.failure().isPresent() || context.run.next() != Frontier.Next.NOT_BEGUN;
+  }
+
+  /// {@return the mark of a cancellation, which tells the undo whether it is needed}
+  private Encoded cancel(boolean mayHaveBegun) {
+    context.release();
+    if (pending.attempts() > 0) {
+      context.runs.gate.retries().withdraw(calls.self.name(), pending.key());
+    }
+    if (mayHaveBegun) {
+      return Encoded.CANCELLED_AFTER;
+    }
+    return hasUndo ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
+  }
+
+  /// A rejection is final only at the first attempt: see [#fail].
   private boolean needsNoUndo(Failure why) {
     if (call.kind() != Kind.ASK) {
       return call.kind() == Kind.STEP && why.isRejection() && why.isFinal();
@@ -185,23 +190,15 @@ final class Attempts<T> {
             ? Optional.of(Durations.bounded(flow.system().settings().requestRetention()))
             : options.service().keyLife();
     Optional<Instant> firstUse =
-        context
-            .lineage
+        calls
+            .reruns
             .firstUse(pending.key())
-            .or(
-                () ->
-                    pending
-                        .since()
-                        .filter(
-                            _ ->
-                                pending.failure().isPresent()
-                                    || context.run.next() != Frontier.Next.NOT_BEGUN));
+            .or(() -> pending.since().filter(_ -> mayHaveUsedKey()));
     if (life.isEmpty() || firstUse.isEmpty() || call.kind() == Kind.START) {
       return Optional.empty();
     }
     return new KeyLife(life.get(), retry.timeout())
-        .stop(
-            pending, firstUse.get(), context.lineage.hasSucceeded(pending.key()), calls.time.now());
+        .stop(pending, firstUse.get(), calls.reruns.hasSucceeded(pending.key()), calls.time.now());
   }
 
   private boolean stopsForOldKey() {
@@ -239,8 +236,8 @@ final class Attempts<T> {
   private Optional<Encoded> attempt(StepTurn turn) {
     options.limit().ifPresent(this::acquire);
     OuterTransaction.Way way =
-        call.kind() == Kind.STEP || calls.isCompensating
-            ? context.converted(() -> OuterTransaction.way(context.runs.hasLostCommit))
+        call.kind() == Kind.STEP || calls.stage.isCompensating()
+            ? context.converted(() -> OuterTransaction.way(context.runs.hasLostCommit()))
             : OuterTransaction.Way.NONE;
     Optional<Encoded> result = attempt(turn, way == OuterTransaction.Way.OWN);
     if (result.isPresent() && way == OuterTransaction.Way.JOINED) {
@@ -279,9 +276,12 @@ final class Attempts<T> {
               turn.failed();
               giveUp(attempt, before, isLate);
             });
-    calls.inside = Optional.of(before);
-    context.withoutOutcome = Optional.of(before).filter(_ -> call.kind() == Kind.STEP);
-    calls.attempts = before.attempts() + 1;
+    calls.enterAttempt(before);
+    if (call.kind() == Kind.STEP) {
+      context.haltOnFault(before);
+    } else {
+      context.allowRepeat();
+    }
 
     Span span = flow.instruments().begin(call);
     T result = null;
@@ -290,7 +290,7 @@ final class Attempts<T> {
       result =
           ScopedValue.where(
                   RunningAttempt.CURRENT,
-                  new RunningAttempt(calls.self, before, context, attempt, origin.key()))
+                  new RunningAttempt(calls.self, before, context, attempt, stepKey()))
               .call(
                   () ->
                       isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before));
@@ -301,12 +301,9 @@ final class Attempts<T> {
     limit.cancel();
     returned.complete(true);
     context.release();
-    pending = calls.inside.orElseThrow();
-    calls.inside = Optional.empty();
+    pending = calls.leaveAttempt();
     NothingToUndoException nothing =
-        thrown instanceof NothingToUndoException it && origin.lacksSuccess().getAsBoolean()
-            ? it
-            : null;
+        thrown instanceof NothingToUndoException it && mayFindNothing() ? it : null;
     Throwable failure = nothing == null ? thrown : null;
     flow.instruments().end(span, isLate.get() ? late() : failure, calls.time.nanoTime() - begin);
     context.requireLive();
@@ -330,6 +327,19 @@ final class Attempts<T> {
     return Optional.of(encoded);
   }
 
+  /// See `Attempt.stepKey()`.
+  private Optional<String> stepKey() {
+    return tied.filter(it -> it.call().kind() != Kind.START)
+        .map(it -> calls.replay.keyOf(it.call(), it.occurrence()));
+  }
+
+  /// If a call has succeeded, its side effect must exist. An undo that finds nothing has then failed.
+  private boolean mayFindNothing() {
+    return tied.filter(it -> it.resultOfCall().isEmpty())
+        .filter(it -> !calls.reruns.hadResultFor(it, calls.replay))
+        .isPresent();
+  }
+
   /// {@return the result of an undo that has found no side effect; empty if it has to look again}
   ///
   /// For example, a charge times out at 12:00, and its refund finds no payment at 12:01. The bank may
@@ -337,7 +347,7 @@ final class Attempts<T> {
   /// is an ordinary pending retry. The bank has answered, so the count of failures begins again.
   private Optional<Encoded> foundNothing(NothingToUndoException nothing, Instant begunAt) {
     Instant undoBegan = pending.since().orElse(begunAt);
-    Instant stepEnded = origin.end().get().flatMap(Entry::endTime).orElse(undoBegan);
+    Instant stepEnded = tied.flatMap(it -> it.end().time()).orElse(undoBegan);
     Instant certain = stepEnded.plus(Durations.bounded(nothing.gracePeriod()));
     if (begunAt.isBefore(certain)) {
       context.requireRunning();
@@ -391,8 +401,8 @@ final class Attempts<T> {
             fail(thrown, false);
             context.exchange(waiting(pending));
           } else if (hasOtherWay) {
-            context.withoutOutcome = Optional.empty();
-            context.runs.hasLostCommit = true; // the replay runs the step again
+            context.allowRepeat();
+            context.runs.noteLostCommit(); // the replay runs the step again
           } else {
             throw context.fault(
                 new IllegalStateException(
@@ -432,7 +442,7 @@ final class Attempts<T> {
                   calls.after(options.service().retryAfter().apply(failure).orElse(Duration.ZERO)));
       pending = pending.with(pending.until().map(it -> it.isBefore(asked) ? asked : it));
     }
-    context.withoutOutcome = Optional.empty();
+    context.allowRepeat();
     if (pending.attempts() != before.attempts()) {
       halts.leavesOutcome(before);
     }
@@ -471,7 +481,7 @@ final class Attempts<T> {
         ThreadLocalRandom.current());
   }
 
-  /// {@return an exception as it is stored} For a refused request, that is the actor's reason.
+  /// {@return an exception as it is stored} For a rejected request, that is the actor's reason.
   static Failure failureOf(Throwable thrown) {
     return Failure.of(
         thrown instanceof RequestFailedException && thrown.getCause() != null

@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.run;
 
 import dev.talma.spi.TimeSource;
-import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.internal.decide.History;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -26,11 +25,7 @@ import java.util.function.Supplier;
 /// is stored.
 ///
 /// *Threading*: the runner.
-final class Calls {
-
-  /// How often a strict function may catch its cancellation before Talma unwinds it with an `Error`.
-  /// A loop that catches every exception would otherwise never end.
-  private static final int MAX_CAUGHT = 100;
+public final class Calls {
 
   private static final Set<Kind> CANCELLABLE =
       Set.of(
@@ -43,107 +38,73 @@ final class Calls {
           Kind.AWAIT,
           Kind.JOIN);
 
-  final WorkflowRef<?, ?> self;
-  final String id;
-  final RunContext context;
-  final Replay replay;
+  public final WorkflowRef<?, ?> self;
+  public final String id;
+  public final RunContext context;
+  public final Replay replay;
   final Codecs codecs;
-  final TimeSource time;
+  public final TimeSource time;
+  public final Stage stage;
+  public final Children children;
+  final FrozenRules.Mode mode;
+  final FrozenRules.Reruns reruns;
   private final Thread thread = Thread.currentThread();
 
   /// The step or undo whose code runs now.
-  Optional<Pending> inside = Optional.empty();
+  private Optional<Pending> inside = Optional.empty();
 
-  /// How many attempts the present call has made.
-  int attempts;
+  /// How many attempts the current call has made.
+  private int attempts;
 
-  /// When the present call has begun; empty if it has no attempts, and does not wait.
-  Optional<Instant> since = Optional.empty();
+  /// When the current call has begun; empty if it has no attempts, and does not wait.
+  private Optional<Instant> since = Optional.empty();
 
-  boolean isPastPivot;
-
-  /// Whether the function has ended, and its undos run.
-  boolean isEnding;
-
-  boolean hasReturned;
-
-  /// Whether the workflow was started by a strict type.
-  boolean isStrict;
-
-  /// Whether the undo of a failed call runs, while the function has not ended.
-  boolean isCompensating;
-
-  /// The call that has first thrown the cancellation of a strict workflow.
-  private Optional<Call> cancelledAt = Optional.empty();
-
-  final Children children;
-
-  /// The cancellation of a wait for children, which the function gets on trial. If the function
-  /// catches it, it is stored, and the children go on. Otherwise the function is executed again, and
-  /// the wait cancels the children first, so that it can still return their results.
-  Optional<Entry> trial = Optional.empty();
-
-  private int cancellations;
-
-  /// @param id see `Workflow.id()`
-  Calls(WorkflowRef<?, ?> self, String id, RunContext context) {
-    this.self = self;
-    this.id = id;
+  /// @param isOfStrictFunction true for a parallel step of a strict workflow, whose run has no journal that says so
+  Calls(RunStart start, RunContext context, boolean isOfStrictFunction) {
+    this.self = start.self();
+    this.id = start.progress().id();
     this.context = context;
     this.replay = context.replay(id);
-    this.isPastPivot = replay.hasPivot(); // also if new code has lost it
-    this.isStrict = context.has(Encoded.STRICT);
     this.codecs = self.codecs();
     this.time = self.system().settings().timeSource();
-    this.children = new Children(this);
+    this.children = new Children(replay);
+    this.reruns = context.frozen.reruns();
+    this.mode = context.frozen.mode(this, isOfStrictFunction || context.has(Encoded.STRICT));
+    this.stage = new Stage(context, mode, replay.hasPivot()); // also if new code has lost the pivot
   }
 
   /// {@return the end of a wait that begins now} A negative time is no wait.
-  Instant after(Duration wait) {
+  public Instant after(Duration wait) {
     return time.now().plus(Durations.bounded(wait));
   }
 
-  /// Whether the present call has to throw a cancellation. May ask the open children first.
-  boolean isCancelDue() {
-    if (isEnding
-        || isCompensating
-        || isPastPivot
-        || context.has(Encoded.TOO_LATE)
-        || !context.cancel().isDue(cancellations, hasReturned)) {
-      return false;
-    }
-    if (!isStrict) {
-      children.lookForPivot(cancellations);
-    }
-    return !context.has(Encoded.TOO_LATE);
+  // --- the current attempt
+
+  void enterAttempt(Pending call) {
+    inside = Optional.of(call);
+    attempts = call.attempts() + 1;
   }
 
-  /// Whether a step that has used up its attempts waits for help, unless its options say otherwise.
-  boolean waitsForHelp() {
-    return isStrict || self.type().waitsForHelp();
+  Optional<Pending> inside() {
+    return inside;
   }
 
-  /// {@return the cancellation that a strict function has got} It stays, whatever the function does.
-  Optional<WorkflowCancelledException> lastingCancellation() {
-    return cancelledAt.map(ApiAccess.get()::cancelled);
+  /// Called when an actor has failed an ask of the running undo.
+  void countRejectedAsk(String name) {
+    inside = inside.map(it -> it.refused(name));
   }
 
-  /// Throws the cancellation again if a strict function has caught it. The journal needs no entry for
-  /// that, because each replay gets the first cancellation at the same place.
-  void requireNotCancelled() {
-    if (cancelledAt.isPresent() && !isEnding) {
-      WorkflowCancelledException again = lastingCancellation().orElseThrow();
-      if (++cancellations > MAX_CAUGHT) {
-        throw context.fault(again);
-      }
-      throw again;
-    }
+  /// {@return the call, with the asks that actors have failed during the attempt}
+  Pending leaveAttempt() {
+    Pending call = inside.orElseThrow();
+    inside = Optional.empty();
+    return call;
   }
 
-  /// Stores the cancellation of a [#trial].
-  void endTrial() {
-    trial.ifPresent(context::add);
-    trial = Optional.empty();
+  /// Takes over what earlier runs have spent on the current call, for its entry.
+  void resume(Pending call, int earlierAttempts) {
+    since = call.since();
+    attempts = earlierAttempts;
   }
 
   // --- checks
@@ -159,7 +120,7 @@ final class Calls {
     return context.isDry()
         || (isOwnThread()
             && inside.isEmpty()
-            && (!replay.isAtEnd() || replay.made() < context.reached || context.isUnwinding()));
+            && (!replay.isAtEnd() || replay.made() < context.reached() || context.isUnwinding()));
   }
 
   static String checked(String name) {
@@ -167,7 +128,7 @@ final class Calls {
   }
 
   /// {@return an argument of a call} If its check throws, the workflow is stuck, even if the function
-  /// catches that exception. A replay goes on where an earlier version has let the function go on.
+  /// catches that exception. A replay continues where an earlier version has let the function continue.
   <T> T argument(Supplier<T> check) {
     try {
       return check.get();
@@ -195,7 +156,7 @@ final class Calls {
     Call call = new Call(kind, name);
     requireOwnThread(call);
     context.requireLive();
-    endTrial();
+    mode.functionContinues();
     if (inside.isPresent()) {
       Call outer = inside.get().toCall();
       String advice =
@@ -257,8 +218,8 @@ final class Calls {
     return pending;
   }
 
-  /// {@return the entry that ends the present call}
-  Entry entry(Call call, Encoded result) {
+  /// {@return the entry that ends the current call}
+  public Entry entry(Call call, Encoded result) {
     Instant now = time.now();
     var timing = Timing.of(since.orElse(now), now, attempts);
     since = Optional.empty();
@@ -274,13 +235,15 @@ final class Calls {
   /// {@return the value or the mark of a call}
   Encoded stored(Call call, Supplier<Encoded> live) {
     if (CANCELLABLE.contains(call.kind())) {
-      requireNotCancelled();
+      stage.requireNotCancelled();
     }
     Optional<Encoded> replayed = context.converted(() -> replay.next(call));
     if (replayed.isPresent()) {
       return replayed.get();
     }
-    if (context.size() >= self.type().maxEntries() && !isEnding && !isCancelDue()) {
+    if (context.size() >= self.type().maxEntries()
+        && !stage.isRollingBack()
+        && !stage.isCancelDue()) {
       throw context.fault(
           new IllegalStateException(History.isFull(self, self.type().maxEntries())));
     }
@@ -294,9 +257,7 @@ final class Calls {
 
   Encoded successful(Call call, Encoded result) {
     if (result.is(Encoded.CANCELLED)) {
-      cancellations++;
-      cancelledAt = Optional.of(call).filter(_ -> isStrict);
-      throw ApiAccess.get().cancelled(call);
+      throw stage.cancelAt(call);
     }
     if (result.isFailure()) {
       throw ApiAccess.get().failed(call, context.converted(() -> codecs.failure(result)));
@@ -304,7 +265,7 @@ final class Calls {
     return result;
   }
 
-  Encoded failed(Failure failure) {
+  public Encoded failed(Failure failure) {
     return context.converted(() -> codecs.write(failure));
   }
 }

@@ -7,22 +7,24 @@ import dev.talma.durable.ValueType;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Cancels;
 import dev.talma.workflow.internal.model.Encoded;
-import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.type.Outcomes;
 import dev.talma.workflow.internal.type.StoredTypes;
 import dev.talma.workflow.internal.type.WorkflowLog;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Executes the function of a stored workflow as a [Runner] does, in the calling thread.
 /// [Calls#stored] ends the execution at the first call without a stored result, so no step runs.
-public record DryRun<I, R>(WorkflowRef<I, R> self, LocalRuns runs) {
+public record DryRun<I, R>(
+    WorkflowRef<I, R> self, LocalRuns runs, Function<Progress, FrozenRules> frozen) {
 
   /// Throws the exception that would make the workflow stuck, or that the reader of a value would
   /// get.
@@ -39,9 +41,8 @@ public record DryRun<I, R>(WorkflowRef<I, R> self, LocalRuns runs) {
       for (Entry each : journal) {
         next = each.next(next);
       }
-      replay(
-          new RunStart(
-              self, stored.ofFunction().knowing(Entry.callsIn(journal), next), journal, runs));
+      Progress state = stored.ofFunction().knowing(Entry.callsIn(journal), next);
+      replay(new RunStart(self, state, journal, runs, frozen.apply(state)));
       extras.checkpoints().values().forEach(this::readCheckpoint);
       for (Entry message : Inbox.unread(journal)) {
         self.type()
@@ -83,7 +84,8 @@ public record DryRun<I, R>(WorkflowRef<I, R> self, LocalRuns runs) {
   private void replay(RunStart start) throws Exception {
     Frontier frontier = start.progress().frontierAt(Entry.callsIn(start.journal()));
     var log = new WorkflowLog(self.type().name(), self.name());
-    var run = new Run(self, log, self.actorOf(self.id().toString()), frontier.next());
+    var slot = new Uncommitted.Slot(new Uncommitted(), 0);
+    var run = new Run(self, log, self.actorOf(self.id().toString()), frontier.next(), slot);
     boolean isOverdue = start.journal().stream().anyMatch(it -> it.value().is(Encoded.OVERDUE));
     Cancels cancels =
         start.progress().isCancelled()
@@ -91,20 +93,23 @@ public record DryRun<I, R>(WorkflowRef<I, R> self, LocalRuns runs) {
             : Cancels.NONE;
     var context = new RunContext(start, run, cancels);
     var runner = new Runner<>(self, start, run);
+    Optional<Undos> undos = Optional.empty();
     try {
       if (self.type().limit().isPresent()) {
         context.requireDeclared(
             self.type().limit().get().apply(runner.input(context)), "the workflow");
       }
-      End _ = runner.execute(context, null);
+      var execution = new Execution<>(runner, context, null);
+      undos = Optional.of(execution.flow.undos);
+      Report.Finished _ = execution.run();
       context.requireLive();
     } catch (Throwable thrown) {
-      if (context.isUnwinding() && !context.lostUndos.isEmpty()) {
-        throw new UnreadableStateException(
-            Undos.lost(context.lostUndos.sequencedValues().getFirst()), thrown);
+      Optional<String> lost = undos.flatMap(Undos::firstLost);
+      if (context.isUnwinding() && lost.isPresent()) {
+        throw new UnreadableStateException(lost.get(), thrown);
       }
       if (context.isUnwinding()) {
-        return; // it has reached its present place
+        return; // it has reached its current place
       }
       switch (context.fault().orElse(thrown)) {
         case Replay.MismatchException changed ->

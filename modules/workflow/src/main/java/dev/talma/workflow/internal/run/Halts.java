@@ -22,7 +22,7 @@ record Halts(Calls calls, Call call) {
     }
     Optional<String> rejection = context.runs.rejections.of(calls.self.name(), pending);
     if (rejection.isPresent()) {
-      context.withoutOutcome = Optional.of(pending);
+      context.haltOnFault(pending);
       throw context.fault(
           new IllegalStateException(
               "The %s has run, but its outcome cannot be stored. %s"

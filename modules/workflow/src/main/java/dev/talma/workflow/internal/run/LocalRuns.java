@@ -42,7 +42,7 @@ public final class LocalRuns {
   private static final Duration LAST_HANDOFFS = Duration.ofSeconds(1);
 
   /// The permits of the attempts whose code has not returned.
-  final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
+  private final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
 
   final HungSteps hung;
   public final StepSweep steps;
@@ -59,7 +59,7 @@ public final class LocalRuns {
   private final TimeSource time;
 
   /// Whether an `OuterTransaction.Commit` has not reached the transaction of a function.
-  volatile boolean hasLostCommit;
+  private volatile boolean hasLostCommit;
 
   // What the functions of this system have called first.
   private volatile boolean hasBegunWithStep;
@@ -102,6 +102,22 @@ public final class LocalRuns {
       nextStuck = time.nanoTime() + SHOW_STUCK_AGAIN.toNanos();
     }
     return shows;
+  }
+
+  void noteLostCommit() {
+    hasLostCommit = true;
+  }
+
+  boolean hasLostCommit() {
+    return hasLostCommit;
+  }
+
+  void addPermit(Permit permit) {
+    attempts.add(permit);
+  }
+
+  void removePermit(Permit permit) {
+    attempts.remove(permit);
   }
 
   /// Whether an attempt whose code has not returned has the permit of a ticket.

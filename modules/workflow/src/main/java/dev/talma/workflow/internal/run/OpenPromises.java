@@ -4,10 +4,11 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.run.Children.Child;
 import dev.talma.workflow.internal.run.Parallel.Join;
-import dev.talma.workflow.internal.run.Parallel.Task;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -15,83 +16,73 @@ import java.util.stream.Stream;
 ///
 /// *Threading*: the runner.
 record OpenPromises(Calls calls, Parallel parallel) {
-  /// Called when the function has returned. The deadline only ends the wait for the losers: the
-  /// steps that the function has waited for, and has left behind.
+  /// Called when the function has returned. Waits for all parallel steps, and for the children with undos.
+  /// Throws the failure of a parallel step that the function has neither awaited nor cancelled.
+  ///
+  /// The deadline only ends the wait for the losers: the calls that the function has waited for, and
+  /// has left behind.
   void finish() {
-    calls.hasReturned = true;
     boolean waits = !openSteps().isEmpty() || !compensatedChildren().isEmpty();
     if (waits && !calls.context.has(Encoded.RETURNED) && !calls.replay.hasEnding()) {
       calls.context.add(Entry.note(Encoded.RETURNED, "function"));
     }
-    List<Object> _ = parallel.all(parallel.steps.stream().filter(it -> !it.isHeeded).toList());
+    List<Object> _ = parallel.all(parallel.steps().filter(it -> !it.isHandled()).toList());
     if (awaitSteps(true) == Parallel.OVERDUE) {
       openSteps().forEach(this::cancelLoser);
       int _ = awaitSteps(false);
     }
     List<Task<?>> open = compensatedChildren();
-    List<Task<?>> losers = open.stream().filter(it -> it.isHeeded).toList();
+    List<Task<?>> losers = open.stream().filter(Task::isHandled).toList();
     if (awaitEnds(losers, true) == Parallel.OVERDUE) {
       losers.forEach(this::cancelLoser);
     }
-    int _ = awaitEnds(open.stream().filter(it -> !it.isHeeded).toList(), false);
+    int _ = awaitEnds(open.stream().filter(it -> !it.isHandled()).toList(), false);
   }
 
-  /// In a strict workflow, a cancellation would compensate a loser that has succeeded in time.
+  /// A cancellation would compensate a loser that has succeeded in time.
   private void cancelLoser(Task<?> loser) {
-    if (!calls.isStrict
+    if (calls.mode.cancelsEndedLosers()
         || calls.replay.takes(new Call(Kind.CANCEL, loser.target), () -> loser.place().isEmpty())) {
-      loser.cancel(loser.isInterruptible);
+      loser.cancelGracefully();
     }
   }
 
-  /// {@return the children that a strict workflow compensates, and has not seen end}
+  /// {@return the children with undos whose ends the function has not seen}
   private List<Task<?>> compensatedChildren() {
-    return parallel.children.stream()
-        .filter(it -> calls.isStrict && it.tied.isPresent() && !it.isResolved)
-        .toList();
+    return parallel.children().filter(it -> it.isCompensated() && !it.isResolved()).toList();
   }
 
   /// Waits for the ends of the cancelled calls whose undos have not run.
-  void awaitCancelled() {
+  void awaitCancelled(Set<CallEnd> ends) {
     List<Task<?>> cancelled =
-        Stream.concat(parallel.steps.stream(), parallel.children.stream())
-            .filter(it -> it.isGivenUp() && !it.tied.orElseThrow().isSettled)
-            .toList();
+        Stream.concat(parallel.steps(), parallel.children()).filter(ends::contains).toList();
     Supplier<Optional<Integer>> outcome = () -> Parallel.allEnded(cancelled);
     // An earlier run had no wait here if its code lacked this pivot.
     if (!cancelled.isEmpty()
         && calls.replay.takes(Parallel.joinCall(cancelled, Join.ALL), () -> true)) {
-      int _ = parallel.join(cancelled, Join.ALL, outcome, () -> !calls.hasReturned);
+      int _ = parallel.join(cancelled, Join.ALL, outcome, () -> !calls.stage.hasReturned());
     }
   }
 
-  /// Called before the undos. A strict workflow also waits for the compensated children before its
-  /// pivot, because they can still fail.
+  /// Called before the undos of a rollback. Cancels all parallel steps, and the children after the last
+  /// pivot that are not detached. A cancelled child runs its own undos, unless it is past its own pivot.
   ///
-  /// @param pivot the place of the last pivot, which protects the children before it
+  /// Then waits for the steps, and for all children with undos: those before the pivot can still fail.
   void cancelAll(int pivot) {
-    for (Task<?> each : parallel.children) {
+    for (Task<?> each : parallel.children().toList()) {
+      Child child = each.child().orElseThrow();
       if (calls.replay.takes(
-          new Call(Kind.CANCEL, each.target),
-          () -> each.child.filter(it -> it.place > pivot && !it.isDetached).isPresent())) {
-        each.cancel(false);
+          new Call(Kind.CANCEL, each.target), () -> child.place() > pivot && !child.isDetached())) {
+        each.cancelGracefully();
       }
     }
-    cancelSteps();
-    int _ = awaitEnds(compensatedChildren(), false);
-    boolean asksChildren = !calls.isStrict || calls.context.lineage.past().isPresent();
-    if (asksChildren && calls.replay.isAtEnd() && !calls.context.isDry()) {
-      calls.children.awaitEnds(pivot);
-    }
-  }
-
-  private void cancelSteps() {
-    parallel.steps.forEach(it -> it.cancel(it.isInterruptible));
+    parallel.steps().forEach(Task::cancelGracefully);
     int _ = awaitSteps(false);
+    int _ = awaitEnds(compensatedChildren(), false);
   }
 
   private List<Task<?>> openSteps() {
-    return parallel.steps.stream().filter(it -> !it.isResolved).toList();
+    return parallel.steps().filter(it -> !it.isResolved()).toList();
   }
 
   private int awaitSteps(boolean untilDeadline) {
@@ -114,17 +105,10 @@ record OpenPromises(Calls calls, Parallel parallel) {
             open, Join.ALL, () -> Parallel.allEnded(open).or(overdue), () -> !onlyCleansUp(open));
   }
 
-  /// Whether a wait at the end of a strict function has only calls that the function has given up.
+  /// Whether a wait at the end of the function has only calls that the function has given up.
   /// For example, an order cancels a slow card, pays from the wallet, and delivers. The wait for the
   /// end of that card must not let a cancellation refund the delivery.
   private boolean onlyCleansUp(List<Task<?>> open) {
-    return calls.isStrict && open.stream().allMatch(OpenPromises::isLeftBehind);
-  }
-
-  private static boolean isLeftBehind(Task<?> call) {
-    return call.isCancelled
-        || call.hasFailed()
-        || call.isOfFailedAll
-        || (call.isHeeded && call.place().isPresent());
+    return calls.mode.shieldsCleanUp() && open.stream().allMatch(Task::isLeftBehind);
   }
 }

@@ -35,9 +35,10 @@ public final class ParallelCode implements RunNews.StepCode {
             ctx,
             (context, instruments) -> {
               logContext.forEach(MDC::put);
-              var calls = new Calls(start.self(), start.progress().id(), context);
-              calls.isPastPivot = isPastPivot;
-              calls.isStrict = isStrict;
+              var calls = new Calls(start, context, isStrict);
+              if (isPastPivot) {
+                calls.stage.passPivot();
+              }
               Encoded outcome = attempts.apply(new Flow(calls, instruments, Wrapping.NONE));
               context.add(calls.entry(new Call(Kind.ENDED, label), outcome));
             });

@@ -3,7 +3,6 @@ package dev.talma.workflow.internal.run;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
-import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,11 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Compares the calls of one run of the function with the journal. It has no effects.
-final class Replay {
+public final class Replay {
   private final String id;
-  private final Lineage lineage;
+  private final UnaryOperator<String> keys;
   private final List<Entry> stored;
   private final List<Pivot> pivots = new ArrayList<>();
   private final Map<Call, Integer> occurrences = new HashMap<>();
@@ -68,9 +70,10 @@ final class Replay {
   }
 
   /// @param id see `Workflow.id()`
+  /// @param keys see [FrozenRules.Reruns#key]
   /// @param pending the call after the last one of the journal
-  Replay(String id, Lineage lineage, List<Entry> journal, Optional<Pending> pending) {
-    this.lineage = lineage;
+  Replay(String id, UnaryOperator<String> keys, List<Entry> journal, Optional<Pending> pending) {
+    this.keys = keys;
     this.id = id;
     this.stored = journal.stream().filter(entry -> entry.call().kind().isOfFunction()).toList();
     int calls = 0;
@@ -124,22 +127,22 @@ final class Replay {
   }
 
   /// Whether an earlier run has made this call at this place.
-  boolean isNext(Call call) {
+  public boolean isNext(Call call) {
     return expected().equals(Optional.of(call));
   }
 
   /// Whether no earlier run has stored a further call.
-  boolean isAtEnd() {
+  public boolean isAtEnd() {
     return expected().isEmpty();
   }
 
   /// Whether the run makes a call that depends on facts which can change. An earlier run that has
   /// come to this place has decided that.
-  boolean takes(Call call, BooleanSupplier isNeeded) {
+  public boolean takes(Call call, BooleanSupplier isNeeded) {
     return expected().or(() -> begun).map(call::equals).orElseGet(isNeeded::getAsBoolean);
   }
 
-  int made() {
+  public int made() {
     return made;
   }
 
@@ -158,7 +161,7 @@ final class Replay {
     return !pivots.isEmpty();
   }
 
-  boolean hasPivot(String name) {
+  public boolean hasPivot(String name) {
     return pivots.stream().anyMatch(it -> it.name.equals(name));
   }
 
@@ -170,13 +173,6 @@ final class Replay {
         .mapToInt(it -> it.place.orElse(passed.contains(it.name) ? 0 : it.notePlace))
         .max()
         .orElse(0);
-  }
-
-  /// Whether an earlier run has begun the last call.
-  boolean wasBegunEarlier(Call call) {
-    Map<String, String> effects = lineage.effects();
-    return !effects.isEmpty()
-        && (effects.containsKey(keyOf(call)) || effects.containsKey(Lineage.keyOfUnnamed(made)));
   }
 
   /// Whether an earlier run has thrown an exception that ends the workflow.
@@ -193,28 +189,23 @@ final class Replay {
 
   /// {@return the key of the last call} It does not depend on calls with other names, so it stays
   /// the same if new code adds a step before one whose beginning a crash has hidden.
-  String keyOf(Call call) {
-    return lineage.key(id, call, occurrences.getOrDefault(call, 0));
+  public String keyOf(Call call) {
+    return keyOf(call, occurrences(call));
   }
 
-  /// {@return the steps of an earlier run that this run has not reached, in words, by their keys}
-  Map<String, String> unreached() {
-    Map<String, String> left = new HashMap<>(lineage.effects());
-    occurrences.forEach(
-        (call, count) -> {
-          for (int i = 1; i <= count && !left.isEmpty(); i++) {
-            left.remove(lineage.key(id, call, i));
-          }
-        });
-    for (int i = 1; i <= made && !left.isEmpty(); i++) {
-      left.remove(Lineage.keyOfUnnamed(i));
-    }
-    return left;
+  public String keyOf(Call call, int occurrence) {
+    return keys.apply(Call.key(id, call, occurrence));
+  }
+
+  /// {@return the keys of all calls so far}
+  public Stream<String> usedKeys() {
+    return occurrences.keySet().stream()
+        .flatMap(it -> IntStream.rangeClosed(1, occurrences(it)).mapToObj(i -> keyOf(it, i)));
   }
 
   /// {@return the key that a call will have}
-  String nextKeyOf(Call call) {
-    return lineage.key(id, call, occurrences.getOrDefault(call, 0) + 1);
+  public String nextKeyOf(Call call) {
+    return keyOf(call, occurrences(call) + 1);
   }
 
   /// @throws MismatchException if an earlier run has made a further call

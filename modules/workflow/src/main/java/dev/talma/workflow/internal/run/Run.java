@@ -82,22 +82,28 @@ public final class Run {
   private volatile @Nullable ActorRef<Signal> runner;
 
   /// The ticket for which the runner asks a limit, or has a permit.
-  volatile Optional<String> ticket = Optional.empty();
+  private volatile Optional<String> ticket = Optional.empty();
 
-  /// Whether the owner has stopped the runner. That signal is lost if its commit is refused.
-  volatile boolean isDismissed;
+  /// Whether the owner has stopped the runner. That signal is lost if its commit is rejected.
+  private volatile boolean isDismissed;
 
   /// Who waits for the end of the workflow.
-  public volatile WorkGate.Demand demand = WorkGate.Demand.NONE;
+  private volatile WorkGate.Demand demand = WorkGate.Demand.NONE;
 
   /// Where the run notes the outcomes that are on their way to the store.
-  public Uncommitted.Slot uncommitted = new Uncommitted.Slot(new Uncommitted(), 0);
+  final Uncommitted.Slot uncommitted;
 
   /// Makes a run that has no runner yet.
   ///
   /// @param owner the workflow's actor
   /// @param next how far earlier runs have come with the next call
-  public Run(WorkflowRef<?, ?> workflow, WorkflowLog log, ActorRef<Command> owner, Next next) {
+  public Run(
+      WorkflowRef<?, ?> workflow,
+      WorkflowLog log,
+      ActorRef<Command> owner,
+      Next next,
+      Uncommitted.Slot uncommitted) {
+    this.uncommitted = uncommitted;
     this.workflow = workflow;
     this.log = log;
     this.owner = owner;
@@ -195,7 +201,27 @@ public final class Run {
     return phase == Phase.CUT_OFF;
   }
 
+  void useTicket(String value) {
+    ticket = Optional.of(value);
+  }
+
+  void returnTicket() {
+    ticket = Optional.empty();
+  }
+
+  boolean isDismissed() {
+    return isDismissed;
+  }
+
+  WorkGate.Demand demand() {
+    return demand;
+  }
+
   // --- for the owner
+
+  public void awaitedBy(WorkGate.Demand value) {
+    demand = value;
+  }
 
   public void startedBy(ActorRef<Signal> actor) {
     runner = actor;
@@ -264,7 +290,7 @@ public final class Run {
     }
   }
 
-  /// Called before the runner goes on.
+  /// Called before the runner continues.
   ///
   /// @param atRest runs once, when the function waits or has ended
   public void work(Runnable atRest) {

@@ -9,4 +9,8 @@ import java.util.List;
 ///
 /// @param progress the state of the function; for a parallel step, its call is the pending one
 public record RunStart(
-    WorkflowRef<?, ?> self, Progress progress, List<Entry> journal, LocalRuns runs) {}
+    WorkflowRef<?, ?> self,
+    Progress progress,
+    List<Entry> journal,
+    LocalRuns runs,
+    FrozenRules frozen) {}

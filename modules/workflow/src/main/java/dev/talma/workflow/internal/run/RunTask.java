@@ -45,7 +45,7 @@ interface RunTask {
             detail,
             isChange(cause) ? "changed code" : cause.getClass().getSimpleName(),
             failure,
-            context.withoutOutcome.map(step -> start.runs().halt(step, failure))));
+            context.stepToHalt().map(step -> start.runs().halt(step, failure))));
     if (start.runs().showsStuck(start.progress().phase() != Phase.STUCK)) {
       throw ApiAccess.get().stuck(start.self(), detail, cause);
     }

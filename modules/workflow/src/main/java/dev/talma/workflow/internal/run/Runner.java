@@ -3,26 +3,16 @@ package dev.talma.workflow.internal.run;
 import dev.talma.Actor;
 import dev.talma.Context;
 import dev.talma.Mailbox;
-import dev.talma.workflow.StepFailedException;
-import dev.talma.workflow.WorkflowCancelledException;
-import dev.talma.workflow.WorkflowFailedException;
-import dev.talma.workflow.WorkflowStatus;
-import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
-import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Frontier;
-import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.LimitUse;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.Uncompensated;
-import dev.talma.workflow.internal.type.Codecs;
-import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.Instruments;
 import dev.talma.workflow.internal.type.WorkflowRef;
+import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The actor that runs the function for a `WorkflowActor`: from its beginning to its end, or to a long
 /// wait.
@@ -36,10 +26,12 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
         new RunContext(start, run, mailbox, ctx),
         ctx,
         (context, instruments) -> {
-          End end =
-              isAdmitted(context) ? executeUntilEnd(context, instruments) : End.CANCELLED_IN_QUEUE;
+          Report.Finished end =
+              isAdmitted(context)
+                  ? executeUntilEnd(context, instruments)
+                  : new Report.Finished(End.CANCELLED_IN_QUEUE, Map.of(), Uncompensated.NONE);
           context.requireLive();
-          run.leave(new Report.Finished(end, context.undone, context.uncompensated));
+          run.leave(end);
         });
   }
 
@@ -52,7 +44,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
         Entry.callsIn(start.journal()) > 0
             || start.progress().pending().isPresent()
             || run.next() != Frontier.Next.NOT_BEGUN
-            || !context.lineage.effects().isEmpty();
+            || start.frozen().reruns().hasBegunAnyStep();
     if (context.cancel().isCancelled() && !hasBegun) {
       return false;
     }
@@ -75,102 +67,15 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
   }
 
   /// Executes the function again each time that it has left an `OuterTransaction`.
-  private End executeUntilEnd(RunContext context, Instruments instruments) throws Throwable {
+  private Report.Finished executeUntilEnd(RunContext context, Instruments instruments)
+      throws Throwable {
     while (true) {
       try {
-        return execute(context, instruments);
+        return new Execution<>(this, context, instruments).run();
       } catch (Throwable thrown) {
-        if (!context.goesOn(thrown)) {
+        if (!context.continuesAfter(thrown)) {
           throw thrown;
         }
-      }
-    }
-  }
-
-  End execute(RunContext context, @Nullable Instruments instruments) throws Throwable {
-    Definition<I, R> type = self.type();
-    Codecs codecs = self.codecs();
-    var calls = new Calls(self, start.progress().id(), context);
-
-    requireKnown(context.inbox());
-    I input = input(context);
-    var wrapper = new Wrapping<I>(type.wrapper(), input);
-    var flow = new Flow(calls, instruments, wrapper);
-    try {
-      R result = wrapper.around(context, () -> type.body().run(input, flow));
-      context.requireLive();
-      calls.endTrial();
-      calls.requireNotCancelled();
-      new OpenPromises(calls, flow.parallel).finish();
-      flow.failed.compensate();
-      flow.undos.requireNoneMissed();
-      calls.replay.requireEnd();
-      context.uncompensated = new Uncompensated(flow.undos.named.uncompensated(), "");
-      return new End(
-              new WorkflowStatus(Phase.DONE, flow.failed.unusedUndos(), Optional.empty()),
-              Optional.of(context.converted(() -> codecs.write(type.result(), present(result)))))
-          .leaving(flow.undos.remains());
-    } catch (Throwable thrown) {
-      if (context.isUnwinding()) {
-        throw thrown;
-      }
-      Throwable own = context.fault().orElse(thrown);
-      Throwable cause =
-          RunTask.isChange(own)
-              ? own
-              : calls.lastingCancellation().<Throwable>map(it -> it).orElse(own);
-      if (calls.trial.isPresent()
-          && (cause instanceof WorkflowCancelledException
-              || cause instanceof WorkflowFailedException)) {
-        context.uncaughtAt = calls.replay.made();
-        throw context.again();
-      }
-      calls.endTrial();
-      Phase phase = phaseAfter(cause, calls).orElseThrow(() -> thrown);
-      context.forgetFault();
-      boolean isOwn = cause instanceof WorkflowCancelledException || phase == Phase.FAILED;
-      Failure why = Failure.of(cause);
-      End end =
-          wrapper.around(
-              context,
-              () -> flow.undos.run(phase, isOwn ? why : Failure.of("Cancelled after " + why)));
-      calls.replay.requireEnd();
-      boolean isUnhandled = phase == Phase.FAILED && cause instanceof StepFailedException;
-      context.uncompensated =
-          new Uncompensated(
-              flow.undos.named.uncompensated(), isUnhandled ? flow.undos.dropped.inWords() : "");
-      return end;
-    }
-  }
-
-  /// {@return how the workflow ends after an exception of its function; empty if it is stuck}
-  private Optional<Phase> phaseAfter(Throwable cause, Calls calls) {
-    if (cause instanceof WorkflowCancelledException
-        || calls.replay.isNext(Call.ending(Phase.CANCELLED))) {
-      return Optional.of(Phase.CANCELLED);
-    }
-    if (cause instanceof WorkflowFailedException) {
-      return Optional.of(Phase.FAILED);
-    }
-    // Only code that has come as far as the earlier runs has registered all undos.
-    boolean knowsUndos =
-        !RunTask.isChange(cause) && calls.replay.isAtEnd() && run.next() != Frontier.Next.BEGUN;
-    return Optional.of(Phase.CANCELLED).filter(_ -> knowsUndos && calls.isCancelDue());
-  }
-
-  private static <R> R present(R result) {
-    return Optional.ofNullable(result)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "The function has returned null. Return a value, such as Done.DONE"));
-  }
-
-  /// Without this check, the messages of a renamed class would never be received.
-  private void requireKnown(Inbox inbox) {
-    for (String name : inbox.classes()) {
-      if (self.type().messageClass(name).isEmpty()) {
-        throw Replay.MismatchException.ofMessage(name);
       }
     }
   }

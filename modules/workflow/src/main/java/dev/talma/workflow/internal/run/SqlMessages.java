@@ -31,10 +31,9 @@ public final class SqlMessages {
   /// {@return whether the inbox may have changed} Does nothing at a second call for one wait.
   static boolean fetch(Calls calls, Pending wait) {
     RunContext context = calls.context;
-    if (context.fetchedFor.equals(wait.key()) || !takesAny(calls.self)) {
+    if (!takesAny(calls.self) || !context.beginFetch(wait)) {
       return false;
     }
-    context.fetchedFor = wait.key();
     context.outsideTransaction(
         () -> {
           for (StoredMessage each : context.converted(() -> waiting(calls.self))) {

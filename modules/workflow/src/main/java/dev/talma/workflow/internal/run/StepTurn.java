@@ -10,7 +10,6 @@ import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.tx.OuterTransaction;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The right of one attempt to run: the place of a retry in its lane, and room in its system. The
@@ -47,7 +46,7 @@ final class StepTurn {
             calls.self.name(),
             pending.key(),
             kindOf(call),
-            context.interruptions >= SUSPICIOUS ? Past.INTERRUPTED : Past.RESTED,
+            context.interruptions() >= SUSPICIOUS ? Past.INTERRUPTED : Past.RESTED,
             OuterTransaction.isActive(),
             context.run.isCancelled());
     WorkGate.Turn turn;
@@ -65,8 +64,7 @@ final class StepTurn {
   /// queue of a limit has passed its lane before. If it waited again, it would lose its permit.
   private static RetryGate.Running enterLane(Calls calls, Pending pending, int left) {
     RunContext context = calls.context;
-    boolean hasPassed = context.servedTicket.equals(Optional.of(pending.key()));
-    context.servedTicket = Optional.empty();
+    boolean hasPassed = context.takeServedTicket(pending);
     if (pending.attempts() == 0 || left < 0) {
       return RetryGate.Running.NONE;
     }
@@ -148,7 +146,7 @@ final class StepTurn {
           || context.run.isCancelled() != wasCancelled) {
         return Demand.GONE;
       }
-      return holdsConnection ? Demand.REQUEST : context.run.demand;
+      return holdsConnection ? Demand.REQUEST : context.run.demand();
     }
   }
 }

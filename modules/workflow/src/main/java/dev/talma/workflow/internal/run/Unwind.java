@@ -1,7 +1,7 @@
 package dev.talma.workflow.internal.run;
 
 /// Unwinds the function. It is an `Error`, so that `catch (Exception e)` lets it pass.
-final class Unwind extends Error {
+public final class Unwind extends Error {
   private static final long serialVersionUID = 1L;
 
   Unwind() {

@@ -136,9 +136,7 @@ final class Waits {
     Encoded _ = waitFor(call, Optional.empty(), it -> end.apply(it.key()).isPresent());
     if (count > 0) {
       finished(call);
-      calls.children.after(0).stream()
-          .filter(it -> it.workflow.equals(call.name()))
-          .forEach(Children.Child::seen);
+      calls.children.markSeen(call.name());
     }
     // In a journal of format 2, a stored wait can have ended with the end of the first start.
     return calls.successful(
@@ -168,7 +166,7 @@ final class Waits {
   }
 
   private Optional<Encoded> outcome(Pending pending, Predicate<Pending> hasArrived) {
-    if (calls.isCancelDue()) {
+    if (calls.stage.isCancelDue()) {
       return Optional.of(Encoded.CANCELLED);
     }
     if (hasArrived.test(pending)) {

@@ -1,6 +1,23 @@
-/// Runs the code of the program. A `Runner` executes the function with a `Flow`: `Replay` gives it
-/// the stored results, and `Attempts` runs the steps that have none. A `Run` passes the results to
-/// the workflow's actor.
+/// Runs the code of the program: the workflow's function, its steps, and its undos (compensations).
+///
+/// | to follow | read |
+/// |---|---|
+/// | which undos run, and in which order | `UndoPlan`, which has the table of cases |
+/// | the function, to its return or its exception | `Execution`, then `Rollback` |
+/// | a step | `Flow.perform`, then `Calls.stored` and `Attempts` |
+/// | a failure that the function catches | `FailedCalls` |
+/// | a pivot (point of no return) | `Flow.passPivot`, then `Undos` |
+/// | a cancellation | `Stage` |
+/// | parallel steps and children | `Task`, `OpenPromises`, `Parallel`, `Starts` |
+/// | the way of a result to the store | `RunContext`, then `Run` |
+///
+/// A *run* lasts until the workflow ends, or frees its thread for a long wait. Each *execution* of
+/// the function begins at the top, and replays the journal. The *place* of a call is its number in
+/// that execution, from 1. A call that has failed or was cancelled stores a *mark* instead of a
+/// result.
+///
+/// This package describes a strict workflow. You can skip each call of `mode`, `reruns` and `checks`:
+/// they are the `FrozenRules`, which change nothing for a strict workflow that nobody restarts or forks.
 @NullMarked
 package dev.talma.workflow.internal.run;
 

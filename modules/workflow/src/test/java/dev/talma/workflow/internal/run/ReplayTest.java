@@ -12,14 +12,12 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
-import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.run.Replay.MismatchException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReplayTest {
@@ -29,7 +27,7 @@ class ReplayTest {
   private static final Entry SHIPPED = new Entry(SHIP, Encoded.plain(2));
 
   private static Replay replay(Entry... journal) {
-    return new Replay("order", Lineage.NONE, List.of(journal), Optional.empty());
+    return new Replay("order", key -> key, List.of(journal), Optional.empty());
   }
 
   /// Makes a call. {@return its idempotency key}
@@ -86,7 +84,7 @@ class ReplayTest {
   void pendingCallMustComeAfterJournalAndIsTakenOnce() {
     Call join = new Call(Kind.JOIN, "quotes");
     var pending = Optional.of(Pending.of(join, "key", Instant.EPOCH, Optional.empty()));
-    Replay replay = new Replay("order", Lineage.NONE, List.of(PAID), pending);
+    Replay replay = new Replay("order", key -> key, List.of(PAID), pending);
     assertEquals(Optional.of(PAID.value()), replay.next(PAY));
     assertThrows(MismatchException.class, replay::requireEnd);
     assertThrows(MismatchException.class, () -> replay.next(new Call(Kind.AWAIT, "quotes")));
@@ -129,24 +127,13 @@ class ReplayTest {
   }
 
   @Test
-  void restartedRunUsesReplacedKeysAndKnowsUnreachedEffects() {
-    var effects = Map.of("replaced", "payment", Call.key("order", SHIP, 1), "parcel");
-    var lineage =
-        new Lineage(
-            Map.of(Call.key("order", PAY, 1), "replaced"),
-            Optional.of(
-                new Lineage.Past(
-                    "order", 2, Set.of(), effects, Set.of(), Map.of(), Map.of(), Map.of(), Set.of(),
-                    Map.of(), Map.of())),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Map.of(),
-            Optional.empty());
-    Replay replay = new Replay("order", lineage, List.of(), Optional.empty());
-    assertEquals(
-        List.of("parcel", "payment"), replay.unreached().values().stream().sorted().toList());
+  void restartedRunUsesReplacedKeysAndKnowsWhichItHasReached() {
+    var keys = Map.of(Call.key("order", PAY, 1), "replaced");
+    var replay =
+        new Replay("order", key -> keys.getOrDefault(key, key), List.of(), Optional.empty());
+    assertEquals(List.of(), replay.usedKeys().toList());
     assertEquals("replaced", keyOfNext(replay, PAY));
-    assertEquals(List.of("parcel"), replay.unreached().values().stream().sorted().toList());
+    assertEquals(Call.key("order", PAY, 2), keyOfNext(replay, PAY));
+    assertEquals(List.of("replaced", Call.key("order", PAY, 2)), replay.usedKeys().toList());
   }
 }

@@ -1,9 +1,14 @@
-package dev.talma.workflow.internal.run;
+package dev.talma.workflow.internal.frozen;
 
 import dev.talma.spi.PlainText;
+import dev.talma.workflow.internal.model.Inbox;
+import dev.talma.workflow.internal.run.Calls;
+import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.run.Rollback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What an operator has to check after all undos of a workflow have run. None of these doubts holds
 /// back a refund.
@@ -11,6 +16,11 @@ final class LastQuestion {
   private static final int MAX_NAMED = 10;
 
   private final List<String> doubts = new ArrayList<>();
+  private final Calls calls;
+
+  LastQuestion(Calls calls) {
+    this.calls = calls;
+  }
 
   /// Adds an undo that has run after a restart. If the program has made an id from the time, the undo
   /// has missed the side effect of the earlier run.
@@ -21,33 +31,39 @@ final class LastQuestion {
   /// Adds the finished children whose results nobody has received, and names them in the status.
   ///
   /// For example, an order starts a payment, and is cancelled before it awaits that child. Only a
-  /// child with undos of its own is known to have a side effect that a program takes back.
+  /// child with undos of its own is known to have a side effect that a program reverses.
   ///
   /// @param hasFreeUndo whether the parent has a `flow.undo`, which may be meant for these children
-  void addChildren(List<Children.Child> children, boolean hasFreeUndo, StringBuilder detail) {
-    List<Children.Child> unclaimed =
+  void addChildren(List<Child> children, boolean hasFreeUndo, Rollback rollback) {
+    Inbox inbox = calls.context.inbox();
+    List<Child> unclaimed =
         children.stream()
-            .filter(it -> !it.isSeen && it.end().filter(end -> !end.isMark()).isPresent())
+            .filter(it -> calls.children.seenAt(it).isEmpty())
+            .filter(it -> inbox.end(it.key()).filter(end -> !end.isMark()).isPresent())
             .toList();
-    List<Children.Child> withUndos =
-        unclaimed.stream().filter(it -> it.remains().hasUndos()).toList();
+    List<Child> withUndos =
+        unclaimed.stream().filter(it -> inbox.remains(it.key()).hasUndos()).toList();
     if (!unclaimed.isEmpty()) {
-      detail.append("; ").append(words(unclaimed));
+      rollback.note(words(unclaimed));
     }
     if (!withUndos.isEmpty() && !hasFreeUndo) {
       doubts.add(words(withUndos));
     }
   }
 
-  private static String words(List<Children.Child> children) {
+  private static String words(List<Child> children) {
     return "nobody has received the result of its finished child "
-        + children.stream()
-            .limit(MAX_NAMED)
-            .map(it -> "\"" + PlainText.of(it.workflow) + "\"")
-            .collect(Collectors.joining(", "))
+        + firstNames(children.stream().map(Child::workflow))
         + (children.size() > MAX_NAMED
             ? " and %d more".formatted(children.size() - MAX_NAMED)
             : "");
+  }
+
+  static String firstNames(Stream<String> workflows) {
+    return workflows
+        .limit(MAX_NAMED)
+        .map(it -> "\"" + PlainText.of(it) + "\"")
+        .collect(Collectors.joining(", "));
   }
 
   boolean isNeeded() {

@@ -1,0 +1,128 @@
+package dev.talma.workflow.internal.frozen;
+
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.internal.model.Basis;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Misuse;
+import dev.talma.workflow.internal.run.Calls;
+import dev.talma.workflow.internal.run.FrozenRules;
+import dev.talma.workflow.internal.run.RegisteredUndo;
+import dev.talma.workflow.internal.run.Replay;
+import java.time.Instant;
+import java.util.Optional;
+
+/// What the calls of a restarted or forked workflow take over from its earlier runs.
+record EarlierRuns(Lineage lineage) implements FrozenRules.Reruns {
+  @Override
+  public String key(String firstKey) {
+    return lineage.keys().getOrDefault(firstKey, firstKey);
+  }
+
+  /// A fork keeps the name of its origin, so the names that the function derives from it stay, too.
+  @Override
+  public Optional<String> firstName() {
+    return lineage.past().map(Lineage.Past::name);
+  }
+
+  @Override
+  public boolean hasBegunAnyStep() {
+    return !lineage.effects().isEmpty();
+  }
+
+  @Override
+  public boolean hasBegunLast(Call call, Replay replay) {
+    return lineage.effects().containsKey(replay.keyOf(call))
+        || lineage.effects().containsKey(Lineage.keyOfUnnamed(replay.made()));
+  }
+
+  /// A parallel step that an earlier run has begun needs its undo, so it is cancelled after its start.
+  @Override
+  public boolean hasBegunNext(Call call, Replay replay) {
+    return lineage.effects().containsKey(replay.nextKeyOf(call));
+  }
+
+  @Override
+  public boolean hasSucceeded(String key) {
+    return lineage.hasSucceeded(key);
+  }
+
+  @Override
+  public Optional<Instant> firstUse(String key) {
+    return lineage.firstUse(key);
+  }
+
+  /// An operator has said that the step stays rejected.
+  @Override
+  public Optional<Encoded> keptRejection(String key) {
+    return lineage.refusal(key);
+  }
+
+  /// Replaces an attempt whose key the external service may have forgotten.
+  @Override
+  public Optional<Encoded> keptResult(String key) {
+    return lineage.result(key);
+  }
+
+  /// With another answer of `flow.changed`, the function could pay in a second way.
+  @Override
+  public Optional<Boolean> keptAnswer(Call change, Replay replay) {
+    return lineage
+        .past()
+        .filter(it -> replay.made() < it.calls())
+        .map(it -> it.changes().contains(change.name()));
+  }
+
+  @Override
+  public boolean hadResultFor(RegisteredUndo undo, Replay replay) {
+    String key = replay.keyOf(undo.call(), undo.occurrence());
+    boolean hasSucceeded = undo.call().kind() != Kind.START && hasSucceeded(key);
+    return lineage.basis(key).filter(it -> hasSucceeded || it.result().isPresent()).isPresent();
+  }
+
+  /// A charge has succeeded before the restart, and fails now. Its refund gets the earlier result.
+  @Override
+  public Optional<Encoded> resultFor(RegisteredUndo undo, Replay replay) {
+    Optional<Encoded> result =
+        lineage.basis(replay.keyOf(undo.call(), undo.occurrence())).flatMap(Basis::result);
+    if (result.isEmpty() && undo.isTied() && hadResultFor(undo, replay)) {
+      throw new WorkflowFailedException(
+          "Its step has succeeded in an earlier run, whose result was too long to keep. Take it back by hand, and skip this undo");
+    }
+    return result;
+  }
+
+  @Override
+  public void afterRepeatedStart(Calls calls, FrozenRules.Start start, Command.Answer answer) {
+    var children = new ChildPivots(calls, lineage);
+    if (answer.reason().isPresent()) {
+      if (!children.takeEarlierEnd(start.end()) && start.isChild()) {
+        throw new Misuse(
+            "An earlier run has started %s, which was deleted before its end was known. If it has to run again, start it by hand"
+                .formatted(start.other()));
+      }
+    } else if (answer.refusal().isPresent()) {
+      if (start.mayKeepInput()
+          && differsByTime(calls, start.key())
+          && children.isOwn(start.other().id().toString())) {
+        return; // as a step keeps its key, the child keeps its first input
+      }
+      throw new Misuse(
+          "An earlier run has started %s, whose effects may stand. %s"
+              .formatted(start.other(), answer.refusal().get()));
+    }
+  }
+
+  /// Whether `flow.now()` is the only result that has changed since the first start.
+  private boolean differsByTime(Calls calls, String key) {
+    Basis current = Basis.of(calls.context.journal(), calls.id).getLast();
+    return lineage
+        .past()
+        .map(it -> it.inputs().get(key))
+        .filter(it -> !it.agreesWith(current) && it.agreesButForTime(current))
+        .isPresent();
+  }
+}

@@ -1,0 +1,34 @@
+package dev.talma.workflow.internal.frozen;
+
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.run.Calls;
+import dev.talma.workflow.internal.run.FrozenRules;
+import dev.talma.workflow.internal.run.Undos;
+
+/// Chooses the frozen rules for one run.
+public final class Frozen implements FrozenRules {
+  private final Lineage lineage;
+  private final NonStrict.Memory memory = new NonStrict.Memory();
+
+  public Frozen(Progress state) {
+    this.lineage = state.parts().lineage();
+  }
+
+  @Override
+  public Mode mode(Calls calls, boolean isStrict) {
+    return isStrict ? Mode.STRICT : new NonStrict(calls, new ChildPivots(calls, lineage), memory);
+  }
+
+  @Override
+  public Reruns reruns() {
+    return lineage.past().isEmpty() && lineage.keys().isEmpty()
+        ? Reruns.NONE
+        : new EarlierRuns(lineage);
+  }
+
+  @Override
+  public Checks checks(Calls calls, Undos undos) {
+    return new UndoChecks(calls, undos, lineage);
+  }
+}

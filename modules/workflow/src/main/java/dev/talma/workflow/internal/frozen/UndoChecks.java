@@ -1,0 +1,175 @@
+package dev.talma.workflow.internal.frozen;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Basis;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Lineage.Undone;
+import dev.talma.workflow.internal.model.Remains;
+import dev.talma.workflow.internal.model.StepRules;
+import dev.talma.workflow.internal.run.Calls;
+import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.run.FrozenRules;
+import dev.talma.workflow.internal.run.RegisteredUndo;
+import dev.talma.workflow.internal.run.Rollback;
+import dev.talma.workflow.internal.run.Undos;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Finds the side effects that the undos of one execution could miss: those of earlier runs, and
+/// those of children whose meaning the program has not declared.
+///
+/// *Threading*: the runner.
+final class UndoChecks implements FrozenRules.Checks {
+  final Calls calls;
+  final Undos undos;
+  final Lineage lineage;
+  final ChildPivots children;
+  private final List<Child> undeclared = new ArrayList<>();
+
+  /// The keys of the missed steps that an operator has dealt with.
+  private final Set<String> settled = new HashSet<>();
+
+  UndoChecks(Calls calls, Undos undos, Lineage lineage) {
+    this.calls = calls;
+    this.undos = undos;
+    this.lineage = lineage;
+    this.children = new ChildPivots(calls, lineage);
+  }
+
+  /// If nothing says what the end of a child means, the [LastQuestion] may name it. Release 5 has
+  /// asked about it among the undos, and a replay has to do the same.
+  @Override
+  public void afterStart(Child child, StepRules<?> options) {
+    if (options.undo().isEmpty()
+        && options.undoneBy().isEmpty()
+        && !calls.context.isTied(child.place())) {
+      undeclared.add(child);
+      undos.add(
+          RegisteredUndo.manual(
+              child.workflow(),
+              child.place(),
+              "This child is done, but the function has not received its result, and its side effects were not undone. Pass an undo to flow.child. Or reverse the side effects by hand, and skip this undo"));
+    }
+  }
+
+  @Override
+  public void beforePivot(String name) {
+    if (lineage.past().isPresent()
+        && (undos.lastStoredPivot() < calls.replay.made()
+            || !calls.replay.hasPivot(name)
+            || calls.replay.isNext(Call.UNDO_OF_EARLIER_RUN))) {
+      askAboutMissedSteps();
+    }
+  }
+
+  @Override
+  public void beforeDone() {
+    if (lineage.past().isPresent()) {
+      askAboutMissedSteps();
+    }
+  }
+
+  @Override
+  public FrozenRules.RollbackChecks ofRollback(Rollback rollback, Phase phase) {
+    return new RollbackQuestions(this, rollback, phase, undeclared);
+  }
+
+  @Override
+  public End annotate(End done) {
+    return undos.all().isEmpty() && calls.children.after(0).isEmpty()
+        ? done
+        : done.noting(unusedUndos()).leaving(remains());
+  }
+
+  /// After a pivot or the return, no undo would ever reverse a step of an earlier run that this run has missed.
+  private void askAboutMissedSteps() {
+    Map<String, String> missed = missedSteps();
+    missed.keySet().removeIf(key -> lineage.basis(key).isEmpty());
+    if (calls.replay.takes(Call.UNDO_OF_EARLIER_RUN, () -> !missed.isEmpty())) {
+      Undone _ = undos.perform(questionAbout(missed));
+      settled.addAll(missed.keySet());
+    }
+  }
+
+  /// {@return the steps of earlier runs that this run has not reached, in words, by their keys}
+  Map<String, String> missedSteps() {
+    Map<String, String> left = new HashMap<>(lineage.effects());
+    if (!left.isEmpty()) {
+      calls.replay.usedKeys().forEach(left::remove);
+      IntStream.rangeClosed(1, calls.replay.made())
+          .mapToObj(Lineage::keyOfUnnamed)
+          .forEach(left::remove);
+      left.keySet().removeAll(settled);
+    }
+    return left;
+  }
+
+  static RegisteredUndo questionAbout(Map<String, String> steps) {
+    return RegisteredUndo.manual(
+        Call.UNDO_OF_EARLIER_RUN.name(),
+        0,
+        "Before its restart or fork, it has made %s, which this run has not reached. Take back by hand what needs it, and skip this undo"
+            .formatted(
+                steps.values().stream().distinct().sorted().collect(Collectors.joining(", "))));
+  }
+
+  /// {@return the places of the undos that may miss the side effect of an earlier run}
+  ///
+  /// @param agrees compares the [Basis] of the earlier run with that of this run
+  Set<Integer> differing(BiPredicate<Basis, Basis> agrees) {
+    if (lineage.past().isEmpty()) {
+      return Set.of();
+    }
+    Map<Integer, Basis> earlier = new HashMap<>();
+    for (RegisteredUndo undo : undos.sincePivot().toList()) {
+      lineage
+          .basis(calls.replay.keyOf(undo.call(), undo.occurrence()))
+          .ifPresent(it -> earlier.put(undo.place(), it));
+    }
+    List<Basis> current =
+        earlier.isEmpty() ? List.of() : Basis.of(calls.context.journal(), calls.id);
+    earlier.entrySet().removeIf(it -> agrees.test(it.getValue(), current.get(it.getKey() - 1)));
+    return earlier.keySet();
+  }
+
+  /// {@return what a function that has returned leaves to its parent}
+  private Remains remains() {
+    int pivot = undos.lastPivot();
+    List<Child> late = calls.children.after(pivot);
+    boolean hasUndos =
+        undos.all().stream().anyMatch(it -> it.place() > pivot && it.isNeeded())
+            || late.stream().anyMatch(it -> children.isOpen(it) || children.remains(it).hasUndos());
+    List<Remains> doubts =
+        late.stream().map(children::remains).filter(Remains::isDoubtful).toList();
+    boolean isDoubtful = !differing(Basis::agreesWith).isEmpty() || !doubts.isEmpty();
+    boolean isOnlyTime =
+        isDoubtful
+            && differing(Basis::agreesButForTime).isEmpty()
+            && doubts.stream().allMatch(Remains::hasOtherTime);
+    return new Remains(
+        false, hasUndos, isDoubtful, children.running(), Optional.of(true).filter(_ -> isOnlyTime));
+  }
+
+  /// A workflow that is not strict only names the calls that a strict one has compensated by now.
+  private String unusedUndos() {
+    List<Call> unused =
+        undos.all().stream()
+            .filter(it -> it.isTied() && it.isOfFailedOrCancelledCall() && it.isNeeded())
+            .map(RegisteredUndo::call)
+            .toList();
+    return unused.isEmpty()
+        ? ""
+        : "these calls have failed or were cancelled, and their undos have not run: "
+            + Call.inWords(unused);
+  }
+}

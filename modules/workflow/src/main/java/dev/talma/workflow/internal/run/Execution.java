@@ -1,0 +1,126 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.workflow.StepFailedException;
+import dev.talma.workflow.WorkflowCancelledException;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.Inbox;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.Uncompensated;
+import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.Instruments;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// One execution of the function, from its first line to the end of the workflow.
+///
+/// | the function | the workflow |
+/// |---|---|
+/// | returns | awaits its [OpenPromises], compensates its [FailedCalls], and is `DONE` |
+/// | throws a `WorkflowFailedException`, as a failed step does | is `FAILED` after a [Rollback] |
+/// | has got a cancellation, caught or not | is `CANCELLED` after a [Rollback] |
+/// | throws anything else | is stuck, and nothing is undone until it is cancelled |
+///
+/// *Threading*: the runner.
+final class Execution<I, R> {
+  final Flow flow;
+  private final Definition<I, R> type;
+  private final RunContext context;
+  private final Calls calls;
+  private final Wrapping<I> wrapper;
+
+  Execution(Runner<I, R> runner, RunContext context, @Nullable Instruments instruments) {
+    this.type = runner.self().type();
+    this.context = context;
+    this.calls = new Calls(runner.start(), context, false);
+    requireKnown(context.inbox());
+    this.wrapper = new Wrapping<>(type.wrapper(), runner.input(context));
+    this.flow = new Flow(calls, instruments, wrapper);
+  }
+
+  Report.Finished run() throws Throwable {
+    try {
+      return afterReturn(wrapper.around(context, () -> type.body().run(wrapper.input(), flow)));
+    } catch (Throwable thrown) {
+      if (context.isUnwinding()) {
+        throw thrown;
+      }
+      return afterException(thrown);
+    }
+  }
+
+  /// Can still throw a cancellation, or the failure of a parallel step that nobody has awaited.
+  private Report.Finished afterReturn(R result) {
+    context.requireLive();
+    calls.mode.functionContinues();
+    calls.stage.requireNotCancelled();
+    calls.stage.passReturn();
+    flow.promises.finish();
+    flow.failedCalls.compensateAndContinue();
+    flow.checks.beforeDone();
+    calls.replay.requireEnd();
+    Encoded stored = context.converted(() -> calls.codecs.write(type.result(), present(result)));
+    var end = new End(new WorkflowStatus(Phase.DONE, "", Optional.empty()), Optional.of(stored));
+    var left = new Uncompensated(flow.undos.results.named.uncompensated(), "");
+    return new Report.Finished(flow.checks.annotate(end), Map.of(), left);
+  }
+
+  private Report.Finished afterException(Throwable thrown) throws Throwable {
+    Throwable own = context.fault().orElse(thrown);
+    Throwable cause =
+        RunTask.isChange(own)
+            ? own
+            : calls.stage.cancellation().<Throwable>map(it -> it).orElse(own);
+    calls.mode.functionThrows(cause);
+    Phase phase = phaseAfter(cause).orElseThrow(() -> thrown);
+    context.forgetFault();
+    boolean isOwn = cause instanceof WorkflowCancelledException || phase == Phase.FAILED;
+    Failure why = isOwn ? Failure.of(cause) : Failure.of("Cancelled after " + Failure.of(cause));
+    boolean isUncaughtStep = phase == Phase.FAILED && cause instanceof StepFailedException;
+    Report.Finished end =
+        wrapper.around(context, () -> new Rollback(flow).run(phase, why, isUncaughtStep));
+    calls.replay.requireEnd();
+    return end;
+  }
+
+  /// {@return how the workflow ends after an exception of its function; empty if it is stuck}
+  private Optional<Phase> phaseAfter(Throwable cause) {
+    if (cause instanceof WorkflowCancelledException
+        || calls.replay.isNext(Call.ending(Phase.CANCELLED))) {
+      return Optional.of(Phase.CANCELLED);
+    }
+    if (cause instanceof WorkflowFailedException) {
+      return Optional.of(Phase.FAILED);
+    }
+    // Only code that has come as far as the earlier runs has registered all undos.
+    boolean knowsUndos =
+        !RunTask.isChange(cause)
+            && calls.replay.isAtEnd()
+            && context.run.next() != Frontier.Next.BEGUN;
+    return Optional.of(Phase.CANCELLED).filter(_ -> knowsUndos && calls.stage.isCancelDue());
+  }
+
+  private static <R> R present(R result) {
+    return Optional.ofNullable(result)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "The function has returned null. Return a value, such as Done.DONE"));
+  }
+
+  /// Without this check, the messages of a renamed class would never be received.
+  private void requireKnown(Inbox inbox) {
+    for (String name : inbox.classes()) {
+      if (type.messageClass(name).isEmpty()) {
+        throw Replay.MismatchException.ofMessage(name);
+      }
+    }
+  }
+}

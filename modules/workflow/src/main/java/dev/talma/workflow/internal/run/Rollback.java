@@ -1,0 +1,83 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Lineage.Undone;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.Uncompensated;
+import dev.talma.workflow.internal.run.UndoPlan.Round;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Ends a workflow that has failed or was cancelled.
+///
+/// *Threading*: the runner.
+public final class Rollback {
+  private final Flow flow;
+  private final Calls calls;
+  private final Undos undos;
+
+  /// The parts of the final status.
+  private final List<String> detail = new ArrayList<>();
+
+  Rollback(Flow flow) {
+    this.flow = flow;
+    this.calls = flow.calls;
+    this.undos = flow.undos;
+  }
+
+  /// Stores why the workflow ends, stops its parallel steps and children, and runs the undos.
+  ///
+  /// @param isUncaughtStep whether the function has let the failure of a step pass
+  Report.Finished run(Phase phase, Failure why, boolean isUncaughtStep) {
+    calls.stage.beginRollback();
+    FrozenRules.RollbackChecks checks = flow.checks.ofRollback(this, phase);
+    Encoded stored = calls.stored(calls.call(Kind.THROW, phase.name()), () -> calls.failed(why));
+    note(calls.context.converted(() -> calls.codecs.failure(stored)).message());
+
+    int pivot = undos.lastPivot();
+    flow.promises.cancelAll(pivot);
+    checks.afterCancellations();
+    Set<String> names =
+        Stream.concat(undos.sincePivot().map(RegisteredUndo::name), undos.results.names())
+            .collect(Collectors.toSet());
+
+    flow.failedCalls.compensateBeforeRollback(pivot);
+    undos.results.skipped().forEach(this::noteSkipped);
+    checks.forEach(UndoPlan.of(Round.ROLLBACK, undos.all(), pivot), this::undo);
+
+    String kept = isUncaughtStep ? UndoResults.protectedBy(pivot, undos.all()) : "";
+    return new Report.Finished(
+        End.without(phase, String.join("; ", detail)),
+        undos.results.byStepKey(names),
+        new Uncompensated(undos.results.named.uncompensated(), kept));
+  }
+
+  private Undone undo(RegisteredUndo undo) {
+    Undone undone = undos.rollBack(undo);
+    if (undone == Undone.SKIPPED) {
+      noteSkipped(undo.name());
+    }
+    return undone;
+  }
+
+  /// Whether an undo at this place, or at a later one, has run or was skipped.
+  public boolean hasUndoneFrom(int place) {
+    return undos.results.hasAnyFrom(place);
+  }
+
+  public void noteSkipped(String undo) {
+    note("the " + new Call(Kind.UNDO, undo) + " was skipped");
+  }
+
+  public void note(String text) {
+    detail.add(text);
+  }
+}
