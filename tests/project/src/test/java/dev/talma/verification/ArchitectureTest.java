@@ -221,7 +221,42 @@ class ArchitectureTest {
         "limit",
         "tx",
         "run",
+        "frozen",
         "actor");
+  }
+
+  @Test
+  void strictWorkflowsRunWithoutTheDataOfRestartsAndForks() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.talma.workflow.internal.run")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "dev\\.talma\\.workflow\\.internal\\.(rerun\\..*|model\\.(Lineage(\\$Past)?|Basis|Remains))")
+        .check(MAIN);
+  }
+
+  @Test
+  void classesThatRunWorkflowsAssignOnlyTheirOwnFields() {
+    String[] packages = {"dev.talma.workflow.internal.run", "dev.talma.workflow.internal.frozen"};
+    fields()
+        .that()
+        .areDeclaredInClassesThat()
+        .resideInAnyPackage(packages)
+        .and()
+        .areNotFinal()
+        .should()
+        .bePrivate()
+        .check(MAIN);
+    noClasses()
+        .that()
+        .resideInAnyPackage(packages)
+        .should()
+        .setFieldWhere(
+            describe(
+                "another class has it", it -> !it.getOriginOwner().equals(it.getTargetOwner())))
+        .check(MAIN);
   }
 
   @ParameterizedTest
