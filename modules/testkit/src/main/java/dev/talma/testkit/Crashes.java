@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The crashes of a system's actors. A test expects the crashes that it causes on purpose. Any
 /// other crash is a bug, and makes [TestSystem#close()] fail.
@@ -33,6 +34,11 @@ public final class Crashes {
 
   void open() {
     log.open();
+  }
+
+  /// {@return the actors that have crashed so far} Does not wait.
+  Stream<ActorRef<?>> actors() {
+    return log.all().stream().map(Crashed::ref);
   }
 
   /// Waits for a crash of an actor.

@@ -5,7 +5,6 @@ import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observation.ActorSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,10 +20,14 @@ final class StoredReminders {
   private final ActorSystem system;
   private final TestContext context;
   private final VirtualTime time;
+  private final Crashes crashes;
+  private final PendingRetries retries;
 
-  StoredReminders(Store store, ActorSystem system, TestContext context, VirtualTime time) {
+  StoredReminders(Store store, TestContext context, Crashes crashes, VirtualTime time) {
+    this.crashes = crashes;
+    this.retries = new PendingRetries(store);
     this.store = store;
-    this.system = system;
+    this.system = context.system();
     this.context = context;
     this.time = time;
   }
@@ -33,9 +36,10 @@ final class StoredReminders {
   ///
   /// @return the next due time, as an [elapsed time][VirtualTime#elapsed()]; at most `target`
   Duration nextStop(Duration target, ActorRef<?>... busy) {
+    Instant now = time.now();
+    awaitRetries(now, busy);
     while (true) {
       List<StoreAdmin.Reminder> seen = reminders();
-      Instant now = time.now();
       if (seen.stream().anyMatch(each -> !each.timer().due().isAfter(now))) {
         context.await(
             "each actor with a due reminder has started. Are all durable types in withTypes?",
@@ -45,17 +49,50 @@ final class StoredReminders {
           continue;
         }
       }
-      Duration stop =
+      Instant end = now.plus(target.minus(time.elapsed()));
+      Instant reminder =
           seen.stream()
               .map(each -> each.timer().due())
               .filter(now::isBefore)
               .findFirst()
-              .map(due -> time.elapsed().plus(Duration.between(now, due)))
-              .filter(due -> due.compareTo(target) < 0)
-              .orElse(target);
+              .filter(end::isAfter)
+              .orElse(end);
+      Instant next =
+          retries
+              .plan(retriesUntil(reminder, seen), now)
+              .filter(reminder::isAfter)
+              .orElse(reminder);
+      Duration stop = time.elapsed().plus(Duration.between(now, next));
       time.moveSearches(stop);
       return stop;
     }
+  }
+
+  /// Waits until the retries that are due now have run. A test may keep such an actor from starting on
+  /// purpose, for example with start code that throws. So the end of the patience is no error here.
+  private void awaitRetries(Instant now, ActorRef<?>... busy) {
+    Set<PendingRetries.Retry> due = retries.takeDue(now);
+    if (due.isEmpty()) {
+      return;
+    }
+    Deadline deadline = context.deadline();
+    Await.until(
+        "each actor with a due retry has started",
+        context.patience().plusSeconds(1),
+        () -> {
+          Set<ActorId> living = living();
+          return retriesUntil(now, reminders()).stream()
+                  .filter(due::contains)
+                  .allMatch(retry -> living.contains(retry.actor()))
+              || deadline.isOver();
+        });
+    context.settle(busy);
+  }
+
+  private Set<PendingRetries.Retry> retriesUntil(Instant latest, List<StoreAdmin.Reminder> all) {
+    return retries.read(
+        all.stream().filter(each -> !each.timer().due().isAfter(latest)).toList(),
+        crashes.actors().map(StoredReminders::idOf).collect(Collectors.toSet()));
   }
 
   private List<StoreAdmin.Reminder> reminders() {
@@ -68,20 +105,23 @@ final class StoredReminders {
         .reminders(MOST);
   }
 
-  /// An actor whose reminder has failed may have ended again.
+  /// An actor whose reminder has failed may have ended again: see [#awaitRetries].
   private boolean haveStarted(Instant now) {
-    Set<ActorId> living =
-        system.snapshot().children().stream()
-            .flatMap(actor -> actor.ref().map(ref -> idOf(actor, ref)).stream())
-            .collect(Collectors.toSet());
+    Set<ActorId> living = living();
     return reminders().stream()
         .filter(each -> !each.timer().due().isAfter(now))
         .map(StoreAdmin.Reminder::actor)
         .allMatch(actor -> living.contains(actor) || !store.failures(List.of(actor)).isEmpty());
   }
 
+  private Set<ActorId> living() {
+    return system.snapshot().children().stream()
+        .flatMap(actor -> actor.ref().map(StoredReminders::idOf).stream())
+        .collect(Collectors.toSet());
+  }
+
   /// The path of a named actor is `/type:name`, with escapes in the name.
-  private static ActorId idOf(ActorSnapshot actor, ActorRef<?> ref) {
-    return new ActorId(actor.path().substring(1).split(":", 2)[0], ref.name());
+  private static ActorId idOf(ActorRef<?> ref) {
+    return new ActorId(ref.path().substring(1).split(":", 2)[0], ref.name());
   }
 }

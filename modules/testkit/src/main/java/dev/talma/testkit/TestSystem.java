@@ -232,7 +232,8 @@ public final class TestSystem implements ActorSystem {
 
   /// As [#advance], but the clock also stops at the due time of each stored reminder, and at the
   /// end of each wait of a workflow. So a renewal after 28 days runs on day 28, and the next one on
-  /// day 56. This method reads the store, so the test must not hold or disconnect it.
+  /// day 56. If a reminder crashes its actor, the clock stops at each retry, too. This method reads the
+  /// store, so the test must not hold or disconnect it.
   ///
   /// @param by how far to move the clock
   /// @param busy actors that need not be idle, as for [#advance(Duration, ActorRef...)]
@@ -241,7 +242,10 @@ public final class TestSystem implements ActorSystem {
   public void advanceThrough(Duration by, ActorRef<?>... busy) {
     move(
         by,
-        system.settings().store().map(store -> new StoredReminders(store, system, context, time())),
+        system
+            .settings()
+            .store()
+            .map(store -> new StoredReminders(store, context, crashes, time())),
         Long.MAX_VALUE,
         () -> false,
         busy);
@@ -256,7 +260,7 @@ public final class TestSystem implements ActorSystem {
             .settings()
             .store()
             .filter(store -> store.admin().isPresent())
-            .map(store -> new StoredReminders(store, system, context, time())),
+            .map(store -> new StoredReminders(store, context, crashes, time())),
         EXACT_STOPS,
         () -> {
           if (counters().handled() == handled.get()) {
