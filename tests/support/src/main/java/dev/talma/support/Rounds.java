@@ -1,5 +1,8 @@
 package dev.talma.support;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /// Chooses the size of a test that repeats one kind of case. Such a test has `@Tag("rounds")`, so
 /// that `.ci/run all` runs it at its full size.
 public final class Rounds {
@@ -10,6 +13,23 @@ public final class Rounds {
   /// @param usual the number in a default run
   /// @param full the number if the property `talma.rounds` is above 1, as in a soak
   public static int size(int usual, int full) {
-    return Integer.getInteger("talma.rounds", 1) > 1 ? full : usual;
+    return isFull() ? full : usual;
+  }
+
+  /// {@return the set-ups of this run} With `-Dtalma.setups=further`, these are the set-ups that a
+  /// default run leaves out.
+  ///
+  /// @param usual the set-ups of a default run
+  /// @param all the set-ups if the property `talma.rounds` is above 1
+  /// @param <T> the enum that names the set-ups
+  public static <T> Stream<T> setups(List<T> usual, T[] all) {
+    if (System.getProperty("talma.setups", "").equals("further")) {
+      return Stream.of(all).filter(each -> !usual.contains(each));
+    }
+    return isFull() ? Stream.of(all) : usual.stream();
+  }
+
+  private static boolean isFull() {
+    return Integer.getInteger("talma.rounds", 1) > 1;
   }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.sqlite.SQLiteDataSource;
 
@@ -54,6 +56,24 @@ class OrdersTest {
 
   static LongStream fewTrials() {
     return trials().limit(ROUNDS);
+  }
+
+  /// What a step of a strict order does after its last regular attempt.
+  enum AfterRetries {
+    WAITS_FOR_HELP,
+    KEEPS_TRYING
+  }
+
+  /// The set-ups take turns, whatever the seeds are.
+  static Stream<Arguments> strictTrials() {
+    long[] seeds = trials().toArray();
+    AfterRetries[] setups = AfterRetries.values();
+    return IntStream.range(0, seeds.length)
+        .mapToObj(i -> Arguments.of(setups[i % setups.length], seeds[i]));
+  }
+
+  static Stream<Arguments> fewStrictTrials() {
+    return strictTrials().limit(ROUNDS);
   }
 
   private static List<Order> orders(long trial, int count) {
@@ -88,30 +108,38 @@ class OrdersTest {
   }
 
   @ParameterizedTest
-  @MethodSource("trials")
+  @MethodSource("strictTrials")
   @Tag("WF-33")
-  void strictOrderIsPaidRightWithoutNeedlessHelp(long seed) {
+  void strictOrderIsPaidRightWithoutNeedlessHelp(AfterRetries afterRetries, long seed) {
     simulation(seed)
         .withFaults(8, 3 * AT_ONCE)
         .check(
             trial -> {
-              var market = new StrictMarket(trial, strictOrders(seed, AT_ONCE), seed % 2 == 0);
+              var market =
+                  new StrictMarket(
+                      trial,
+                      strictOrders(seed, AT_ONCE),
+                      afterRetries == AfterRetries.KEEPS_TRYING);
               trial.start(new MemoryStore(), market.types());
               market.run();
             });
   }
 
   @ParameterizedTest
-  @MethodSource("fewTrials")
+  @MethodSource("fewStrictTrials")
   @Tag("WF-33")
-  void strictOrderIsPaidRightOnTwoNodes(long seed) throws SQLException {
+  void strictOrderIsPaidRightOnTwoNodes(AfterRetries afterRetries, long seed) throws SQLException {
     var _ = TestPostgres.newSchema(); // skips the test if there is no PostgreSQL
     simulation(seed)
         .withFaults(4, 150)
         .check(
             trial -> {
               DataSource source = TestPostgres.newSchema();
-              var market = new StrictMarket(trial, strictOrders(seed + 500_000, 30), seed % 2 == 0);
+              var market =
+                  new StrictMarket(
+                      trial,
+                      strictOrders(seed + 500_000, 30),
+                      afterRetries == AfterRetries.KEEPS_TRYING);
               startNodes(trial, source, market.types());
               market.run();
             });

@@ -27,7 +27,6 @@ import java.util.function.Predicate;
 /// at the end. Each node has a fixed port, which it uses again after a restart. By default all
 /// nodes are seeds.
 final class Arena implements AutoCloseable {
-  private static final List<Integer> NAMES = List.of(40, 8, 300);
   private static final int CLIENTS = 2;
   private static final int PACE_MILLIS = 2;
   private static final Duration FORMATION = Duration.ofSeconds(60);
@@ -54,27 +53,26 @@ final class Arena implements AutoCloseable {
 
   Arena(
       String scenario,
-      long seed,
+      Round round,
       Optional<Wires> wires,
       Duration askTimeout,
       int minMembers,
       String... nodeNames) {
     this.scenario = scenario;
-    this.seed = seed;
+    this.seed = round.seed();
     this.wires = wires;
     this.askTimeout = askTimeout;
-    this.names = NAMES.get((int) Math.floorMod(seed, (long) NAMES.size()));
+    this.names = round.setup().actors;
     for (String name : nodeNames) {
       ports.put(name, wires.isPresent() ? Wires.PORT : freePort());
       wires.ifPresent(there -> there.add(name));
     }
     settings.add("minMembers=" + minMembers);
-    // odd seeds use TLS
     Optional<Tls> tls =
-        seed % 2 == 0 ? Optional.empty() : Optional.of(TestCertificates.of(nodeHosts()));
+        round.setup().hasTls ? Optional.of(TestCertificates.of(nodeHosts())) : Optional.empty();
     tls.ifPresent(
         pem -> settings.add("tls=" + pem.certificate() + "," + pem.key() + "," + pem.authority()));
-    say("seed " + seed + ", " + names + " names" + (tls.isPresent() ? ", TLS" : ""));
+    say(round.setup() + ", seed " + seed);
   }
 
   private List<String> nodeHosts() {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests clusters whose links are slow, silent for a time, or reset, while clients send messages.
 /// No node is cut off for the length of a lease. So no node is removed, no state and no message is
-/// lost, and no ask fails. The seed decides how many nodes the cluster has.
+/// lost, and no ask fails. The set-up decides how many nodes the cluster has.
 @Tag("long")
 @DisabledIfSystemProperty(named = "talma.chaos", matches = "off")
 @Timeout(180)
@@ -31,31 +31,31 @@ class BadLinksTest {
   /// The number of actors in the tests in which actors move.
   private static final int MANY = 3000;
 
-  static LongStream seeds() {
-    return ChaosOptions.seeds();
+  static Stream<Round> rounds() {
+    return ChaosOptions.rounds();
   }
 
   /// {@return an arena for the given nodes, and for the node `x`, which may join later}
-  private static Arena arena(String scenario, long seed, Wires wires, String... names) {
+  private static Arena arena(String scenario, Round round, Wires wires, String... names) {
     String[] all = Arrays.copyOf(names, names.length + 1);
     all[names.length] = "x";
-    return new Arena(scenario, seed, Optional.of(wires), ASK, 1, all);
+    return new Arena(scenario, round, Optional.of(wires), ASK, 1, all);
   }
 
   /// {@return the names of 2, 3 or 5 nodes}
-  private static String[] nodes(long seed, int least) {
-    int size = Math.max(least, List.of(3, 2, 5).get((int) (seed / 3 % 3)));
+  private static String[] nodes(Round round, int least) {
+    int size = Math.max(least, round.setup().nodes);
     return Arrays.copyOf(Storm.names(), size);
   }
 
   /// Each link delays everything by 50 to 100 ms. A node joins, and another node leaves.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
-  void allLinksAreSlow(long seed) {
-    String[] names = nodes(seed, 2);
+  void allLinksAreSlow(Round round) {
+    String[] names = nodes(round, 2);
     try (Wires wires = Wires.open();
-        var arena = arena("slow", seed, wires, names)) {
+        var arena = arena("slow", round, wires, names)) {
       wires.links().forEach(link -> link.slow(Duration.ofMillis(50)));
       arena.begin(20, names);
       arena.start("x");
@@ -71,13 +71,13 @@ class BadLinksTest {
   /// Nothing that `a` sends to `b` arrives, but `a` gets everything from `b`. Another node forwards
   /// the messages.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @Tag("C-24")
   @SoakOnly
-  void linkIsSilentInOneDirection(long seed) {
-    String[] names = nodes(seed, 3);
+  void linkIsSilentInOneDirection(Round round) {
+    String[] names = nodes(round, 3);
     try (Wires wires = Wires.open();
-        var arena = arena("one way", seed, wires, names)) {
+        var arena = arena("one way", round, wires, names)) {
       arena.begin(100, names);
       wires.link("a", "b").silence("a");
       long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
@@ -93,13 +93,13 @@ class BadLinksTest {
 
   /// A link is silent for one second, works for one second, and so on.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-8")
-  void linkFlaps(long seed) {
-    String[] names = nodes(seed, 2);
+  void linkFlaps(Round round) {
+    String[] names = nodes(round, 2);
     try (Wires wires = Wires.open();
-        var arena = arena("flap", seed, wires, names)) {
+        var arena = arena("flap", round, wires, names)) {
       arena.begin(100, names);
       long start = System.nanoTime();
       for (int second = 1; second <= 20; second++) {
@@ -118,17 +118,17 @@ class BadLinksTest {
   /// While many actors move between two nodes, the connections between these nodes are reset or
   /// silent for a second.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-38")
-  void linkBreaksDuringMoves(long seed) {
-    String[] names = nodes(seed, 2);
-    var random = new SplittableRandom(seed);
+  void linkBreaksDuringMoves(Round round) {
+    String[] names = nodes(round, 2);
+    var random = new SplittableRandom(round.seed());
     try (Wires wires = Wires.open();
-        var arena = arena("cut move", seed, wires, names).names(MANY)) {
+        var arena = arena("cut move", round, wires, names).names(MANY)) {
       arena.begin(500, names);
       Link link = wires.link("a", "x");
-      for (int round = 0; round < 3; round++) {
+      for (int cut = 0; cut < 3; cut++) {
         breakSoon(link, random);
         arena.start("x");
         arena.awaitOneMembership();
@@ -157,14 +157,14 @@ class BadLinksTest {
 
   /// Connections are reset at random moments, while nodes join and leave, and many actors move.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-8")
-  void connectionsAreResetWhileNodesComeAndGo(long seed) {
+  void connectionsAreResetWhileNodesComeAndGo(Round round) {
     try (Wires wires = Wires.open();
         var arena =
-            new Arena("resets", seed, Optional.of(wires), ASK, 1, Storm.names()).names(MANY)) {
-      new Storm(arena, Optional.of(wires), seed)
+            new Arena("resets", round, Optional.of(wires), ASK, 1, Storm.names()).names(MANY)) {
+      new Storm(arena, Optional.of(wires), round.seed())
           .rage(20, List.of(What.START, What.LEAVE, What.RESET, What.RESET, What.RESET));
       arena.check(true);
       assertEquals(0, arena.conflicts(), "the states that were dropped");

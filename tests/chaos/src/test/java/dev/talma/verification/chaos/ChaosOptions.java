@@ -2,7 +2,9 @@ package dev.talma.verification.chaos;
 
 import dev.talma.testkit.Await;
 import java.time.Duration;
-import java.util.stream.LongStream;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The options of the chaos tests, from system properties.
 final class ChaosOptions {
@@ -22,10 +24,14 @@ final class ChaosOptions {
     Await.until("the time is over", Duration.ofMinutes(1), () -> System.nanoTime() - nanos > 0);
   }
 
-  /// {@return a seed for each round; `-Dtalma.seed=N` sets the first seed}
-  static LongStream seeds() {
+  /// {@return the rounds, in which the set-ups take turns} `-Dtalma.seed=N` sets the first seed, and
+  /// `-Dtalma.chaos.setup=NAME` gives all rounds the same set-up.
+  static Stream<Round> rounds() {
     long first = Long.getLong("talma.seed", System.nanoTime() % 1_000_000);
-    return LongStream.range(
-        first, first + Integer.getInteger("talma.rounds", isFull() ? ROUNDS : 1));
+    String chosen = System.getProperty("talma.chaos.setup", "");
+    List<Round.Setup> setups =
+        chosen.isEmpty() ? List.of(Round.Setup.values()) : List.of(Round.Setup.valueOf(chosen));
+    return IntStream.range(0, Integer.getInteger("talma.rounds", isFull() ? ROUNDS : 1))
+        .mapToObj(i -> new Round(setups.get(i % setups.size()), first + i));
   }
 }

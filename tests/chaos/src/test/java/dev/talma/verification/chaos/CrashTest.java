@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,19 +25,19 @@ class CrashTest {
   /// paused node.
   private static final Duration PAUSE = Duration.ofSeconds(ChaosOptions.isFull() ? 20 : 7);
 
-  static LongStream seeds() {
-    return ChaosOptions.seeds();
+  static Stream<Round> rounds() {
+    return ChaosOptions.rounds();
   }
 
-  private static Arena arena(String scenario, long seed, String... names) {
-    return new Arena(scenario, seed, Optional.empty(), ASK, 1, names);
+  private static Arena arena(String scenario, Round round, String... names) {
+    return new Arena(scenario, round, Optional.empty(), ASK, 1, names);
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @Tag("C-21")
-  void nodeIsKilled(long seed) {
-    try (var arena = arena("kill", seed, "a", "b", "c")) {
+  void nodeIsKilled(Round round) {
+    try (var arena = arena("kill", round, "a", "b", "c")) {
       arena.begin(200, "a", "b", "c");
       Map<String, String> owners = arena.owners("a");
       long killed = System.currentTimeMillis();
@@ -54,11 +54,11 @@ class CrashTest {
 
   /// A killed node starts again at once, with the same name and the same port.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-5")
-  void nodeIsKilledAndRestartedAtOnce(long seed) {
-    try (var arena = arena("kill and replace", seed, "a", "b", "c")) {
+  void nodeIsKilledAndRestartedAtOnce(Round round) {
+    try (var arena = arena("kill and replace", round, "a", "b", "c")) {
       arena.start("a", "b", "c");
       arena.awaitOneMembership();
       arena.load();
@@ -76,10 +76,10 @@ class CrashTest {
 
   /// Kills a node, starts it again, and kills it again soon after its start.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
-  void nodeIsKilledRepeatedly(long seed) {
-    try (var arena = arena("kill and kill", seed, "a", "b", "c")) {
+  void nodeIsKilledRepeatedly(Round round) {
+    try (var arena = arena("kill and kill", round, "a", "b", "c")) {
       arena.begin(100, "a", "b", "c");
       for (int i = 0; i < 6; i++) {
         arena.kill("c");
@@ -95,12 +95,12 @@ class CrashTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @Tag("C-23")
   @Tag("C-45")
   @Tag("C-39")
-  void nodePauses(long seed) {
-    try (var arena = arena("pause", seed, "a", "b", "c")) {
+  void nodePauses(Round round) {
+    try (var arena = arena("pause", round, "a", "b", "c")) {
       arena.begin(100, "a", "b", "c");
       arena.node("c").pause();
       long until = System.nanoTime() + PAUSE.toNanos();
@@ -121,10 +121,10 @@ class CrashTest {
   /// A paused node reads no messages, so the queue of messages to this node is soon full. Clients
   /// wait for room in this queue, but no longer than they wait for a reply.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
-  void nodePausesUnderHeavyLoad(long seed) {
-    try (var arena = arena("pause in a flood", seed, "a", "b", "c").burst(40_000).outbound(500)) {
+  void nodePausesUnderHeavyLoad(Round round) {
+    try (var arena = arena("pause in a flood", round, "a", "b", "c").burst(40_000).outbound(500)) {
       arena.begin(5, "a", "b", "c");
       arena.node("c").pause();
       arena.awaitUp("a", 2);
@@ -140,10 +140,10 @@ class CrashTest {
   /// A node is paused several times for a few seconds. The shortest pauses are too short for the
   /// other nodes to remove the paused node.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
-  void nodePausesBriefly(long seed) {
-    try (var arena = arena("short pause", seed, "a", "b", "c")) {
+  void nodePausesBriefly(Round round) {
+    try (var arena = arena("short pause", round, "a", "b", "c")) {
       arena.start("a", "b", "c");
       arena.awaitOneMembership();
       arena.load();
@@ -162,10 +162,10 @@ class CrashTest {
   /// All nodes are seeds. The node that is first in each list of seeds starts after the other
   /// nodes.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
-  void seedStartsLate(long seed) {
-    try (var arena = arena("seed down", seed, "seed", "b", "c")) {
+  void seedStartsLate(Round round) {
+    try (var arena = arena("seed down", round, "seed", "b", "c")) {
       arena.begin(50, "b", "c");
       arena.start("seed");
       arena.load(List.of("seed"));
@@ -176,11 +176,11 @@ class CrashTest {
 
   /// All nodes have the same single seed, which starts after the other nodes.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-25")
-  void onlySeedStartsLate(long seed) {
-    try (var arena = arena("only seed down", seed, "seed", "b", "c").seeds("seed")) {
+  void onlySeedStartsLate(Round round) {
+    try (var arena = arena("only seed down", round, "seed", "b", "c").seeds("seed")) {
       arena.start("b", "c");
       arena.load();
       arena.start("seed");

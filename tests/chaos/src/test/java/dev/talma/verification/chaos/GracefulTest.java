@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -21,14 +21,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GracefulTest {
   private static final Duration ASK = SystemSettings.defaults().askTimeout();
 
-  static LongStream seeds() {
-    return ChaosOptions.seeds();
+  static Stream<Round> rounds() {
+    return ChaosOptions.rounds();
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  void nodeLeaves(long seed) {
-    try (var arena = new Arena("leave", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
+  @MethodSource("rounds")
+  void nodeLeaves(Round round) {
+    try (var arena = new Arena("leave", round, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.begin(200, "a", "b", "c");
       Map<String, String> owners = arena.owners("a");
       long left = System.currentTimeMillis();
@@ -44,10 +44,10 @@ class GracefulTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
-  void nodeJoins(long seed) {
-    try (var arena = new Arena("join", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
+  void nodeJoins(Round round) {
+    try (var arena = new Arena("join", round, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.begin(200, "a", "b");
       arena.start("c");
       arena.loadWhenReady("c");
@@ -58,11 +58,11 @@ class GracefulTest {
 
   /// A rolling deploy with the default of each timeout: ask, send, lease and leave.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @Tag("C-7")
   @Timeout(600) // as in a soak; each wait has a limit of its own
-  void allNodesRestartOneAfterAnother(long seed) {
-    try (var arena = new Arena("rolling restart", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
+  void allNodesRestartOneAfterAnother(Round round) {
+    try (var arena = new Arena("rolling restart", round, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.start("a", "b", "c");
       arena.awaitOneMembership();
       arena.load();
@@ -79,11 +79,11 @@ class GracefulTest {
 
   /// The clients on the leaving node continue to send.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-7")
-  void nodeLeavesWhileItsClientsWork(long seed) {
-    try (var arena = new Arena("leave at work", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
+  void nodeLeavesWhileItsClientsWork(Round round) {
+    try (var arena = new Arena("leave at work", round, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.begin(200, "a", "b", "c");
       arena.leaveAtWork("c");
       arena.awaitProgress(200, "a", "b");
@@ -93,12 +93,12 @@ class GracefulTest {
 
   /// While actors move, clients send many more messages at a time than the queues can hold.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-7")
-  void noMessageIsLostUnderHeavyLoad(long seed) {
+  void noMessageIsLostUnderHeavyLoad(Round round) {
     try (var arena =
-        new Arena("flood", seed, Optional.empty(), ASK, 1, "a", "b", "c").burst(60_000)) {
+        new Arena("flood", round, Optional.empty(), ASK, 1, "a", "b", "c").burst(60_000)) {
       arena.begin(15, "a", "b");
       arena.start("c");
       arena.awaitProgress(15, "a", "b");
@@ -110,10 +110,10 @@ class GracefulTest {
 
   /// All nodes leave at the same time. No node may wait long for another node.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
-  void allNodesLeaveAtTheSameTime(long seed) {
-    try (var arena = new Arena("shutdown", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
+  void allNodesLeaveAtTheSameTime(Round round) {
+    try (var arena = new Arena("shutdown", round, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.begin(50, "a", "b", "c");
       long start = System.nanoTime();
       arena.leaveAtWork("a", "b", "c");
@@ -124,12 +124,12 @@ class GracefulTest {
   /// Nodes join and leave in quick succession: the test does not wait until the cluster is stable
   /// again.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @Tag("C-2")
   @SoakOnly
-  void severalNodesJoinAndLeaveAtOnce(long seed) {
+  void severalNodesJoinAndLeaveAtOnce(Round round) {
     try (var arena =
-        new Arena("come and go", seed, Optional.empty(), ASK, 1, "a", "b", "c", "d", "e")) {
+        new Arena("come and go", round, Optional.empty(), ASK, 1, "a", "b", "c", "d", "e")) {
       arena.begin(100, "a", "b", "c");
       arena.start("d", "e");
       arena.leave("a");

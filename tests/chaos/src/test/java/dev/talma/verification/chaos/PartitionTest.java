@@ -6,7 +6,7 @@ import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -26,8 +26,8 @@ class PartitionTest {
   private static final List<List<String>> HALVES =
       List.of(List.of("a", "c"), List.of("a", "d"), List.of("b", "c"), List.of("b", "d"));
 
-  static LongStream seeds() {
-    return ChaosOptions.seeds();
+  static Stream<Round> rounds() {
+    return ChaosOptions.rounds();
   }
 
   private static void healed(Arena arena, String... names) {
@@ -41,12 +41,12 @@ class PartitionTest {
   /// One node is cut off from two others. The single node stops its actors, and the two others go
   /// on.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @Tag("C-23")
   @Tag("C-39")
-  void nodeIsCutOff(long seed) {
+  void nodeIsCutOff(Round round) {
     try (Wires wires = Wires.open();
-        var arena = new Arena("cut", seed, Optional.of(wires), ASK, 1, "a", "b", "c")) {
+        var arena = new Arena("cut", round, Optional.of(wires), ASK, 1, "a", "b", "c")) {
       arena.begin(100, "a", "b", "c");
       wires.cut("a", "c");
       wires.cut("b", "c");
@@ -61,20 +61,20 @@ class PartitionTest {
     }
   }
 
-  static LongStream oneSeed() {
-    return seeds().limit(1);
+  static Stream<Round> oneRound() {
+    return rounds().limit(1);
   }
 
   /// The node `c` is cut off for 55 s. During the cut, the nodes `a` and `b` remove `c` from the
   /// members. After the cut, `c` joins again.
   @ParameterizedTest
-  @MethodSource("oneSeed")
+  @MethodSource("oneRound")
   @Timeout(180)
   @SoakOnly
   @Tag("C-23")
-  void nodeIsCutOffForLongTime(long seed) {
+  void nodeIsCutOffForLongTime(Round round) {
     try (Wires wires = Wires.open();
-        var arena = new Arena("long cut", seed, Optional.of(wires), ASK, 1, "a", "b", "c")) {
+        var arena = new Arena("long cut", round, Optional.of(wires), ASK, 1, "a", "b", "c")) {
       arena.begin(100, "a", "b", "c");
       long end = System.nanoTime() + Duration.ofSeconds(55).toNanos();
       wires.cut("a", "c");
@@ -92,13 +92,13 @@ class PartitionTest {
   /// The cluster is cut in two halves. Only the half with two of the three voters continues, so no
   /// actor runs twice.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-2")
   @Tag("C-23")
-  void oneHalfOfClusterContinues(long seed) {
+  void oneHalfOfClusterContinues(Round round) {
     try (Wires wires = Wires.open();
-        var arena = new Arena("halves", seed, Optional.of(wires), ASK, 1, "a", "b", "c", "d")) {
+        var arena = new Arena("halves", round, Optional.of(wires), ASK, 1, "a", "b", "c", "d")) {
       cutInHalves(wires, arena);
       Await.until(
           "one half has stopped",
@@ -121,13 +121,13 @@ class PartitionTest {
   /// One half removes the nodes of the other half, and then has fewer members than `minMembers`.
   /// The other half reaches no majority of the voters. So no actor runs until the cut ends.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-22")
-  void neitherHalfHasEnoughMembers(long seed) {
+  void neitherHalfHasEnoughMembers(Round round) {
     try (Wires wires = Wires.open();
         var arena =
-            new Arena("no majority", seed, Optional.of(wires), ASK, 3, "a", "b", "c", "d")) {
+            new Arena("no majority", round, Optional.of(wires), ASK, 3, "a", "b", "c", "d")) {
       cutInHalves(wires, arena);
       for (String name : List.of("a", "b", "c", "d")) {
         arena.awaitNothingRuns(name);
@@ -146,12 +146,12 @@ class PartitionTest {
 
   /// Two nodes cannot reach each other, but both reach the third node.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @SoakOnly
   @Tag("C-24")
-  void connectionBetweenTwoNodesIsCut(long seed) {
+  void connectionBetweenTwoNodesIsCut(Round round) {
     try (Wires wires = Wires.open();
-        var arena = new Arena("one link", seed, Optional.of(wires), ASK, 1, "a", "b", "c")) {
+        var arena = new Arena("one link", round, Optional.of(wires), ASK, 1, "a", "b", "c")) {
       arena.begin(100, "a", "b", "c");
       wires.cut("a", "b");
       ChaosOptions.awaitMoment(System.nanoTime() + Duration.ofSeconds(12).toNanos());

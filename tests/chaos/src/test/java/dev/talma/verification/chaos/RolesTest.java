@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,16 +26,16 @@ class RolesTest {
   private static final String WORKER = "roles=worker,other";
   private static final String OTHER = "roles=other";
 
-  static LongStream seeds() {
-    return ChaosOptions.seeds();
+  static Stream<Round> rounds() {
+    return ChaosOptions.rounds();
   }
 
   /// The node `front` never runs actors. Nodes with the role `worker` join and leave.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @Tag("C-4")
-  void actorsRunOnlyOnNodesWithTheirRole(long seed) {
-    try (var arena = workers("roles", seed, "front", "w1", "w2", "w3")) {
+  void actorsRunOnlyOnNodesWithTheirRole(Round round) {
+    try (var arena = workers("roles", round, "front", "w1", "w2", "w3")) {
       arena.begin(100, "front", "w1", "w2");
       ownersAre(arena, Set.of("w1", "w2"));
       arena.start("w3");
@@ -58,10 +58,10 @@ class RolesTest {
   /// For some time, no node has the role that the actors need: first because a node has left, then
   /// because a node has crashed.
   @ParameterizedTest
-  @MethodSource("seeds")
+  @MethodSource("rounds")
   @Tag("C-4")
-  void lastNodeWithRoleIsGone(long seed) {
-    try (var arena = workers("last of its role", seed, "front", "back", "w1")) {
+  void lastNodeWithRoleIsGone(Round round) {
+    try (var arena = workers("last of its role", round, "front", "back", "w1")) {
       arena.begin(100, "front", "back", "w1");
       arena.leave("w1");
       noneAndBackAgain(arena);
@@ -82,10 +82,10 @@ class RolesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  void heavierNodeOwnsMoreActors(long seed) {
+  @MethodSource("rounds")
+  void heavierNodeOwnsMoreActors(Round round) {
     try (var arena =
-        new Arena("weights", seed, Optional.empty(), ASK, 1, "heavy", "b", "c")
+        new Arena("weights", round, Optional.empty(), ASK, 1, "heavy", "b", "c")
             .special("heavy", "weight=4")) {
       arena.begin(100, "b", "c");
       arena.start("heavy");
@@ -104,8 +104,8 @@ class RolesTest {
     }
   }
 
-  private static Arena workers(String scenario, long seed, String... names) {
-    Arena arena = new Arena(scenario, seed, Optional.empty(), ASK, 1, names).workers();
+  private static Arena workers(String scenario, Round round, String... names) {
+    Arena arena = new Arena(scenario, round, Optional.empty(), ASK, 1, names).workers();
     for (String name : names) {
       arena = arena.special(name, name.startsWith("w") ? WORKER : OTHER);
     }

@@ -4,7 +4,7 @@ import dev.talma.verification.chaos.Storm.What;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,27 +17,28 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StormTest {
   private static final int STEPS = 20;
 
-  static LongStream seeds() {
-    return ChaosOptions.seeds();
+  static Stream<Round> rounds() {
+    return ChaosOptions.rounds();
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  void nodesComeAndGo(long seed) {
+  @MethodSource("rounds")
+  void nodesComeAndGo(Round round) {
     try (var arena =
-        new Arena("storm", seed, Optional.empty(), Duration.ofSeconds(5), 1, Storm.names())) {
-      new Storm(arena, Optional.empty(), seed)
+        new Arena("storm", round, Optional.empty(), Duration.ofSeconds(5), 1, Storm.names())) {
+      new Storm(arena, Optional.empty(), round.seed())
           .rage(STEPS, List.of(What.START, What.START, What.LEAVE));
       arena.check(true);
     }
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  void nodesCrash(long seed) {
+  @MethodSource("rounds")
+  void nodesCrash(Round round) {
     try (var arena =
-        new Arena("crash storm", seed, Optional.empty(), Duration.ofSeconds(2), 1, Storm.names())) {
-      new Storm(arena, Optional.empty(), seed)
+        new Arena(
+            "crash storm", round, Optional.empty(), Duration.ofSeconds(2), 1, Storm.names())) {
+      new Storm(arena, Optional.empty(), round.seed())
           .rage(
               STEPS,
               List.of(What.START, What.START, What.LEAVE, What.KILL, What.PAUSE, What.RESUME));
@@ -46,13 +47,13 @@ class StormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  void connectionsBreak(long seed) {
+  @MethodSource("rounds")
+  void connectionsBreak(Round round) {
     try (Wires wires = Wires.open();
         var arena =
             new Arena(
-                "link storm", seed, Optional.of(wires), Duration.ofSeconds(2), 1, Storm.names())) {
-      new Storm(arena, Optional.of(wires), seed)
+                "link storm", round, Optional.of(wires), Duration.ofSeconds(2), 1, Storm.names())) {
+      new Storm(arena, Optional.of(wires), round.seed())
           .rage(
               STEPS,
               List.of(

@@ -17,7 +17,15 @@ class ThreeProcessesTest {
   @Timeout(180)
   void nothingIsLostWhileOneNodeJoinsAndAnotherLeaves() {
     try (var arena =
-        new Arena("three processes", 0, Optional.empty(), Duration.ofSeconds(30), 1, "a", "b", "c")
+        new Arena(
+                "three processes",
+                new Round(Round.Setup.PLAIN, 0),
+                Optional.empty(),
+                Duration.ofSeconds(30),
+                1,
+                "a",
+                "b",
+                "c")
             .seeds("a")) {
       List.of("a", "b", "c").forEach(name -> arena.special(name, "wan=true"));
       arena.begin(50, "a", "b");

@@ -3,8 +3,8 @@
 /// clients with the records of the actors.
 ///
 /// By default, a few short scenarios run. `-Dtalma.chaos=full` runs all scenarios, ten rounds each.
-/// `-Dtalma.chaos=off` skips them. `-Dtalma.seed=N` repeats the random choices of a run. Rounds
-/// with an odd seed use TLS.
+/// `-Dtalma.chaos=off` skips them. `-Dtalma.seed=N` repeats the random choices of a run.
+/// `-Dtalma.chaos.setup=NAME` chooses one of the set-ups in `Round`.
 @NullMarked
 package dev.talma.verification.chaos;
 

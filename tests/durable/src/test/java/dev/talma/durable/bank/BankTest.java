@@ -42,7 +42,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Assertions;
@@ -50,14 +50,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.sqlite.SQLiteDataSource;
 
 /// The seed determines the transfers and the faults. The threads of the runtime determine where a
 /// fault hits, so a failing seed may need several runs.
 ///
-/// A default run has two seeds, and `-Dtalma.rounds=2` has eight. `-Dtalma.store` is `memory`, `sqlite` or
-/// `postgres`; without it, the seeds take turns. Even seeds run a cluster, on each engine by turns.
+/// A default run has three set-ups, and `-Dtalma.rounds=2` has all. Two further rounds repeat them with
+/// new seeds. `-Dtalma.store=memory`, `sqlite` or `postgres` replaces the store of each set-up.
 class BankTest {
   private static final int CALLERS = 8;
   private static final int FAULTS = 5;
@@ -74,22 +75,51 @@ class BankTest {
   private Ledger ledger;
   private boolean isInMemory;
 
-  static LongStream seeds() {
-    long first = Long.getLong("talma.seed", 1);
-    return LongStream.range(
-        first, first + (long) Rounds.size(2, 4) * Integer.getInteger("talma.rounds", 1));
+  /// The store, the engine of the cluster, and whether some transfers are hard cases.
+  enum Setup {
+    SQLITE_ALONE_HARD("sqlite", Optional.empty(), true),
+    POSTGRES_ON_SEEDS("postgres", Optional.of(Nodes.Engine.SEEDS), false),
+    MEMORY_ALONE("memory", Optional.empty(), false),
+    SQLITE_ON_POSTGRES_ENGINE_HARD("sqlite", Optional.of(Nodes.Engine.POSTGRES), true),
+    POSTGRES_ALONE_HARD("postgres", Optional.empty(), true),
+    MEMORY_ON_SEEDS("memory", Optional.of(Nodes.Engine.SEEDS), false),
+    SQLITE_ALONE("sqlite", Optional.empty(), false),
+    POSTGRES_ON_SEEDS_HARD("postgres", Optional.of(Nodes.Engine.SEEDS), true),
+    POSTGRES_ON_POSTGRES_ENGINE("postgres", Optional.of(Nodes.Engine.POSTGRES), false),
+    POSTGRES_ON_POSTGRES_ENGINE_HARD("postgres", Optional.of(Nodes.Engine.POSTGRES), true);
+
+    final String store;
+    final Optional<Nodes.Engine> engine;
+    final boolean hasHardCases;
+
+    Setup(String store, Optional<Nodes.Engine> engine, boolean hasHardCases) {
+      this.store = store;
+      this.engine = engine;
+      this.hasHardCases = hasHardCases;
+    }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  static Stream<Arguments> trials() {
+    var usual =
+        List.of(
+            Setup.SQLITE_ALONE_HARD, Setup.POSTGRES_ON_SEEDS, Setup.POSTGRES_ON_POSTGRES_ENGINE);
+    List<Setup> setups = Rounds.setups(usual, Setup.values()).toList();
+    long first = Long.getLong("talma.seed", 1);
+    int repetitions = Math.max(1, Integer.getInteger("talma.rounds", 1) / 2);
+    return IntStream.range(0, repetitions * setups.size())
+        .mapToObj(i -> Arguments.of(setups.get(i % setups.size()), first + i));
+  }
+
+  @ParameterizedTest(name = "{0}, seed {1}")
+  @MethodSource("trials")
   @Tag("DU-33")
   @Tag("WF-18")
   @Tag("DA-17")
   @Tag("long")
   @Tag("rounds")
   @Timeout(300)
-  void moneyAddsUpAfterRandomFaults(long seed) {
-    simulate(seed, FAULTS);
+  void moneyAddsUpAfterRandomFaults(Setup setup, long seed) {
+    simulate(setup, seed, FAULTS);
   }
 
   /// The short form, for each run of the tests: one system on SQLite.
@@ -97,11 +127,11 @@ class BankTest {
   @Tag("DU-33")
   @Timeout(300)
   void moneyAddsUpAfterTwoFaults() {
-    simulate(7, 2);
+    simulate(Setup.SQLITE_ALONE, 7, 2);
   }
 
   /// The callers repeat one request in five themselves, and compare the replies.
-  private static void simulate(long seed, int faultCount) {
+  private static void simulate(Setup setup, long seed, int faultCount) {
     List<Fault> faults = new ArrayList<>();
     Simulation.defaults()
         .withSeed(seed)
@@ -110,18 +140,14 @@ class BankTest {
         .withPatience(Duration.ofSeconds(280))
         .check(
             trial -> {
-              new BankTest().run(trial, seed, faultCount);
+              new BankTest().run(trial, setup, faultCount);
               faults.addAll(trial.faults());
             });
     assertEquals(faultCount, faults.size(), faults::toString);
   }
 
-  private void run(Trial trial, long seed, int faultCount) throws Exception {
-    Nodes.Engine byTurns =
-        (seed / 2 + seed / 8) % 2 == 0 ? Nodes.Engine.POSTGRES : Nodes.Engine.SEEDS;
-    Optional<Nodes.Engine> engine = Optional.of(byTurns).filter(_ -> seed % 2 == 0);
-    boolean hasHardCases = seed / 2 % 2 == 0;
-    Supplier<Store> stores = stores(seed);
+  private void run(Trial trial, Setup setup, int faultCount) throws Exception {
+    Supplier<Store> stores = stores(setup);
     ActorType<?>[] types =
         Stream.concat(Stream.of(branches.types()), ledger.types()).toArray(ActorType<?>[]::new);
     trial.startNodes(
@@ -132,12 +158,12 @@ class BankTest {
                   trial,
                   settings -> faulty.apply(settings.withStore(stores.get())),
                   types,
-                  engine,
+                  setup.engine,
                   3);
           return site;
         });
     try (Store reader = stores.get()) {
-      trade(trial, hasHardCases, faultCount);
+      trade(trial, setup.hasHardCases, faultCount);
       Set<Integer> parked = awaitRest();
       for (int id : parked) {
         assertTrue(
@@ -172,9 +198,8 @@ class BankTest {
     }
   }
 
-  private Supplier<Store> stores(long seed) throws IOException, SQLException {
-    String byTurns = List.of("memory", "sqlite", "postgres").get((int) (seed % 3));
-    String kind = System.getProperty("talma.store", byTurns);
+  private Supplier<Store> stores(Setup setup) throws IOException, SQLException {
+    String kind = System.getProperty("talma.store", setup.store);
     // Nothing deletes the folder, because a late call of a killed projection can open the file
     // again.
     Path file = Files.createTempDirectory(Path.of("target"), "bank").resolve("bank.db");
