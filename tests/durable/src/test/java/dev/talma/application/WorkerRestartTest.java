@@ -13,6 +13,7 @@ import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterUnavailableException;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.jdbc.Instances;
 import dev.talma.spi.TimeSource;
 import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
@@ -131,7 +132,7 @@ class WorkerRestartTest {
   }
 
   @Test
-  void roleWithoutARecentNodeFailsAtOnce() {
+  void callWaitsOnlyForARoleThatANodeHadInTheLastFiveMinutes() {
     var time = new VirtualTime();
     try (var cluster = web(time)) {
       var order = ORDER.on(cluster.node(0), "1");
@@ -139,9 +140,14 @@ class WorkerRestartTest {
 
       cluster.leave(cluster.add(c -> c.withRoles("worker")));
       cluster.awaitMembers();
-      assertThrows(ClusterUnavailableException.class, () -> order.result(Duration.ofMillis(100)));
+      var noWorker =
+          assertThrows(
+              ClusterUnavailableException.class, () -> order.result(Duration.ofMillis(100)));
 
-      time.advance(Duration.ofMinutes(5));
+      time.advance(Duration.ofMinutes(5).minusSeconds(1));
+      assertTrue(Instances.awaitsTakeover(cluster.node(0), "order", noWorker));
+
+      time.advance(Duration.ofSeconds(1));
       assertThrows(ClusterUnavailableException.class, order::status);
     }
   }

@@ -80,6 +80,23 @@ class LongJobTest {
     }
   }
 
+  @Test
+  void exceptionWithinTheTimeLimitFailsTheAttempt() {
+    var attempts = new AtomicInteger();
+    Cron.Job fails =
+        (_, _) -> {
+          attempts.incrementAndGet();
+          throw new IOException("bad row");
+        };
+    var retries = new Retries(2, Backoff.fixed(Duration.ofMinutes(1)));
+    try (var system =
+        start(HOURLY.job("report", Duration.ofMinutes(30), fails).withRetries(retries))) {
+      system.advanceThrough(Duration.ofMinutes(2));
+      assertEquals(2, attempts.get());
+      Shop.assertContains("IOException: bad row", system.parkedWork().list(1));
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"59, 1, 0", "61, 1, 1", "61, 2, 1"})
   void runThatRetriesHaveDisplacedIsLogged(int minutes, int failures, int warnings) {

@@ -65,6 +65,22 @@ class KeepTryingTest extends Till {
     assertEquals(1, effects.size());
   }
 
+  @Tag("WF-23")
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void stepAfterThePivotKeepsTryingBeyondTheTime(boolean isParallel) {
+    start(
+        flow -> {
+          flow.pivot("shipped");
+          call(flow, isParallel, key -> isDown ? loseAnswer(key) : key, ONCE);
+        });
+    passMinutes(15);
+    assertContains("keeps failing", detailIn(Phase.STUCK));
+    isDown = false;
+    passMinutes(2);
+    assertEquals("", detailIn(Phase.DONE));
+  }
+
   @Tag("WF-35")
   @Test
   void timeBeginsAfterTheRegularAttempts() {
