@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
-import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.durable.Intervention;
@@ -15,8 +14,10 @@ import dev.talma.durable.Store;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.nio.file.Files;
@@ -90,29 +91,31 @@ class StoreCommandsTest {
             });
   }
 
-  private ActorSystem shop(Store store) {
-    return ActorSystem.create(
+  private TestSystem shop(Store store) {
+    return TestSystem.create(
         "shop",
-        s ->
-            s.withStore(store)
-                .withTimeSource(time)
-                .withAskTimeout(Duration.ofDays(1))
-                .withTypes(payments, trips.actors()));
+        test ->
+            test.withTime(time)
+                .toleratingCrashes()
+                .withSystem(
+                    s ->
+                        s.withStore(store)
+                            .withAskTimeout(Duration.ofDays(1))
+                            .withTypes(payments, trips.actors())));
   }
 
-  private void advanceUntil(String what, Await.Condition condition) {
-    Await.until(
-        what,
-        () -> {
-          time.advance(Duration.ofMillis(10));
-          return condition.holds();
-        });
+  private static void passTheNap(TestSystem shop, WorkflowHandle<?, ?>... started) {
+    shop.advanceThrough(Duration.ofMillis(10));
+    for (WorkflowHandle<?, ?> trip : started) {
+      String detail = trip.status().detail();
+      assertTrue(detail.contains("cooling off"), detail);
+    }
   }
 
   /// {@return the id of the parked work}
-  private String park(ActorSystem shop) {
+  private String park(TestSystem shop) {
     shop.actor(payments, NAME).send(new Payment.Place(9_007_199_254_740_993L));
-    advanceUntil("the payment is parked", () -> shop.parkedWork().count() == 1);
+    shop.await("the payment is parked", () -> shop.parkedWork().count() == 1);
     return shop.parkedWork().list(1).getFirst().id();
   }
 
@@ -125,7 +128,7 @@ class StoreCommandsTest {
   void operatorFindsParkedPaymentAndRetriesIt() throws SQLException {
     PGSimpleDataSource source = TestPostgres.newSchema();
     String store = "--postgres=" + source.getUrl() + "&user=postgres";
-    try (ActorSystem shop = shop(Stores.postgres(source))) {
+    try (TestSystem shop = shop(Stores.postgres(source))) {
       String id = park(shop);
       assertPlain(Run.of("parked", "list", store).prints(id, "payment:47\\n11", "declined"), 2);
       String shown =
@@ -155,7 +158,7 @@ class StoreCommandsTest {
   void operatorErasesActorWithParkedWork() {
     Path file = folder.resolve("shop.db");
     String store = "--sqlite=" + file;
-    try (ActorSystem shop = shop(Stores.sqlite(file))) {
+    try (TestSystem shop = shop(Stores.sqlite(file))) {
       String _ = park(shop);
       assertPlain(
           Run.servedBy(shop, time, "state", "erase", "payment", NAME, store)
@@ -170,9 +173,9 @@ class StoreCommandsTest {
   void operatorReadsTimelineAndCancelsWorkflow() {
     Path file = folder.resolve("shop.db");
     String store = "--sqlite=" + file;
-    try (ActorSystem shop = shop(Stores.sqlite(file))) {
+    try (TestSystem shop = shop(Stores.sqlite(file))) {
       var trip = trips.on(shop, "4711").start("Rome");
-      advanceUntil("the trip waits", () -> trip.status().detail().contains("cooling off"));
+      passTheNap(shop, trip);
       Run.of("workflows", "list", "--phase", "waiting", store).prints("4711", "cooling off");
       Run.of("workflows", "list", "--phase", "stuck", "--json", store).prints("[]");
       Run.of("workflows", "show", "trip", "4711", store).prints("hotel", "a room in Rome");
@@ -193,14 +196,10 @@ class StoreCommandsTest {
   void operatorSkipsStuckUndoAndCannotCancelPastPivot() {
     Path file = folder.resolve("shop.db");
     String store = "--sqlite=" + file;
-    try (ActorSystem shop = shop(Stores.sqlite(file))) {
+    try (TestSystem shop = shop(Stores.sqlite(file))) {
       var oslo = trips.on(shop, "north").start("Oslo");
       var trip = trips.on(shop, "a/b").start("Atlantis");
-      advanceUntil(
-          "the trips wait",
-          () ->
-              trip.status().detail().contains("cooling off")
-                  && oslo.status().detail().contains("cooling off"));
+      passTheNap(shop, trip, oslo);
       Run.of("workflows", "cancel", "trip", "north", store).fails(1, "point of no return");
       assertFalse(
           new Intervention(Intervention.Action.CANCEL, "trip", "north", "a test").carryOut(shop));
@@ -223,7 +222,7 @@ class StoreCommandsTest {
     Path file = folder.resolve("shop.db");
     String store = "--sqlite=" + file;
     String id;
-    try (ActorSystem shop = shop(Stores.sqlite(file))) {
+    try (TestSystem shop = shop(Stores.sqlite(file))) {
       id = park(shop);
     }
     byte[] before = Files.readAllBytes(file);
@@ -243,9 +242,9 @@ class StoreCommandsTest {
   void toolReadsJournalWithoutTheColumnOfTimes() throws SQLException {
     PGSimpleDataSource source = TestPostgres.newSchema();
     String store = "--postgres=" + source.getUrl() + "&user=postgres";
-    try (ActorSystem shop = shop(Stores.postgres(source))) {
+    try (TestSystem shop = shop(Stores.postgres(source))) {
       var trip = trips.on(shop, "4711").start("Rome");
-      advanceUntil("the trip waits", () -> trip.status().detail().contains("cooling off"));
+      passTheNap(shop, trip);
     }
     Run.of("workflows", "show", "trip", "4711", "--json", store).prints("\"attempts\":1");
     execute(source, "alter table talma_entry drop column times");

@@ -106,7 +106,8 @@ class CalendarTest extends Shop {
     fails = true;
     assertEquals(Instant.parse("2026-01-01T01:30:00Z"), plan());
     passTo("2026-01-01T01:30:00Z");
-    advanceUntil(Duration.ofSeconds(2), () -> assertEquals(1, system().parkedWork().count()));
+    clock()
+        .advanceUntil(Duration.ofSeconds(2), () -> assertEquals(1, system().parkedWork().count()));
     fails = false;
     assertTrue(system().parkedWork().retry(system().parkedWork().list(1).getFirst().id()));
     awaitRuns(time.now().toString());

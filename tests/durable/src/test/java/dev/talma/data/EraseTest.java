@@ -151,7 +151,7 @@ class EraseTest extends Shop {
     person("b").askOnce("first", new Person.Add("kept"));
     person("a").ask(new Person.Tell("c", SECRET));
     person("b").ask(new Person.Tell("a", SECRET));
-    advanceUntil(Duration.ofHours(1), () -> assertEquals(2, system().parkedWork().count()));
+    clock().jumpUntil(Duration.ofHours(1), () -> assertEquals(2, system().parkedWork().count()));
     if (setup != Setup.MEMORY) {
       sql(
           "insert into talma_inbox (type, name, sent, message) values ('person', 'a', '2026-01-01T00:00:00.000000Z', '{\"type\":\"Letter\",\"text\":\"secret\"}')");
@@ -187,9 +187,10 @@ class EraseTest extends Shop {
     refusesLetters = false;
     person("b").ask(new Person.Tell("a", "later"));
     time.advance(Duration.ofHours(4));
-    advanceUntil(
-        Duration.ofSeconds(10),
-        () -> assertEquals(0, store.lastMessage(new ActorId("person", "b"))));
+    clock()
+        .jumpUntil(
+            Duration.ofSeconds(10),
+            () -> assertEquals(0, store.lastMessage(new ActorId("person", "b"))));
     assertEquals(List.of("later"), letters);
     assertEquals("later", read("a"));
     assertEquals(List.of(), traces());

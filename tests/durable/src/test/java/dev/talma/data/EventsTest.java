@@ -192,9 +192,10 @@ class EventsTest extends Shop {
     crash();
     types = List.of(Order.TYPE, notes.actors());
     ActorSystem _ = system();
-    advanceUntil(
-        Duration.ofSeconds(1),
-        () -> assertEquals(List.of("a1 open"), order("log").ask(new Order.Read()).notes()));
+    clock()
+        .advanceUntil(
+            Duration.ofSeconds(1),
+            () -> assertEquals(List.of("a1 open"), order("log").ask(new Order.Read()).notes()));
     crash();
     failsAt = "";
     notes.awaitCurrent(system(), PATIENCE);
@@ -212,18 +213,21 @@ class EventsTest extends Shop {
     change("a", "open", "bad", "sent");
     Await.untilPasses(PATIENCE, () -> assertEquals(List.of("a1 open"), seen()));
     time.advance(Duration.ofDays(1));
-    advanceUntil(
-        Duration.ofMinutes(2), () -> assertEquals(List.of("a2 bad", "a3 sent"), events("a")));
+    clock()
+        .jumpUntil(
+            Duration.ofMinutes(2), () -> assertEquals(List.of("a2 bad", "a3 sent"), events("a")));
     crash();
     types = List.of(limited);
-    advanceUntil(
-        Duration.ofMinutes(2),
-        () -> assertContains("does not run: lines", problems(Problem.Kind.BLOCKED_RETENTION)));
+    clock()
+        .jumpUntil(
+            Duration.ofMinutes(2),
+            () -> assertContains("does not run: lines", problems(Problem.Kind.BLOCKED_RETENTION)));
     Projection.unregister(system(), limited, "lines");
-    advanceUntil(Duration.ofMinutes(2), () -> assertEquals(List.of(), events("a")));
-    advanceUntil(
-        Duration.ofMinutes(2),
-        () -> assertEquals(List.of(), problems(Problem.Kind.BLOCKED_RETENTION)));
+    clock().jumpUntil(Duration.ofMinutes(2), () -> assertEquals(List.of(), events("a")));
+    clock()
+        .jumpUntil(
+            Duration.ofMinutes(2),
+            () -> assertEquals(List.of(), problems(Problem.Kind.BLOCKED_RETENTION)));
     crash();
     Projection late = lines("late");
     types = List.of(limited, late.actors());

@@ -303,7 +303,7 @@ class FindWorkflowsTest extends Shop {
     assertStoredKeys("expired", "open");
 
     deploy(PLAIN);
-    advanceUntil(Duration.ofMinutes(31), () -> assertEquals(List.of("open"), names(ALL)));
+    clock().jumpUntil(Duration.ofMinutes(31), () -> assertEquals(List.of("open"), names(ALL)));
     assertStoredKeys("open");
     sell("expired", "other");
     assertEquals(List.of("open"), namesForTools("tenant=acme"));
@@ -418,7 +418,7 @@ class FindWorkflowsTest extends Shop {
     sell("1", "old");
     assertEquals(List.of(), names(ACME));
     deploy(failing.withIndex(Index.of("tenant", Sale.class, _ -> Set.of("acme"))));
-    advanceUntil(Duration.ofMillis(200), () -> assertEquals(List.of("1"), names(ACME)));
+    clock().advanceUntil(Duration.ofMillis(200), () -> assertEquals(List.of("1"), names(ACME)));
   }
 
   /// A shortened prefix would find a next page among the others.

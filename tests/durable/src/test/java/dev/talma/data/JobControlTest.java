@@ -78,7 +78,7 @@ class JobControlTest extends Shop {
   }
 
   private void eventually(Runnable check) {
-    advanceUntil(Duration.ofMillis(200), check);
+    clock().advanceUntil(Duration.ofMillis(200), check);
   }
 
   private void awaitPostponed() {
@@ -181,6 +181,22 @@ class JobControlTest extends Shop {
     start(NIGHTLY.job("report", recorded((_, _) -> {})));
     JobMarks.write(store().crashMarks().orElseThrow(), "report", Operation.Verb.RUN_JOB, NOON);
     eventually(() -> assertEquals(List.of(NOON), runs));
+  }
+
+  /// The other jobs run nowhere, so their requests are still stored when this job reads its own.
+  @Test
+  @Tag("DA-28")
+  void requestRunsOnlyTheJobThatItNames() {
+    start(NIGHTLY.job("report", recorded((_, _) -> {})));
+    for (String other : List.of("backup", "rep", "reports")) {
+      JobMarks.write(
+          store().crashMarks().orElseThrow(), other, Operation.Verb.RUN_JOB, NOON.minusSeconds(60));
+    }
+    Instant requested = time.now();
+    make(RUN);
+    eventually(() -> assertTrue(runs.contains(requested)));
+    awaitOnlyReminder(NIGHT);
+    assertEquals(List.of(requested), runs);
   }
 
   @Test

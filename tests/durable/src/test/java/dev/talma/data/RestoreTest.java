@@ -129,8 +129,10 @@ class RestoreTest extends Shop {
   void wholeCopyGoesOnAfterRetention() throws Exception {
     types = List.of(Order.TYPE.withEventRetention(Duration.ofMinutes(1)), lines.actors());
     apply("a", "b");
-    advanceUntil(
-        Duration.ofMinutes(2), () -> assertEquals(List.of(), sql("select id from talma_batch")));
+    clock()
+        .jumpUntil(
+            Duration.ofMinutes(2),
+            () -> assertEquals(List.of(), sql("select id from talma_batch")));
     crash();
     stores = backup();
     apply("c");
@@ -148,7 +150,7 @@ class RestoreTest extends Shop {
     sql(edit.formatted("paid"));
     Await.untilPasses(PATIENCE, () -> assertEquals(List.of("a"), find("paid")));
     sql(edit.formatted("sent"));
-    advanceUntil(Duration.ofMinutes(10), () -> assertEquals(List.of("a"), find("sent")));
+    clock().jumpUntil(Duration.ofMinutes(10), () -> assertEquals(List.of("a"), find("sent")));
     assertEquals(List.of(), find("open"));
     assertEquals(List.of(), find("paid"));
   }

@@ -11,8 +11,10 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.observation.Problem;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.Rounds;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -62,9 +64,9 @@ abstract class Shop {
   DevelopmentCluster cluster;
   private ActorSystem alone;
 
-  /// A soak has all setups.
   static Stream<Setup> setups() {
-    return Stream.of(Setup.values()).limit(Integer.getInteger("talma.rounds", 1) > 1 ? 5 : 3);
+    return Rounds.setups(
+        List.of(Setup.SQLITE, Setup.POSTGRES_IN_CLUSTER, Setup.MEMORY), Setup.values());
   }
 
   static Stream<Setup> databases() {
@@ -154,14 +156,8 @@ abstract class Shop {
         .toList();
   }
 
-  /// Moves the clock in steps until a check passes.
-  void advanceUntil(Duration step, Runnable check) {
-    Await.untilPasses(
-        PATIENCE,
-        () -> {
-          time.advance(step);
-          check.run();
-        });
+  ClockDriver clock() {
+    return new ClockDriver(time, PATIENCE, () -> cluster == null ? List.of() : cluster.nodes());
   }
 
   /// Runs a statement. {@return the first column of its rows}

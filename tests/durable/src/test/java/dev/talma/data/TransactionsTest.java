@@ -92,13 +92,15 @@ class TransactionsTest extends Shop {
       send(connection, "a", "first", "poison", "last");
       connection.commit();
     }
-    advanceUntil(Duration.ofSeconds(2), () -> assertEquals(1, system().parkedWork().count()));
+    clock()
+        .advanceUntil(Duration.ofSeconds(2), () -> assertEquals(1, system().parkedWork().count()));
     ParkedWork.Item item = system().parkedWork().list(1).getFirst();
     assertContains("poisoned", item.error());
     assertEquals(5, item.attempts());
-    advanceUntil(
-        Duration.ofSeconds(2),
-        () -> assertContains("[\"first\",\"last\"]", sql("select body from talma_state")));
+    clock()
+        .advanceUntil(
+            Duration.ofSeconds(2),
+            () -> assertContains("[\"first\",\"last\"]", sql("select body from talma_state")));
   }
 
   @Test
@@ -162,9 +164,10 @@ class TransactionsTest extends Shop {
       connection.commit();
     }
     WorkflowHandle<String, String> second = reserve.on(system(), "2");
-    advanceUntil(
-        Duration.ofSeconds(1),
-        () -> assertEquals(WorkflowStatus.Phase.DONE, second.status().phase()));
+    clock()
+        .advanceUntil(
+            Duration.ofSeconds(1),
+            () -> assertEquals(WorkflowStatus.Phase.DONE, second.status().phase()));
     assertEquals("1", second.result(PATIENCE));
     assertEquals(List.of("tea"), sql("select item from stock"));
     assertEquals(WorkflowStatus.Phase.NOT_STARTED, reserve.on(system(), "1").status().phase());

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.Store;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
-import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
@@ -134,14 +134,8 @@ abstract class ReleasedDatabase {
             assertTrue(type.list(system, phase, "", 9).contains(name), name + " is not " + phase));
   }
 
-  /// Moves the clock in small steps until a check passes, because the system uses timers to look
-  /// for stored work.
+  /// Moves the clock until a check passes, because the system uses timers to look for stored work.
   void advanceUntil(Runnable check) {
-    Await.untilPasses(
-        PATIENCE,
-        () -> {
-          time.advance(Duration.ofMillis(200));
-          check.run();
-        });
+    new ClockDriver(time, PATIENCE, List::of).advanceUntil(ClockDriver.MAX_STEP, check);
   }
 }

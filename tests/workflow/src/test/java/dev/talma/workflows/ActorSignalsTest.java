@@ -27,12 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @ParameterizedClass
-@EnumSource(
-    names = {"SQLITE", "MEMORY_IN_CLUSTER", "POSTGRES"},
-    value = Office.Setup.class)
+@MethodSource("eachStore")
 class ActorSignalsTest extends Office {
   record Act() implements Request<Act, Done> {}
 
@@ -186,12 +184,8 @@ class ActorSignalsTest extends Office {
           type.cancel(ctx, "2");
         });
     crashAndRestart();
-    advanceUntil(
-        "both calls are parked",
-        () -> {
-          time.advance(Duration.ofSeconds(2));
-          return system().parkedWork().count() == 2;
-        });
+    clock()
+        .advanceUntil(Duration.ofSeconds(2), () -> assertEquals(2, system().parkedWork().count()));
     job().start("in");
     job("2").start("in");
     system().parkedWork().list(2).forEach(it -> assertTrue(system().parkedWork().retry(it.id())));
@@ -205,12 +199,8 @@ class ActorSignalsTest extends Office {
     type = type.withMaxEntries(1);
     job().start("in");
     inActor(ctx -> type.deliver(ctx, "1", "id", new Note("kept")));
-    advanceUntil(
-        "the signal is parked",
-        () -> {
-          time.advance(Duration.ofSeconds(2));
-          return system().parkedWork().count() == 1;
-        });
+    clock()
+        .advanceUntil(Duration.ofSeconds(2), () -> assertEquals(1, system().parkedWork().count()));
   }
 
   @Test

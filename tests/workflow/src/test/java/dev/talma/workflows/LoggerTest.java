@@ -22,13 +22,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 @ParameterizedClass
-@EnumSource(
-    names = {"SQLITE", "MEMORY_IN_CLUSTER", "POSTGRES"},
-    value = Office.Setup.class)
+@MethodSource("eachStore")
 class LoggerTest extends Office {
   @AutoClose private final LoggedErrors own = new LoggedErrors("workflow.job", Level.INFO);
   @AutoClose private final LoggedErrors talma = new LoggedErrors(Level.INFO);

@@ -10,8 +10,10 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.Store;
 import dev.talma.observation.ActorSnapshot.State;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.Rounds;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -32,10 +34,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 
 /// The base of tests whose workflows run on virtual time, with a function that the test writes.
+@Tag("rounds")
 abstract class Office {
   static final Duration LONG = Duration.ofDays(1_000);
   static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -69,14 +73,20 @@ abstract class Office {
   DevelopmentCluster cluster;
   private ActorSystem system;
 
-  /// A soak adds PostgreSQL, which the bank and the processes use in each run.
+  /// `.ci/run all` and a soak add PostgreSQL.
   static Stream<Setup> setups() {
-    return Stream.of(Setup.values()).limit(Integer.getInteger("talma.rounds", 1) > 1 ? 4 : 2);
+    return Rounds.setups(List.of(Setup.SQLITE, Setup.MEMORY_IN_CLUSTER), Setup.values());
   }
 
-  /// For tests of decisions that no cluster changes. A soak has all setups.
+  /// For tests of decisions that no cluster changes.
   static Stream<Setup> oneSetup() {
-    return setups().limit(Integer.getInteger("talma.rounds", 1) > 1 ? 4 : 1);
+    return Rounds.setups(List.of(Setup.SQLITE), Setup.values());
+  }
+
+  /// For tests that use PostgreSQL in each run.
+  static Stream<Setup> eachStore() {
+    return Rounds.setups(
+        List.of(Setup.SQLITE, Setup.MEMORY_IN_CLUSTER, Setup.POSTGRES), Setup.values());
   }
 
   @BeforeEach
@@ -133,15 +143,13 @@ abstract class Office {
     crash();
   }
 
+  ClockDriver clock() {
+    return new ClockDriver(
+        time, PATIENCE, () -> system instanceof Cluster ? cluster.nodes() : List.of());
+  }
+
   void advanceUntil(String what, BooleanSupplier condition) {
-    Await.until(
-        what,
-        PATIENCE,
-        () -> {
-          boolean isTrue = condition.getAsBoolean();
-          time.advance(Duration.ofMillis(isTrue ? 0 : 200));
-          return isTrue;
-        });
+    clock().advanceUntil(ClockDriver.MAX_STEP, () -> assertTrue(condition.getAsBoolean(), what));
   }
 
   /// Waits until a move or a shutdown has told a running step to finish.

@@ -237,13 +237,10 @@ class StepsTest extends Office {
     gate.awaitArrival();
     ActorSystem closing = system();
     closing.terminate();
-    Await.until(
-        "the step is interrupted",
-        PATIENCE,
-        () -> {
-          time.advance(Duration.ofSeconds(1));
-          return gate.waiting() == 0;
-        });
+    clock()
+        .advanceUntil(
+            Duration.ofSeconds(1),
+            () -> assertEquals(0, gate.waiting(), "the step is interrupted"));
     crashAndRestart();
     gate.open();
     assertEquals("done", job().result(LONG));

@@ -50,12 +50,12 @@ class WaitsTest extends Office {
           return step(flow, "woke");
         });
     await(Phase.WAITING, "the sleep \"cooling off\"");
-    Await.untilPasses(
-        PATIENCE,
-        () -> {
-          time.advance(Duration.ofSeconds(1));
-          assertTrue(system().counters().live() <= live, () -> system().snapshot().toString());
-        });
+    clock()
+        .advanceUntil(
+            Duration.ofSeconds(1),
+            () -> {
+              assertTrue(system().counters().live() <= live, () -> system().snapshot().toString());
+            });
     crashAndRestart();
     time.advance(Duration.between(time.now(), deadline));
     awaitEffects("woke"); // without any caller
@@ -236,12 +236,12 @@ class WaitsTest extends Office {
     await(job("child"), Phase.WAITING, "Note");
     job("child").deliver("1", new Note("result"));
     assertEquals("result", job("child").result(LONG));
-    Await.untilPasses(
-        PATIENCE,
-        () -> {
-          time.advance(Duration.ofMinutes(20));
-          assertEquals(List.of(), type.list(system(), Phase.DONE, "", 9));
-        });
+    clock()
+        .jumpUntil(
+            Duration.ofMinutes(20),
+            () -> {
+              assertEquals(List.of(), type.list(system(), Phase.DONE, "", 9));
+            });
     pass(wait);
     assertEquals("result", job().result(LONG));
   }
@@ -312,13 +312,13 @@ class WaitsTest extends Office {
     time.advance(Duration.ofDays(1));
     Store store = system().settings().store().orElseThrow();
     ActorId ended = new ActorId("job", "b");
-    Await.untilPasses(
-        PATIENCE,
-        () -> {
-          time.advance(Duration.ofMinutes(3));
-          assertEquals(List.of(), type.list(system(), Phase.DONE, "", 9));
-          assertEquals(Optional.empty(), store.read(ended));
-        });
+    clock()
+        .jumpUntil(
+            Duration.ofMinutes(3),
+            () -> {
+              assertEquals(List.of(), type.list(system(), Phase.DONE, "", 9));
+              assertEquals(Optional.empty(), store.read(ended));
+            });
     assertEquals(List.of(), store.entries(ended, 0, 9));
     assertEquals("second", job("a").start("second").result(LONG));
     assertEquals(Phase.WAITING, job("w").status().phase());
