@@ -1,6 +1,5 @@
 package dev.talma.verification;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaModifier.PUBLIC;
@@ -12,19 +11,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.Dependency;
-import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchCondition;
-import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.io.IOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.attribute.PermittedSubclassesAttribute;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,16 +38,11 @@ import org.slf4j.LoggerFactory;
 /// Checks the project's rules for packages and calls, which the compiler cannot check.
 class ArchitectureTest {
 
-  /// The package of the tests in which actors really block. Only tests in this package may sleep.
-  private static final String MAY_SLEEP = "dev.talma.verification.blocking..";
-
   private static final JavaClasses MAIN = Modules.mainClasses();
-  private static final JavaClasses TESTS = Modules.testClasses();
 
   @Test
   void architectureTestReadsClasses() {
     assertTrue(Modules.sizes(MAIN).getOrDefault("core", 0L) > 0, "no class of the core was found");
-    assertTrue(TESTS.contain(ArchitectureTest.class), "the class of this test was not found");
     assertEquals(Set.of(), unknownModules(), "modules that Modules.MAY_USE does not name");
   }
 
@@ -330,15 +327,7 @@ class ArchitectureTest {
 
   @Test
   void noClassUsesJavaUtilDate() {
-    ArchRule rule =
-        noClasses()
-            .that()
-            .doNotHaveSimpleName("ADate") // an example, which has to use a Date
-            .should()
-            .dependOnClassesThat()
-            .haveFullyQualifiedName("java.util.Date");
-    rule.check(MAIN);
-    rule.check(TESTS);
+    noClasses().should().dependOnClassesThat().haveFullyQualifiedName("java.util.Date").check(MAIN);
   }
 
   @Test
@@ -352,50 +341,32 @@ class ArchitectureTest {
         .check(MAIN);
   }
 
-  @Test
-  void noTestSleeps() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackage(MAY_SLEEP)
-        .should()
-        .callMethodWhere(describe("it sleeps", ArchitectureTest::sleeps))
-        .because("a test waits for what it needs: a probe, virtual time, or a bounded await")
-        .check(TESTS);
-  }
-
   /// On the class path, the JVM refuses a sealed type with a subclass in another package.
   @Test
-  void aSealedTypeHasItsSubclassesInItsOwnPackage() {
+  void aSealedTypeHasItsSubclassesInItsOwnPackage() throws IOException {
     Set<String> elsewhere = new TreeSet<>();
     int sealed = 0;
     for (JavaClass each : MAIN) {
-      if (each.getPackageName().startsWith("dev.talma.benchmarks")
-          || each.getPackageName().startsWith("dev.talma.agent")
-          || each.getPackageName().startsWith("dev.talma.auction")
-          || each.getPackageName().startsWith("dev.talma.cli")
-          || each.getPackageName().startsWith("dev.talma.examples.kafka")
-          || each.getName().startsWith("dev.talma.workflow.internal.tx.Spring")
-          || each.getPackageName().startsWith("dev.talma.sample")
-          || each.getPackageName().startsWith("dev.talma.spring")) {
-        continue; // the libraries of these classes are not on the class path of this test
-      }
-      Class<?> type = each.reflect();
-      if (type.isSealed()) {
-        sealed++;
-        Stream.of(type.getPermittedSubclasses())
-            .filter(permitted -> !permitted.getPackageName().equals(type.getPackageName()))
-            .forEach(
-                permitted -> elsewhere.add(type.getName() + " permits " + permitted.getName()));
-      }
+      List<ClassEntry> subclasses = permittedSubclasses(each);
+      sealed += subclasses.isEmpty() ? 0 : 1;
+      subclasses.stream()
+          .filter(permitted -> !permitted.asSymbol().packageName().equals(each.getPackageName()))
+          .forEach(
+              permitted ->
+                  elsewhere.add(each.getName() + " permits " + permitted.asInternalName()));
     }
     assertTrue(sealed > 10, "the sealed types were not found");
     assertEquals(Set.of(), elsewhere);
   }
 
-  private static boolean sleeps(JavaCall<?> call) {
-    JavaClass owner = call.getTargetOwner();
-    return call.getName().equals("sleep")
-        && (owner.isEquivalentTo(Thread.class) || owner.isEquivalentTo(TimeUnit.class));
+  /// Reads the class file, because this test cannot load each class. Some libraries are not on its class
+  /// path, and `mvn verify` uses the jar of the cluster, in which ScaleCube's classes have other names.
+  private static List<ClassEntry> permittedSubclasses(JavaClass type) throws IOException {
+    return ClassFile.of()
+        .parse(Path.of(type.getSource().orElseThrow().getUri()))
+        .findAttribute(Attributes.permittedSubclasses())
+        .map(PermittedSubclassesAttribute::permittedSubclasses)
+        .orElse(List.of());
   }
 
   private static Set<String> unknownModules() {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -113,13 +114,14 @@ final class Modules {
             .map(module -> module.resolve("target/classes")));
   }
 
-  /// {@return the classes of `src/test/java` of all Maven modules, and the fixtures in `tests`}
-  static JavaClasses testClasses() {
-    return classesIn(
-        Stream.concat(
+  /// {@return the class folders of `src/test/java` of all Maven modules, and the fixtures in `tests`}
+  static List<Path> testClassFolders() {
+    return Stream.concat(
             folders().map(module -> module.resolve("target/test-classes")),
             Stream.of("tests/support", "tests/chaos")
-                .map(module -> ROOT.resolve(module).resolve("target/classes"))));
+                .map(module -> ROOT.resolve(module).resolve("target/classes")))
+        .filter(Files::isDirectory)
+        .toList();
   }
 
   private static JavaClasses classesIn(Stream<Path> folders) {

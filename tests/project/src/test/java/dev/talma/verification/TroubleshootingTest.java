@@ -1,6 +1,5 @@
 package dev.talma.verification;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -81,10 +80,20 @@ class TroubleshootingTest {
   /// {@return whether all parts of a quote are in a message} A quote that is much shorter than the
   /// message would fit other messages, too.
   private static boolean explains(String quote, String message) {
-    String parts = Stream.of(quote.split("…")).map(Pattern::quote).collect(joining(".*"));
     return quote.startsWith(message)
-        || (Pattern.compile(parts).matcher(message).find()
-            && 5 * letters(quote) >= letters(message));
+        || (containsInOrder(message, quote.split("…")) && 5 * letters(quote) >= letters(message));
+  }
+
+  private static boolean containsInOrder(String text, String[] parts) {
+    int from = 0;
+    for (String part : parts) {
+      int found = text.indexOf(part, from);
+      if (found < 0) {
+        return false;
+      }
+      from = found + part.length();
+    }
+    return true;
   }
 
   private static boolean isPublished(Path source) {
