@@ -31,13 +31,23 @@ public final class ClockDriver {
   /// Moves the clock from timer to timer, each time by at most `maxStep`.
   public void advanceUntil(Duration maxStep, Runnable check) {
     moveUntil(
-        () -> time.untilNext().filter(next -> next.compareTo(maxStep) < 0).orElse(maxStep), check);
+        () ->
+            time.untilNext()
+                .map(ClockDriver::roundedUp)
+                .filter(next -> next.compareTo(maxStep) < 0)
+                .orElse(maxStep),
+        check);
   }
 
   /// Moves the clock in whole steps, for rare work such as a clean-up. From timer to timer, an hour
   /// would take 720 searches of the store.
   public void jumpUntil(Duration step, Runnable check) {
     moveUntil(() -> step, check);
+  }
+
+  /// A random back-off ends at any nanosecond, but tests compare the clock with stored times.
+  private static Duration roundedUp(Duration delay) {
+    return Duration.ofMillis(delay.plusNanos(999_999).toMillis());
   }
 
   private void moveUntil(Supplier<Duration> step, Runnable check) {
