@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A reminder crashes its actor. A background thread starts the actor again for each retry, and
 /// `advanceThrough` has to wait for that thread.
-@Tag("DU-12")
 class RetryTimesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -92,6 +91,7 @@ class RetryTimesTest {
   /// A timer starts the actor after a short back-off, and a search of the store after a long one.
   @ParameterizedTest
   @ValueSource(longs = {10, 1_000, 3_600_000})
+  @Tag("DU-12")
   void clockStopsAtEachRetry(long backoff) {
     try (var system = start(backoff)) {
       advanceWithSlowStarts(system, 2 * backoff);
@@ -101,6 +101,7 @@ class RetryTimesTest {
   }
 
   @Test
+  @Tag("DU-12")
   void clockStopsAtEachRetryOfAReminderThatWasParked() {
     try (var system = start(1_000)) {
       system.advanceThrough(Duration.ofSeconds(10));
