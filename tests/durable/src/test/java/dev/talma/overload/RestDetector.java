@@ -59,7 +59,7 @@ final class RestDetector {
   /// Work can pass from one queue to another during a check. So the activity has to be the same before
   /// and after the check.
   private Activity awaitEmptyQueues() {
-    while (true) {
+    for (int looks = 1; ; looks++) {
       Activity before = activity();
       if (before.stores.stream().allMatch(OptionalLong::isPresent)
           && haveArrived(before.sent - before.received)
@@ -69,7 +69,7 @@ final class RestDetector {
           && before.equals(activity())) {
         return before;
       }
-      pause();
+      pause(looks);
     }
   }
 
@@ -113,14 +113,15 @@ final class RestDetector {
                 }
               });
       while (marker.getState() != Thread.State.BLOCKED) {
-        pause();
+        pause(1);
       }
     }
     boolean _ = passed.join();
   }
 
-  private static void pause() {
-    LockSupport.parkNanos(20_000);
+  /// The pauses grow to 2 ms, so that a long wait takes no processor time from the systems.
+  private static void pause(int looks) {
+    LockSupport.parkNanos(20_000L * Math.min(looks, 100));
     assertFalse(Thread.currentThread().isInterrupted(), "interrupted while the system was busy");
   }
 }
