@@ -7,6 +7,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
+import dev.talma.Restart;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -72,7 +73,9 @@ class WorkflowRecipesTest extends Till {
       ActorType.of(
               "sync",
               SyncEvent.class,
-              () -> Actor.stateful(() -> new Sync(0, false, false), this::debounce))
+              () ->
+                  Actor.stateful(SyncEvent.class, _ -> new Sync(0, false, false), this::debounce)
+                      .supervised(Restart.always()))
           .withState(Sync.class)
           .withIdleTimeout(Duration.ofMinutes(2))
           .durable();
@@ -100,7 +103,12 @@ class WorkflowRecipesTest extends Till {
   }
 
   final ActorType<DeskEvent> desks =
-      ActorType.of("desk", DeskEvent.class, () -> Actor.stateful(() -> 0L, this::react))
+      ActorType.of(
+              "desk",
+              DeskEvent.class,
+              () ->
+                  Actor.stateful(DeskEvent.class, _ -> 0L, this::react)
+                      .supervised(Restart.always()))
           .withState(Long.class)
           .durable();
 

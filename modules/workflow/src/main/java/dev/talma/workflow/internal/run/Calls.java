@@ -235,7 +235,7 @@ public final class Calls {
   /// {@return the value or the mark of a call}
   Encoded stored(Call call, Supplier<Encoded> live) {
     if (CANCELLABLE.contains(call.kind())) {
-      stage.requireNotCancelled();
+      stage.rethrowCancellation();
     }
     Optional<Encoded> replayed = context.converted(() -> replay.next(call));
     if (replayed.isPresent()) {

@@ -60,7 +60,7 @@ final class Execution<I, R> {
   private Report.Finished afterReturn(R result) {
     context.requireLive();
     calls.mode.functionContinues();
-    calls.stage.requireNotCancelled();
+    calls.stage.rethrowCancellation();
     calls.stage.passReturn();
     flow.promises.finish();
     flow.failedCalls.compensateAndContinue();

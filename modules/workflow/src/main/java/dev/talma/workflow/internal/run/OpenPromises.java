@@ -49,7 +49,7 @@ record OpenPromises(Calls calls, Parallel parallel) {
 
   /// {@return the children with undos whose ends the function has not seen}
   private List<Task<?>> compensatedChildren() {
-    return parallel.children().filter(it -> it.isCompensated() && !it.isResolved()).toList();
+    return parallel.children().filter(it -> it.hasWatchedUndo() && !it.isResolved()).toList();
   }
 
   /// Waits for the ends of the cancelled calls whose undos have not run.

@@ -7,7 +7,8 @@ import java.util.Optional;
 /// How far one execution of the function has come, and whether a cancellation still reaches it.
 ///
 /// The next step, start or wait throws a cancellation. A running attempt finishes first, unless its step is
-/// interruptible. No cancellation is thrown past a pivot, or in an undo.
+/// interruptible. No cancellation is thrown past a pivot, or in an undo. A pivot itself throws a new
+/// cancellation only if it has [failed calls to undo][FailedCalls#compensateAndContinue()].
 ///
 /// *Threading*: the runner.
 public final class Stage {
@@ -94,7 +95,7 @@ public final class Stage {
 
   /// Throws the cancellation again if the function has caught it. The journal needs no entry for
   /// that, because each replay gets the first cancellation at the same place.
-  void requireNotCancelled() {
+  void rethrowCancellation() {
     if (cancelledAt.isPresent() && !isRollingBack) {
       WorkflowCancelledException again = cancellation().orElseThrow();
       if (++cancellations > MAX_CAUGHT) {

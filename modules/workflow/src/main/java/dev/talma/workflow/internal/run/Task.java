@@ -63,13 +63,13 @@ final class Task<T> extends BasePromise<T> implements CallEnd {
     beforeEndIsSeen = Optional.of(beforeEndOfChildIsSeen);
   }
 
-  boolean isCompensated() {
+  boolean hasWatchedUndo() {
     return beforeEndIsSeen.isPresent();
   }
 
   /// The undo of a cancelled call will run, so the function must not use its result.
   boolean isGivenUp() {
-    return isCompensated() && wasCancelled;
+    return hasWatchedUndo() && wasCancelled;
   }
 
   /// Whether the function can no longer expect anything of this call.

@@ -6,6 +6,7 @@
 /// | the function, to its return or its exception | `Execution`, then `Rollback` |
 /// | a step | `Flow.perform`, then `Calls.stored` and `Attempts` |
 /// | a failure that the function catches | `FailedCalls` |
+/// | an undo that finds nothing | `Attempts.foundNothing` |
 /// | a pivot (point of no return) | `Flow.passPivot`, then `Undos` |
 /// | a cancellation | `Stage` |
 /// | parallel steps and children | `Task`, `OpenPromises`, `Parallel`, `Starts` |
@@ -16,8 +17,9 @@
 /// that execution, from 1. A call that has failed or was cancelled stores a *mark* instead of a
 /// result.
 ///
-/// This package describes a strict workflow. You can skip each call of `mode`, `reruns` and `checks`:
-/// they are the `FrozenRules`, which change nothing for a strict workflow that nobody restarts or forks.
+/// This package describes a strict workflow. The calls of `mode`, `reruns` and `checks` go to the
+/// `FrozenRules`. For a strict workflow that nobody restarts or forks, their answers are the default
+/// methods there, and `checks.forEach` is a plain loop.
 @NullMarked
 package dev.talma.workflow.internal.run;
 
