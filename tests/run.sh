@@ -196,7 +196,7 @@ soak() {
   say "to repeat this run: $repeat"
   check_arguments "$@"
   run_tests -P '!guards' -Dtalma.forks=1 -Dtalma.fork.timeout=0 -Dtalma.test.timeout=600 \
-    -Dtalma.seeds=10000 -Dtalma.rounds=5 -Dtalma.kills=20 -Dtalma.chaos=full \
+    -Dtalma.seeds=10000 -Dtalma.rounds=6 -Dtalma.kills=20 -Dtalma.chaos=full \
     -Dtalma.stress.args='-m quick -f 1 -iters 5 -time 500 -sc false -strideSize 32 -strideCount 16 -pth false' \
     "$@"
 }

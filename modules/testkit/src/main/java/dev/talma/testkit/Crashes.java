@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The crashes of a system's actors. A test expects the crashes that it causes on purpose. Any
 /// other crash is a bug, and makes [TestSystem#close()] fail.
@@ -36,9 +35,10 @@ public final class Crashes {
     log.open();
   }
 
-  /// {@return the actors that have crashed so far} Does not wait.
-  Stream<ActorRef<?>> actors() {
-    return log.all().stream().map(Crashed::ref);
+  /// {@return the actors of the crashes after the first `count` ones} Does not wait.
+  List<ActorRef<?>> actorsAfter(int count) {
+    List<Crashed> all = log.all();
+    return all.subList(count, all.size()).stream().<ActorRef<?>>map(Crashed::ref).toList();
   }
 
   /// Waits for a crash of an actor.

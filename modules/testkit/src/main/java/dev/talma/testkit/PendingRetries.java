@@ -31,10 +31,13 @@ final class PendingRetries {
   record Retry(ActorId actor, Instant time, Set<StoredFailure> failures) {}
 
   private final Store store;
+  private final Set<Retry> missed;
   private final Map<Retry, Instant> stops = new HashMap<>();
   private final Set<Retry> seen = new HashSet<>();
 
-  PendingRetries(Store store) {
+  /// @param missed the retries that have not run at their stops, also in earlier moves of the clock
+  PendingRetries(Store store, Set<Retry> missed) {
+    this.missed = missed;
     this.store = store;
   }
 
@@ -45,7 +48,7 @@ final class PendingRetries {
     var byActor = reminders.stream().collect(groupingBy(StoreAdmin.Reminder::actor));
     List<ActorId> actors =
         Stream.concat(byActor.keySet().stream(), crashed.stream()).distinct().toList();
-    if (actors.isEmpty()) {
+    if (actors.isEmpty() || store.format() < 2) { // format 1 has no failures
       return Set.of();
     }
     Set<Retry> retries = new HashSet<>();
@@ -78,11 +81,16 @@ final class PendingRetries {
     seen.retainAll(retries);
     stops.keySet().retainAll(retries);
     for (Retry retry : retries) {
-      if (seen.add(retry)) {
+      if (seen.add(retry) && !missed.contains(retry)) {
         stops.put(retry, retry.time().isAfter(now) ? retry.time() : now.plus(BEFORE_START));
       }
     }
     return stops.values().stream().min(Comparator.naturalOrder());
+  }
+
+  /// These retries get no further stop, because each would cost the patience again.
+  void giveUp(List<Retry> retries) {
+    missed.addAll(retries);
   }
 
   /// Removes the stops that the clock has reached. {@return their retries}

@@ -7,6 +7,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,10 +23,17 @@ final class StoredReminders {
   private final VirtualTime time;
   private final Crashes crashes;
   private final PendingRetries retries;
+  private final Set<ActorId> crashed = new HashSet<>();
+  private int seenCrashes;
 
-  StoredReminders(Store store, TestContext context, Crashes crashes, VirtualTime time) {
+  StoredReminders(
+      Store store,
+      TestContext context,
+      Crashes crashes,
+      VirtualTime time,
+      Set<PendingRetries.Retry> missed) {
     this.crashes = crashes;
-    this.retries = new PendingRetries(store);
+    this.retries = new PendingRetries(store, missed);
     this.store = store;
     this.system = context.system();
     this.context = context;
@@ -81,18 +89,25 @@ final class StoredReminders {
         context.patience().plusSeconds(1),
         () -> {
           Set<ActorId> living = living();
-          return retriesUntil(now, reminders()).stream()
-                  .filter(due::contains)
-                  .allMatch(retry -> living.contains(retry.actor()))
-              || deadline.isOver();
+          List<PendingRetries.Retry> waiting =
+              retriesUntil(now, reminders()).stream()
+                  .filter(retry -> due.contains(retry) && !living.contains(retry.actor()))
+                  .toList();
+          if (deadline.isOver()) {
+            retries.giveUp(waiting);
+            return true;
+          }
+          return waiting.isEmpty();
         });
     context.settle(busy);
   }
 
   private Set<PendingRetries.Retry> retriesUntil(Instant latest, List<StoreAdmin.Reminder> all) {
+    List<ActorRef<?>> fresh = crashes.actorsAfter(seenCrashes);
+    seenCrashes += fresh.size();
+    fresh.forEach(ref -> crashed.add(idOf(ref)));
     return retries.read(
-        all.stream().filter(each -> !each.timer().due().isAfter(latest)).toList(),
-        crashes.actors().map(StoredReminders::idOf).collect(Collectors.toSet()));
+        all.stream().filter(each -> !each.timer().due().isAfter(latest)).toList(), crashed);
   }
 
   private List<StoreAdmin.Reminder> reminders() {
@@ -111,7 +126,11 @@ final class StoredReminders {
     return reminders().stream()
         .filter(each -> !each.timer().due().isAfter(now))
         .map(StoreAdmin.Reminder::actor)
-        .allMatch(actor -> living.contains(actor) || !store.failures(List.of(actor)).isEmpty());
+        .allMatch(actor -> living.contains(actor) || hasFailures(actor));
+  }
+
+  private boolean hasFailures(ActorId actor) {
+    return store.format() >= 2 && !store.failures(List.of(actor)).isEmpty();
   }
 
   private Set<ActorId> living() {

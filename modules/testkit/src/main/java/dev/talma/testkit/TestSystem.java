@@ -18,6 +18,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,6 +59,7 @@ public final class TestSystem implements ActorSystem {
   private final TestSettings settings;
   private final TestContext context;
   private final Crashes crashes;
+  private final Set<PendingRetries.Retry> missedRetries = ConcurrentHashMap.newKeySet();
   private final DeadLetters deadLetters;
   private final AtomicInteger probes = new AtomicInteger();
   private final AtomicBoolean checked = new AtomicBoolean();
@@ -245,7 +248,7 @@ public final class TestSystem implements ActorSystem {
         system
             .settings()
             .store()
-            .map(store -> new StoredReminders(store, context, crashes, time())),
+            .map(store -> new StoredReminders(store, context, crashes, time(), missedRetries)),
         Long.MAX_VALUE,
         () -> false,
         busy);
@@ -260,7 +263,7 @@ public final class TestSystem implements ActorSystem {
             .settings()
             .store()
             .filter(store -> store.admin().isPresent())
-            .map(store -> new StoredReminders(store, context, crashes, time())),
+            .map(store -> new StoredReminders(store, context, crashes, time(), missedRetries)),
         EXACT_STOPS,
         () -> {
           if (counters().handled() == handled.get()) {
