@@ -235,8 +235,10 @@ public final class TestSystem implements ActorSystem {
 
   /// As [#advance], but the clock also stops at the due time of each stored reminder, and at the
   /// end of each wait of a workflow. So a renewal after 28 days runs on day 28, and the next one on
-  /// day 56. If a reminder crashes its actor, the clock stops at each retry, too. This method reads the
-  /// store, so the test must not hold or disconnect it.
+  /// day 56. If a reminder crashes its actor, the clock stops at each retry, too. If the actor cannot
+  /// start for a retry, this method waits once for the patience, and does not stop for that retry again.
+  ///
+  /// This method reads the store, so the test must not hold or disconnect it.
   ///
   /// @param by how far to move the clock
   /// @param busy actors that need not be idle, as for [#advance(Duration, ActorRef...)]
