@@ -124,11 +124,28 @@ final class TestContext {
   ///
   /// @param busy actors that need not be idle
   void settle(ActorRef<?>... busy) {
+    if (!settleOnce(busy)) {
+      await("the listeners get no further events", () -> settleOnce(busy));
+    }
+  }
+
+  /// {@return false if a listener has run meanwhile, because it may have sent messages to actors}
+  private boolean settleOnce(ActorRef<?>... busy) {
+    List<Long> before = deliveredEvents();
     awaitIdle(busy);
     Optional<VirtualTime> time = time();
     while (time.isPresent() && time.get().advanceTo(time.get().elapsed()) > 0) {
       awaitIdle(busy);
     }
+    awaitListeners();
+    return before.equals(deliveredEvents());
+  }
+
+  private List<Long> deliveredEvents() {
+    return listeners.stream().map(TrackedListener::delivered).toList();
+  }
+
+  private void awaitListeners() {
     await(
         "the listeners have handled all events",
         () -> listeners.stream().allMatch(TrackedListener::isUpToDate));

@@ -64,6 +64,11 @@ final class TrackedListener<E extends SystemEvent> {
     }
   }
 
+  /// {@return the number of events that the listener has handled}
+  long delivered() {
+    return delivered.get();
+  }
+
   void end() {
     subscription.cancel();
   }

@@ -19,6 +19,8 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Tests how a test system records dead letters, crashes and other events.
@@ -267,6 +269,40 @@ class RecordingTest {
               + counters.deadLettersTotal(),
           all.all().stream().filter(e -> !(e instanceof SystemEvent.Restarting)).count());
     }
+  }
+
+  @Test
+  void settlingWaitsForTheMessagesThatListenersSend() {
+    try (var system = TestSystem.create("events")) {
+      var handled = new AtomicInteger();
+      ActorRef<Integer> countdown =
+          system.spawn(
+              (mailbox, ctx) -> {
+                for (int left : mailbox) {
+                  handled.incrementAndGet();
+                  if (left > 1) {
+                    ctx.self().send(left - 1);
+                  }
+                }
+              });
+      Thread test = Thread.currentThread();
+      system.onEvent(
+          SystemEvent.Started.class,
+          _ -> {
+            Await.until("settle has found all actors idle", () -> waitsForListeners(test));
+            countdown.send(200_000);
+          });
+
+      system.spawn("cause", TestSystemTest.sink());
+      system.settle();
+
+      assertEquals(200_000, handled.get());
+    }
+  }
+
+  private static boolean waitsForListeners(Thread thread) {
+    return Stream.of(thread.getStackTrace())
+        .anyMatch(frame -> frame.getMethodName().equals("awaitListeners"));
   }
 
   @Test
