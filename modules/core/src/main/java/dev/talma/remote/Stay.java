@@ -20,8 +20,9 @@ public interface Stay {
   /// {@return whether the actor has stayed for longer than a closing node would allow}
   boolean isOverdue();
 
-  /// Called for each message of the actor to itself. {@return false if that message has to take the
-  /// detour through the new node}
+  /// Called for each message of the actor to itself.
+  ///
+  /// @return false if that message has to take the detour through the new node
   boolean takesOwnMessage();
 
   /// Lets the time begin again, because the actor has a new destination.
