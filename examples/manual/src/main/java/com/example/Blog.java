@@ -14,6 +14,9 @@ final class Blog {
           .withState(Integer.class);
 
   static void main(String[] args) {
+    if (args.length != 1) {
+      throw new IllegalArgumentException("Pass a port: 8001, 8002 or 8003");
+    }
     int port = Integer.parseInt(args[0]);
     String seeds = "127.0.0.1:8001,127.0.0.1:8002,127.0.0.1:8003";
     try (var node =
@@ -23,6 +26,7 @@ final class Blog {
                     .withBind("127.0.0.1", port)
                     .withSeeds(seeds)
                     .withTypes(POST))) {
+      Runtime.getRuntime().addShutdownHook(new Thread(node::close)); // for SIGTERM and Ctrl-C
       IO.println("Process " + ProcessHandle.current().pid() + ": type a post's name, or quit");
       for (String name = IO.readln(); name != null && !name.equals("quit"); name = IO.readln()) {
         try {

@@ -65,6 +65,17 @@ class DocumentationTest {
         List.of(), TEST.matcher(read(documents())).results().map(MatchResult::group).toList());
   }
 
+  /// Without a phase, Maven selects no toolchain, and starts the machine's default `java`.
+  @Test
+  void commandsCompileBeforeTheyExecute() throws IOException {
+    assertEquals(
+        List.of(),
+        read(documents())
+            .lines()
+            .filter(line -> line.contains("exec:exec") && !line.contains("compile exec:exec"))
+            .toList());
+  }
+
   private static void assertShown(List<String> blocks) {
     assertAll(
         blocks.stream()
