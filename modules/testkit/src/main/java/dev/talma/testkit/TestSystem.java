@@ -186,7 +186,8 @@ public final class TestSystem implements ActorSystem {
   ///
   /// The actors stay idle until another thread sends a message, or a timer is due. This method also
   /// waits until all listeners of [#onEvent(Class, Consumer)] have handled all events, and the
-  /// actors have handled the messages of these listeners.
+  /// actors have handled the messages of these listeners. It does not wait for a listener that is
+  /// cancelled, or has handled 100,000 events.
   ///
   /// An actor is not idle while it waits in its own code for a reply, a lock or a socket, or while
   /// it stops. An actor that waits for its restart under virtual time is idle.
