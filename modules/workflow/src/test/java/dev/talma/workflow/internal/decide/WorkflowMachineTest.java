@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.workflow.internal.model.Entry;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,8 +18,11 @@ class WorkflowMachineTest {
   private static final long FIRST = Long.getLong("talma.seed", 1) * 1_000_000;
   private static final int SEEDS = 5_000 * Integer.getInteger("talma.rounds", 1);
 
-  private static void check(Predicate<Action> isLost) {
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+  /// A case is short, so that its timeout detects a hang, and not a busy machine.
+  private static final int SEEDS_PER_CASE = 500;
+
+  private static void check(long first, int seeds, Predicate<Action> isLost) {
+    for (long seed = first; seed < first + seeds; seed++) {
       try {
         new ModelWorld(seed, isLost).run();
       } catch (AssertionError | RuntimeException failure) {
@@ -28,9 +31,14 @@ class WorkflowMachineTest {
     }
   }
 
-  @Test
-  void workflowEndsThroughKillsMovesAndQueues() {
-    check(_ -> false);
+  static LongStream firstSeeds() {
+    return LongStream.iterate(FIRST, seed -> seed < FIRST + SEEDS, seed -> seed + SEEDS_PER_CASE);
+  }
+
+  @ParameterizedTest
+  @MethodSource("firstSeeds")
+  void workflowEndsThroughKillsMovesAndQueues(long first) {
+    check(first, SEEDS_PER_CASE, _ -> false);
   }
 
   static Stream<Named<Predicate<Action>>> faults() {
@@ -48,7 +56,8 @@ class WorkflowMachineTest {
   @MethodSource("faults")
   @Tag("long")
   void modelFindsPlantedFault(Predicate<Action> isLost) {
-    Throwable found = assertThrows(AssertionError.class, () -> check(isLost)).getCause();
+    Throwable found =
+        assertThrows(AssertionError.class, () -> check(FIRST, SEEDS, isLost)).getCause();
     assertInstanceOf(AssertionError.class, found);
   }
 }
