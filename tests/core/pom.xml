@@ -18,6 +18,8 @@
   <properties>
     <talma.forks>2</talma.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- JvmResources counts virtual threads. -->
+    <argLine>--add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
   </properties>
 
   <dependencies>

@@ -1,21 +1,12 @@
 package dev.talma.soak;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
-import com.sun.management.HotSpotDiagnosticMXBean.ThreadDumpFormat;
-import dev.talma.testkit.Await;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.regex.Pattern;
-import jdk.management.VirtualThreadSchedulerMXBean;
+import java.util.stream.Stream;
 
 /// Measures the memory, the threads and the timers of this JVM.
 final class JvmResources {
-  private static final Pattern THREAD = Pattern.compile("\"name\": \"([^\"]*)\"");
-
   private JvmResources() {}
 
   /// {@return the used heap after a garbage collection, in bytes}
@@ -25,33 +16,29 @@ final class JvmResources {
   }
 
   /// {@return the number of platform and virtual threads whose name begins with the given text}
-  /// Reads a thread dump, because only a thread dump lists virtual threads.
-  static long threads(String beginningOfName) throws IOException {
-    awaitIdleCarriers();
-    Path folder = Files.createTempDirectory("talma-threads");
-    Path dump = folder.resolve("dump.json");
-    try {
-      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-          .dumpThreads(dump.toString(), ThreadDumpFormat.JSON);
-      return THREAD
-          .matcher(Files.readString(dump))
-          .results()
-          .filter(name -> name.group(1).startsWith(beginningOfName))
-          .count();
-    } finally {
-      Files.deleteIfExists(dump);
-      Files.delete(folder);
-    }
+  /// Reads the JDK's internal lists of threads, which the module's `pom.xml` exports. The only public
+  /// list is a thread dump, and that can crash the JVM if a virtual thread wakes (JDK-8364343).
+  static long threads(String beginningOfName) throws ReflectiveOperationException {
+    Object root = Class.forName("jdk.internal.vm.ThreadContainers").getMethod("root").invoke(null);
+    return threadsIn(root, beginningOfName);
   }
 
-  /// JDK 25.0.3 can crash if it dumps a virtual thread that just mounts or unmounts.
-  private static void awaitIdleCarriers() {
-    var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-    Await.until(
-        "no virtual thread runs",
-        () ->
-            scheduler.getQueuedVirtualThreadCount() == 0
-                && scheduler.getMountedVirtualThreadCount() == 0);
+  private static long threadsIn(Object container, String beginningOfName)
+      throws ReflectiveOperationException {
+    long count =
+        read(container, "threads")
+            .filter(thread -> ((Thread) thread).getName().startsWith(beginningOfName))
+            .count();
+    for (Object child : read(container, "children").toList()) {
+      count += threadsIn(child, beginningOfName);
+    }
+    return count;
+  }
+
+  private static Stream<?> read(Object container, String method)
+      throws ReflectiveOperationException {
+    return (Stream<?>)
+        Class.forName("jdk.internal.vm.ThreadContainer").getMethod(method).invoke(container);
   }
 
   /// {@return the number of pending timers that use real time} The timers for killed actors always
