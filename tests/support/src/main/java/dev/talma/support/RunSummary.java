@@ -35,6 +35,10 @@ public final class RunSummary {
   private static final Pattern BUILD_FAILURE =
       Pattern.compile("(?m)(?:(?<=^\\[ERROR] )Failed to execute goal |^Maven has ended with ).*");
 
+  /// Surefire's lines about a JVM that has died. Its last test class leaves no report.
+  private static final Pattern DEAD_JVM =
+      Pattern.compile("Process Exit Code: (\\d+)\\R.*Crashed tests:\\R\\[ERROR] (.*)");
+
   /// Parts of the reasons for a skip that no installation can remove.
   private static final List<String> EXPECTED_SKIPS =
       List.of(
@@ -93,6 +97,13 @@ public final class RunSummary {
     String text = coloured.replaceAll("\\e\\[[0-9;]*m", "");
     List<String> lines = BUILD_FAILURE.matcher(text).results().map(MatchResult::group).toList();
     lines.forEach(line -> buildFailures.add("%s: %.300s".formatted(file, line)));
+    DEAD_JVM
+        .matcher(text)
+        .results()
+        .map(
+            it -> "%s: the JVM has ended with the exit code %s".formatted(it.group(2), it.group(1)))
+        .distinct()
+        .forEach(buildFailures::add);
     if (lines.isEmpty() && (text.contains("] BUILD FAILURE") || text.contains("-> [Help 1]"))) {
       buildFailures.add(file + ": the build has failed");
     }

@@ -71,6 +71,14 @@ class RunSummaryTest {
   }
 
   @Test
+  void summaryNamesTheClassWhoseJvmHasDied() throws IOException {
+    writeLog(
+        "shard-1", "[ERROR] Process Exit Code: 134\n[ERROR] Crashed tests:\n[ERROR] a.BTest\n");
+    assertFalse(succeeds("", true, false));
+    assertPrinted("FAIL  a.BTest: the JVM has ended with the exit code 134");
+  }
+
+  @Test
   void missingToolFailsTheRunOnlyIfToolsAreRequired() throws IOException {
     String skip =
         "<skipped>a.TestAbortedException: Assumption failed: no Chromium\n at a</skipped>";
