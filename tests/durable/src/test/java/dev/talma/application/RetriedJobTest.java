@@ -80,7 +80,7 @@ class RetriedJobTest {
       system.await(
           "the end of the job",
           () -> {
-            system.advance(Duration.ofMinutes(10));
+            system.advanceThrough(Duration.ofMinutes(10));
             return numbers.size() == 4 || system.parkedWork().count() > 0;
           });
       return log.all("Retried work has asked");
