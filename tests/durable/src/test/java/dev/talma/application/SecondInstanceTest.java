@@ -11,6 +11,7 @@ import dev.talma.Request;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.Transactions;
 import dev.talma.observation.Problem;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -184,13 +185,14 @@ class SecondInstanceTest extends Service {
     ActorSystem next = start("new", order.actors());
     ActorSystem unrelated =
         start("third", WorkflowType.of("mail", String.class, String.class, (it, _) -> it).actors());
-    Await.until(
-        "both problems",
-        () -> {
-          time.advance(Duration.ofSeconds(1));
-          return problemOf(old).contains("new (process")
-              && problemOf(next).contains("old (process");
-        });
+    new ClockDriver(time)
+        .jumpUntil(
+            Duration.ofSeconds(1),
+            () ->
+                assertTrue(
+                    problemOf(old).contains("new (process")
+                        && problemOf(next).contains("old (process"),
+                    "both problems"));
     assertTrue(problemOf(old).contains("talma.cluster.engine"));
     assertEquals("", problemOf(unrelated));
     old.close();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.ActorSystem;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.LoggedErrors;
@@ -153,12 +154,9 @@ class StepResultsTest extends Service {
     try (ActorSystem system = start("shop", brief.actors())) {
       brief.on(system, "1").start(1).result(PATIENCE);
       assertEquals(List.of("1"), sql(RESULTS));
-      Await.until(
-          "the deletion",
-          () -> {
-            time.advance(Duration.ofSeconds(5));
-            return sql(RESULTS).isEmpty();
-          });
+      new ClockDriver(time)
+          .jumpUntil(
+              Duration.ofSeconds(5), () -> assertTrue(sql(RESULTS).isEmpty(), "the deletion"));
     }
   }
 

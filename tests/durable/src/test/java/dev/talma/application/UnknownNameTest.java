@@ -10,6 +10,7 @@ import dev.talma.Restart;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.observation.SystemEvent;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -58,12 +59,10 @@ class UnknownNameTest {
       Await.until("a crash", crashed::get);
       assertTrue(node.find(customer.path()).isPresent());
 
-      Await.until(
-          "the end of the actor",
-          () -> {
-            time.advance(Duration.ofSeconds(5));
-            return node.find(customer.path()).isEmpty();
-          });
+      new ClockDriver(time)
+          .jumpUntil(
+              Duration.ofSeconds(5),
+              () -> assertTrue(node.find(customer.path()).isEmpty(), "the end of the actor"));
 
       exists.set(true);
       assertEquals("Ada", customer.ask(new Get()));

@@ -8,9 +8,9 @@ import dev.talma.Backoff;
 import dev.talma.cron.Cron;
 import dev.talma.durable.Retries;
 import dev.talma.observation.Problem;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
-import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,12 +68,10 @@ class LongJobTest {
       try {
         system.await("all jobs run", () -> end.getQueueLength() == 3);
         system.time().advance(Duration.ofSeconds(90));
-        Await.untilPasses(
-            PATIENCE,
-            () -> {
-              system.time().advance(Duration.ofSeconds(5));
-              assertEquals(List.of("short", "unlimited"), overdue(system));
-            });
+        new ClockDriver(system.time(), PATIENCE, List::of)
+            .jumpUntil(
+                Duration.ofSeconds(5),
+                () -> assertEquals(List.of("short", "unlimited"), overdue(system)));
       } finally {
         end.release(1_000);
       }

@@ -8,6 +8,7 @@ import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
 import dev.talma.cron.Cron;
 import dev.talma.durable.ActorId;
+import dev.talma.overload.ClockDriver;
 import dev.talma.spi.TimeSource;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
@@ -77,12 +78,8 @@ class NightlyJobTest {
     system.close();
   }
 
-  private void passUntil(Await.Assertion assertion) {
-    Await.untilPasses(
-        () -> {
-          timers.advance(Duration.ofSeconds(1));
-          assertion.check();
-        });
+  private void passUntil(Runnable check) {
+    new ClockDriver(timers).jumpUntil(Duration.ofSeconds(1), check);
   }
 
   @Test

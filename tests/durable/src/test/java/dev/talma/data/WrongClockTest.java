@@ -12,6 +12,7 @@ import dev.talma.Done;
 import dev.talma.cron.Cron;
 import dev.talma.durable.ActorId;
 import dev.talma.observation.Problem;
+import dev.talma.overload.ClockDriver;
 import dev.talma.spi.TimeSource;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
@@ -102,12 +103,8 @@ class WrongClockTest {
     log.close();
   }
 
-  private void passUntil(Await.Assertion assertion) {
-    Await.untilPasses(
-        () -> {
-          timers.advance(Duration.ofSeconds(5));
-          assertion.check();
-        });
+  private void passUntil(Runnable check) {
+    new ClockDriver(timers).jumpUntil(Duration.ofSeconds(5), check);
   }
 
   private List<String> subjects() {

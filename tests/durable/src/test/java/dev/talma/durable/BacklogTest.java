@@ -9,6 +9,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Request;
+import dev.talma.overload.ClockDriver;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -111,13 +112,13 @@ class BacklogTest extends AtDesk {
   }
 
   private void awaitAll(String name, int count) {
-    Await.untilPasses(
-        PATIENCE,
-        () -> {
-          desk.time.advance(Duration.ofMillis(100));
-          assertEquals(count, counts.get(name));
-          assertEquals(0, desk.store.lastMessage(new ActorId("desk", "sender")));
-        });
+    new ClockDriver(desk.time, PATIENCE, List::of)
+        .jumpUntil(
+            Duration.ofMillis(100),
+            () -> {
+              assertEquals(count, counts.get(name));
+              assertEquals(0, desk.store.lastMessage(new ActorId("desk", "sender")));
+            });
     assertEquals(0, desk.system().parkedWork().count());
     assertTrue(largestPage.get() <= 1_000, largestPage + " messages were read at once");
   }
@@ -202,13 +203,10 @@ class BacklogTest extends AtDesk {
     free();
     Await.until("the receiver works", () -> counts.containsKey("stuck"));
     desk.store.reconnect();
-    Await.until(
-        "a search has started the sender again",
-        PATIENCE,
-        () -> {
-          desk.time.advance(Duration.ofSeconds(1));
-          return counts.get("stuck") == MANY;
-        });
+    new ClockDriver(desk.time, PATIENCE, List::of)
+        .jumpUntil(
+            Duration.ofSeconds(1),
+            () -> assertEquals(MANY, counts.get("stuck"), "a search has started the sender again"));
     awaitAll("stuck", MANY);
   }
 }

@@ -13,6 +13,7 @@ import dev.talma.AskException;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
@@ -121,13 +122,14 @@ class BadDaysTest {
   }
 
   private void awaitPages(ActorType<Book> type, List<Integer> expected) {
-    Await.untilPasses(
-        () -> {
-          time.advance(Duration.ofSeconds(1)); // until the messages are sent again
-          Pages pages =
-              system.actor(type, "b").askAsync(new Book.Read()).exceptionally(_ -> NONE).join();
-          assertEquals(expected, pages.numbers());
-        });
+    new ClockDriver(time)
+        .jumpUntil(
+            Duration.ofSeconds(1),
+            () -> { // until the messages are sent again
+              Pages pages =
+                  system.actor(type, "b").askAsync(new Book.Read()).exceptionally(_ -> NONE).join();
+              assertEquals(expected, pages.numbers());
+            });
   }
 
   @Test
@@ -269,12 +271,9 @@ class BadDaysTest {
     ActorRef<Book> first = system.actor(brief, "a");
     first.send(new Book.Write(1));
     first.ask(new Book.Read());
-    Await.until(
-        "the actor has ended",
-        () -> {
-          time.advance(Duration.ofMinutes(1));
-          return !first.isAlive();
-        });
+    new ClockDriver(time)
+        .jumpUntil(
+            Duration.ofMinutes(1), () -> assertFalse(first.isAlive(), "the actor has ended"));
     assertTrue(store.state(new ActorId("brief", "a")).isPresent());
     assertEquals(List.of(1), system.actor(brief, "a").ask(new Book.Read()).numbers());
   }

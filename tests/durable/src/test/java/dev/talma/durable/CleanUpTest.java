@@ -8,6 +8,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.durable.Desk.Job;
+import dev.talma.overload.ClockDriver;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import java.time.Duration;
@@ -53,11 +54,8 @@ class CleanUpTest extends AtDesk {
     for (int i = 0; i < 3; i++) {
       int before = rounds.get();
       desk.time.advance(time.dividedBy(3));
-      desk.eventually(
-          () -> {
-            desk.time.advance(Duration.ofMinutes(1));
-            assertTrue(rounds.get() > before + 1);
-          });
+      new ClockDriver(desk.time)
+          .jumpUntil(Duration.ofMinutes(1), () -> assertTrue(rounds.get() > before + 1));
     }
   }
 
@@ -126,10 +124,6 @@ class CleanUpTest extends AtDesk {
           () -> log.messages().stream().anyMatch(line -> line.contains("could not delete old")));
     }
     fails.set(false);
-    desk.eventually(
-        () -> {
-          desk.time.advance(Duration.ofMinutes(1));
-          assertTrue(rounds.get() > 0);
-        });
+    new ClockDriver(desk.time).jumpUntil(Duration.ofMinutes(1), () -> assertTrue(rounds.get() > 0));
   }
 }

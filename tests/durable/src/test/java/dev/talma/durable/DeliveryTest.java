@@ -11,6 +11,7 @@ import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Deposit;
 import dev.talma.durable.Account.DepositAndAsk;
 import dev.talma.durable.Account.Transfer;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -136,11 +137,10 @@ class DeliveryTest {
     account("b").ask(new Balance());
     store.rejectNext(new ActorId(type.name(), "b"));
     account("a").ask(new Transfer(3, account("b")));
-    Await.untilPasses(
-        () -> {
-          time.advance(Duration.ofSeconds(1));
-          assertEquals(Optional.of("3"), store.state(new ActorId(type.name(), "b")));
-        });
+    new ClockDriver(time)
+        .jumpUntil(
+            Duration.ofSeconds(1),
+            () -> assertEquals(Optional.of("3"), store.state(new ActorId(type.name(), "b"))));
     assertEquals(3, account("b").askAsync(new Balance()).join());
   }
 }

@@ -11,6 +11,7 @@ import dev.talma.Request;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.observation.Counters;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -190,12 +191,8 @@ final class Desk implements AutoCloseable {
   }
 
   /// Moves the clock in small steps until an assertion passes.
-  void eventually(Await.Assertion assertion) {
-    Await.untilPasses(
-        () -> {
-          time.advance(Duration.ofMillis(500));
-          assertion.check();
-        });
+  void eventually(Runnable check) {
+    new ClockDriver(time).jumpUntil(Duration.ofMillis(500), check);
   }
 
   void awaitStored(String actor, String... jobs) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -91,12 +92,8 @@ class ManyDueTest {
     try (ActorSystem system = start()) {
       Await.until("some have started", PATIENCE, () -> system.counters().live() >= 1_000);
       assertEquals(1_000, system.counters().live());
-      Await.untilPasses(
-          PATIENCE,
-          () -> {
-            time.advance(Duration.ofSeconds(1));
-            assertEquals(3_000, rung.size());
-          });
+      new ClockDriver(time, PATIENCE, List::of)
+          .jumpUntil(Duration.ofSeconds(1), () -> assertEquals(3_000, rung.size()));
     }
   }
 }

@@ -11,6 +11,7 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -230,11 +231,10 @@ class RemindersTest {
             .withState(Integer.class)
             .durable();
     ActorRef<Alarm> _ = system.actor(broken, "other");
-    Await.untilPasses(
-        () -> {
-          time.advance(Duration.ofSeconds(10));
-          assertEquals(Optional.of("1"), store.state(new ActorId("alarm", "late")));
-        });
+    new ClockDriver(time)
+        .jumpUntil(
+            Duration.ofSeconds(10),
+            () -> assertEquals(Optional.of("1"), store.state(new ActorId("alarm", "late"))));
   }
 
   /// The messages of a payer, an actor that pays an account when a reminder is due. The payer

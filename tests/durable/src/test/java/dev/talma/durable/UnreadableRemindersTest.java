@@ -14,6 +14,7 @@ import dev.talma.SystemSettings;
 import dev.talma.TalmaException;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.observation.Problem;
+import dev.talma.overload.ClockDriver;
 import dev.talma.spi.Schedule;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
@@ -154,12 +155,8 @@ class UnreadableRemindersTest {
     askToRun.run();
   }
 
-  private void eventually(Await.Assertion assertion) {
-    Await.untilPasses(
-        () -> {
-          time.advance(Duration.ofSeconds(1));
-          assertion.check();
-        });
+  private void eventually(Runnable check) {
+    new ClockDriver(time).jumpUntil(Duration.ofSeconds(1), check);
   }
 
   private List<String> problems() {

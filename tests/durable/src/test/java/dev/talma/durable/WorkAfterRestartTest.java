@@ -8,6 +8,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Deposit;
 import dev.talma.durable.Account.Transfer;
+import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -53,11 +54,9 @@ class WorkAfterRestartTest {
   }
 
   private void awaitDelivery() {
-    Await.untilPasses(
-        () -> {
-          time.advance(Duration.ofSeconds(10));
-          assertEquals(Optional.of("3"), store.state(RECEIVER));
-        });
+    new ClockDriver(time)
+        .jumpUntil(
+            Duration.ofSeconds(10), () -> assertEquals(Optional.of("3"), store.state(RECEIVER)));
   }
 
   @Test

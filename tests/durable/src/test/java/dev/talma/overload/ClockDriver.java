@@ -2,6 +2,7 @@ package dev.talma.overload;
 
 import dev.talma.cluster.Cluster;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.TestSettings;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,11 @@ public final class ClockDriver {
   private final VirtualTime time;
   private final Duration patience;
   private final RestDetector rest;
+
+  /// For systems that talk to no other node, with the default patience.
+  public ClockDriver(VirtualTime time) {
+    this(time, TestSettings.defaults().patience(), List::of);
+  }
 
   /// @param patience in real time
   /// @param nodes gives the current nodes; none without a cluster
