@@ -80,6 +80,7 @@ class RetriedJobTest {
       system.await(
           "the end of the job",
           () -> {
+            // Unlike advance, this waits for the actor of a retry, so its asks cannot time out.
             system.advanceThrough(Duration.ofMinutes(10));
             return numbers.size() == 4 || system.parkedWork().count() > 0;
           });

@@ -29,6 +29,7 @@ class NightlyJobTest {
   private static final Instant DUE = Instant.parse("2027-01-02T02:30:00Z");
 
   private final VirtualTime timers = new VirtualTime(DUE.minus(Duration.ofHours(8)));
+  private final TimeSource clock = new JumpingClock();
   private final MemoryStore store = new MemoryStore();
   private final List<Instant> dueTimes = new CopyOnWriteArrayList<>();
   private final List<Instant> runTimes = new CopyOnWriteArrayList<>();
@@ -68,8 +69,7 @@ class NightlyJobTest {
                   dueTimes.add(due);
                 });
     system =
-        ActorSystem.create(
-            "shop", s -> s.withStore(store).withTimeSource(new JumpingClock()).withTypes(job));
+        ActorSystem.create("shop", s -> s.withStore(store).withTimeSource(clock).withTypes(job));
     Await.until("the reminder is stored", () -> !store.due("report", DUE, 1).isEmpty());
   }
 
@@ -79,7 +79,7 @@ class NightlyJobTest {
   }
 
   private void passUntil(Runnable check) {
-    new ClockDriver(timers).jumpUntil(Duration.ofSeconds(1), check);
+    new ClockDriver(timers, clock).jumpUntil(Duration.ofSeconds(1), check);
   }
 
   @Test

@@ -40,6 +40,7 @@ class WrongClockTest {
   /// The first 2:40 of a night in which Berlin repeats an hour.
   private final VirtualTime timers = new VirtualTime(Instant.parse("2026-10-25T00:40:00Z"));
 
+  private final TimeSource clock = new Clock();
   private final MemoryStore store = new MemoryStore();
   private final List<Instant> runs = new CopyOnWriteArrayList<>();
   private volatile Duration error = Duration.ZERO;
@@ -85,8 +86,7 @@ class WrongClockTest {
 
   private void start() {
     system =
-        ActorSystem.create(
-            "shop", s -> s.withStore(store).withTimeSource(new Clock()).withTypes(type));
+        ActorSystem.create("shop", s -> s.withStore(store).withTimeSource(clock).withTypes(type));
     Await.until("the reminder is stored", () -> !storedDueTimes().isEmpty());
   }
 
@@ -104,7 +104,7 @@ class WrongClockTest {
   }
 
   private void passUntil(Runnable check) {
-    new ClockDriver(timers).jumpUntil(Duration.ofSeconds(5), check);
+    new ClockDriver(timers, clock).jumpUntil(Duration.ofSeconds(5), check);
   }
 
   private List<String> subjects() {

@@ -10,6 +10,7 @@ import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
 import dev.talma.durable.Desk.Job;
+import dev.talma.overload.ClockDriver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -40,7 +41,8 @@ class NamedReferenceTest extends AtDesk {
     assertEquals(List.of("1"), kept.ask(new Job.Ask("2")));
     kept.stop();
     assertEquals(List.of("1", "2"), kept.ask(new Job.Read()));
-    desk.eventually(() -> assertEquals(0, desk.system().counters().live()));
+    new ClockDriver(desk.time)
+        .jumpUntil(Duration.ofMinutes(1), () -> assertEquals(0, desk.system().counters().live()));
     assertEquals(List.of("1", "2"), kept.ask(new Job.Read()));
     assertEquals(kept, desk.at("a"));
   }

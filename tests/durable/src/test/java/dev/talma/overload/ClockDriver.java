@@ -1,6 +1,7 @@
 package dev.talma.overload;
 
 import dev.talma.cluster.Cluster;
+import dev.talma.spi.TimeSource;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSettings;
 import dev.talma.testkit.VirtualTime;
@@ -22,16 +23,29 @@ public final class ClockDriver {
 
   /// For systems that talk to no other node, with the default patience.
   public ClockDriver(VirtualTime time) {
-    this(time, TestSettings.defaults().patience(), List::of);
+    this(time, time);
+  }
+
+  /// For systems whose `clock` wraps the virtual time.
+  public ClockDriver(VirtualTime time, TimeSource clock) {
+    this(time, clock, TestSettings.defaults().patience(), List::of);
   }
 
   /// @param patience in real time
   /// @param nodes gives the current nodes; none without a cluster
   public ClockDriver(VirtualTime time, Duration patience, Supplier<List<? extends Cluster>> nodes) {
+    this(time, time, patience, nodes);
+  }
+
+  private ClockDriver(
+      VirtualTime time,
+      TimeSource clock,
+      Duration patience,
+      Supplier<List<? extends Cluster>> nodes) {
     this.time = time;
     this.patience = patience;
     this.rest =
-        new RestDetector(time, () -> time.nanoTime() + time.pending(), nodes).toleratingLosses();
+        new RestDetector(clock, () -> time.nanoTime() + time.pending(), nodes).toleratingLosses();
   }
 
   /// Moves the clock from timer to timer, each time by at most `maxStep`.
