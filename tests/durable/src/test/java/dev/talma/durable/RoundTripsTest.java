@@ -221,7 +221,7 @@ class RoundTripsTest {
 
   @Test
   @Tag("DU-46")
-  void parentAndChildTakeThirteenRoundTripsAndDeleteThreeMessages() {
+  void parentAndChildTakeAtMostThirteenRoundTripsApartFromDeletions() {
     start(countingDeletions(Stores.postgres(source)));
     long inAll = tripsOf(name -> PARENT.on(system, name).start("in").result(PATIENCE));
     String counts = inAll + " round trips, of which " + separateDeletions + " only delete messages";
@@ -237,7 +237,9 @@ class RoundTripsTest {
             store.getClass().getInterfaces(),
             (_, method, arguments) -> {
               if (method.getName().equals("commit")
-                  && ((List<?>) arguments[0]).stream().allMatch(it -> onlyDeletes((Change) it))) {
+                  && ((List<?>) arguments[0]).stream().allMatch(it -> onlyDeletes((Change) it))
+                  && ((List<?>) arguments[1])
+                      .stream().allMatch(it -> ((Remarks) it).journal().isEmpty())) {
                 separateDeletions.incrementAndGet();
               }
               try {
@@ -252,7 +254,8 @@ class RoundTripsTest {
     return !change.confirmed().isEmpty()
         && change.sent().isEmpty()
         && change.replies().isEmpty()
-        && !(change.state() instanceof Change.StateChange.Replaced);
+        && change.timers().isEmpty()
+        && change.state() instanceof Change.StateChange.Kept;
   }
 
   @Test

@@ -93,9 +93,9 @@ public final class Sqlite implements Database {
       // a page only once, however many commits have changed it. Older drivers have no setter for
       // it.
       statement.execute("pragma wal_autocheckpoint = 12000");
-      // In a new file, the first read opens the log. A checkpoint that has to do so keeps a read
-      // lock. If another node commits meanwhile, the checkpoint waits for its own lock, and blocks
-      // all writers until the busy timeout.
+      // Read first, to open the log of a new file. Otherwise, the checkpoint opens the log, and
+      // keeps a read lock. If another node commits meanwhile, the checkpoint waits for that lock,
+      // and blocks all writers until the busy timeout.
       statement.executeQuery("select count(*) from sqlite_master").close();
       // After a failed commit, the log can have changes that are not on disk. SQLite nevertheless
       // reads these changes. So copy the log to the database file first: this copy waits for the

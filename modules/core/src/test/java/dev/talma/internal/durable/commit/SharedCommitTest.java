@@ -1,0 +1,45 @@
+package dev.talma.internal.durable.commit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The deletion of a delivered message waits for a commit that it can share.
+class SharedCommitTest {
+  private final CommitState state = new CommitState(true);
+
+  @BeforeEach
+  void confirmMessage() {
+    assertEquals(List.of(), state.on(new CommitEvent.Loaded(null)));
+    var deletion = new Step();
+    deletion.confirmed.add(7L);
+    assertEquals(
+        List.of(new CommitCommand.StartTimer()),
+        state.on(new CommitEvent.StepEnded(deletion, true)));
+  }
+
+  @Test
+  void deletionSharesTheCommitOfTheNextStep() {
+    var next = new Step();
+    next.state = "paid";
+    Step batch = writtenAfter(new CommitEvent.StepEnded(next, false));
+
+    assertEquals(List.of(7L), batch.confirmed);
+    assertEquals("paid", batch.state);
+    assertEquals(List.of(), state.on(new CommitEvent.TimerFired()));
+  }
+
+  @Test
+  void deletionGetsItsOwnCommitIfNoStepFollows() {
+    assertEquals(List.of(7L), writtenAfter(new CommitEvent.TimerFired()).confirmed);
+  }
+
+  private Step writtenAfter(CommitEvent event) {
+    List<CommitCommand> commands = state.on(event);
+    assertEquals(1, commands.size(), commands::toString);
+    return assertInstanceOf(CommitCommand.Write.class, commands.getFirst()).batch();
+  }
+}
