@@ -73,10 +73,11 @@ public final class Activations {
     this.relatives = relatives;
   }
 
-  /// {@return the actor of a name; null if it does not run on this node}
+  /// {@return the actor of a name; null if it does not run on this node} An actor already runs while
+  /// it gets the messages that have waited for its start.
   @Nullable ActorRef<?> actor(Target.Named target) {
     Activation there = all.get(target);
-    return there == null ? null : there.actor();
+    return there == null || !there.isActive() ? null : there.last();
   }
 
   /// {@return the activation with a name; null if there is none, or if its actor has just ended}
