@@ -82,8 +82,7 @@ final class WorkflowSearch<I, R> {
         if (entries.size() == query.limit) {
           return new WorkflowPage<>(List.copyOf(entries), last.map(cursors::write));
         }
-        // A workflow that has just ended can be listed in two phases.
-        Optional.ofNullable(contents.remove(each.row.actor()))
+        Optional.ofNullable(contents.get(each.row.actor()))
             .flatMap(it -> entry(each, it))
             .ifPresent(entries::add);
         last = Optional.of(each.place);
@@ -147,13 +146,8 @@ final class WorkflowSearch<I, R> {
             Optional.of(query.changed.since()),
             Optional.of(query.changed.before()),
             Optional.empty());
-    NewestFirst.Source source =
-        InputIndexes.of(store)
-            .<NewestFirst.Source>map(
-                own -> (searches, limit) -> Optional.of(own.lastChanged(searches, limit)))
-            .orElseGet(() -> NewestFirst.Source.of(store));
     NewestFirst found =
-        NewestFirst.byChange(store, source, groups, filter, after, count)
+        NewestFirst.byChange(store, NewestFirst.Source.of(store), groups, filter, after, count)
             .orElseThrow(() -> unsupported("StoreAdmin.newest"));
     return new Chunk(
         found.rows().stream()
@@ -172,7 +166,7 @@ final class WorkflowSearch<I, R> {
   private Map<ActorId, Contents> contents(List<ActorId> workflows) {
     Optional<InputIndexes> own = InputIndexes.of(store);
     if (own.isPresent() && !workflows.isEmpty()) {
-      return new HashMap<>(own.get().contents(workflows));
+      return own.get().contents(workflows);
     }
     Map<ActorId, Contents> found = new HashMap<>();
     for (ActorId each : workflows) {

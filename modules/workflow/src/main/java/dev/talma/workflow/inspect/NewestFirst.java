@@ -1,5 +1,9 @@
 package dev.talma.workflow.inspect;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import dev.talma.admin.InputIndexes;
 import dev.talma.admin.InputIndexes.Match;
 import dev.talma.admin.InputIndexes.Period;
 import dev.talma.durable.ActorId;
@@ -9,9 +13,12 @@ import dev.talma.workflow.WorkflowStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -31,8 +38,23 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
   public interface Source {
     Optional<List<Row>> newest(List<StoreAdmin.Search> searches, int limit);
 
-    /// {@return a source that calls [StoreAdmin#newest] for each group}
+    /// {@return the source for a store} Talma's own stores read the open phases of a type at one moment. A
+    /// custom store gets one call of [StoreAdmin#newest] for each group.
     static Source of(StoreAdmin store) {
+      return InputIndexes.of(store).map(Source::byType).orElseGet(() -> byGroup(store));
+    }
+
+    private static Source byType(InputIndexes store) {
+      return (searches, limit) -> {
+        List<Row> all = new ArrayList<>();
+        searches.stream()
+            .collect(groupingBy(StoreAdmin.Search::type, LinkedHashMap::new, toList()))
+            .forEach((_, ofType) -> all.addAll(store.lastChanged(ofType, limit)));
+        return Optional.of(all);
+      };
+    }
+
+    private static Source byGroup(StoreAdmin store) {
       return (searches, limit) -> {
         List<Row> all = new ArrayList<>();
         for (StoreAdmin.Search search : searches) {
@@ -70,9 +92,30 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
       WorkflowFilter filter,
       Optional<Place> after,
       int count) {
-    return filter.keys().isEmpty()
-        ? byChange(store, Source.of(store), groups, filter, after, count)
-        : Optional.of(byStart(store, filter, after, count));
+    if (!filter.keys().isEmpty()) {
+      return Optional.of(byStart(store, filter, after, count));
+    }
+    List<StoreAdmin.Group> all = withAllPhases(groups);
+    return all.isEmpty() || keepsTimes(store, all.getFirst().type())
+        ? byChange(store, Source.of(store), all, filter, after, count)
+        : Optional.empty();
+  }
+
+  /// A workflow can enter a phase that was empty when the groups were counted.
+  private static List<StoreAdmin.Group> withAllPhases(List<StoreAdmin.Group> groups) {
+    List<String> phases = WorkflowFilter.phases().stream().sorted().toList();
+    return groups.stream()
+        .filter(it -> WorkflowFilter.isPhase(it.label()))
+        .map(StoreAdmin.Group::type)
+        .distinct()
+        .flatMap(type -> phases.stream().map(it -> new StoreAdmin.Group(type, Optional.of(it), 1)))
+        .toList();
+  }
+
+  /// The store in memory keeps no times of changes, although its [Source] derives some from the journals.
+  private static boolean keepsTimes(StoreAdmin store, String type) {
+    var any = new StoreAdmin.Search(type, StoreAdmin.STUCK, "", "", "", Instant.MAX, "");
+    return store.newest(any, 1).isPresent();
   }
 
   private static int maxCandidates(StoreAdmin store, WorkflowFilter filter, int count) {
@@ -122,6 +165,9 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
     List<Row> candidates = new ArrayList<>(rows.get());
     // The sort is stable, so it keeps the store's order of groups and names.
     candidates.sort(Comparator.comparing(NewestFirst::changed).reversed());
+    // A workflow that has just ended can be read in two phases.
+    Set<ActorId> seen = new HashSet<>();
+    candidates.removeIf(it -> !seen.add(it.actor()));
     filter.since().ifPresent(since -> candidates.removeIf(it -> changed(it).isBefore(since)));
     return Optional.of(first(store, filter, count, candidates, it -> changed(candidates.get(it))));
   }
