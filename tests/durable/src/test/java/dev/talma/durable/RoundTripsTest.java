@@ -8,13 +8,12 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.overload.BusyClock;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowType;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,16 +90,17 @@ class RoundTripsTest {
               })
           .withMessages(String.class);
 
-  private static final WorkflowType<String, String> PARENT =
+  private volatile long tripsAtReturnOfParent;
+  private final WorkflowType<String, String> parent =
       WorkflowType.of(
           "parent",
           String.class,
           String.class,
-          (input, flow) -> flow.child(STEPS, "child of " + flow.name(), input).get());
-
-  /// The commits that only delete delivered messages. A deletion waits for the sender's next commit
-  /// for a short real time, so the speed of the machine decides whether it gets a commit of its own.
-  private final AtomicInteger separateDeletions = new AtomicInteger();
+          (input, flow) -> {
+            String result = flow.child(STEPS, "child of " + flow.name(), input).get();
+            tripsAtReturnOfParent = tripsOfActors();
+            return result;
+          });
 
   private PGSimpleDataSource source;
   private List<List<String>> trips;
@@ -139,15 +138,11 @@ class RoundTripsTest {
   }
 
   private void start() {
-    start(Stores.postgres(source));
-  }
-
-  private void start(Store store) {
     system =
         ActorSystem.create(
             "shop",
             s ->
-                s.withStore(store)
+                s.withStore(Stores.postgres(source))
                     .withTimeSource(CLOCK)
                     .withAskTimeout(PATIENCE)
                     .withTypes(
@@ -156,7 +151,7 @@ class RoundTripsTest {
                         RICH,
                         STEPS.actors(),
                         ASKS.actors(),
-                        PARENT.actors(),
+                        parent.actors(),
                         WAITS.actors()));
   }
 
@@ -177,9 +172,17 @@ class RoundTripsTest {
 
   /// Runs a caller to its end, and waits for all commits that it has caused.
   private void complete(Runnable caller) {
-    var call = CompletableFuture.runAsync(caller, task -> Thread.ofVirtual().start(task));
-    CLOCK.advanceUntil("the caller returns", WORK, call::isDone);
-    call.join();
+    // The deletion of a delivered message waits 100 ms of real time for the sender's next commit.
+    // While the thread of the real timers is blocked, that wait does not end on a slow machine.
+    var resumed = new CompletableFuture<Boolean>();
+    var _ = RuntimeTimers.SHARED.schedule(Duration.ZERO, resumed::join);
+    try {
+      var call = CompletableFuture.runAsync(caller, task -> Thread.ofVirtual().start(task));
+      CLOCK.advanceUntil("the caller returns", WORK, call::isDone);
+      call.join();
+    } finally {
+      resumed.complete(true);
+    }
     Await.until("all stored messages are confirmed", () -> !hasStoredMessages());
     CLOCK.awaitRest();
   }
@@ -196,8 +199,11 @@ class RoundTripsTest {
   private long tripsOf(Consumer<String> operation) {
     complete(() -> operation.accept("first"));
     trips.clear();
-    separateDeletions.set(0);
     complete(() -> operation.accept("second"));
+    return tripsOfActors();
+  }
+
+  private long tripsOfActors() {
     return statements().stream().filter(it -> !Collections.disjoint(it, OF_ACTORS)).count();
   }
 
@@ -217,45 +223,12 @@ class RoundTripsTest {
     start();
     assertEquals(5, tripsOf(name -> STEPS.on(system, name).start("in").result(PATIENCE)));
     assertEquals(11, tripsOf(name -> ASKS.on(system, name).start("in").result(PATIENCE)));
-  }
-
-  @Test
-  @Tag("DU-46")
-  void parentAndChildTakeAtMostThirteenRoundTripsApartFromDeletions() {
-    start(countingDeletions(Stores.postgres(source)));
-    long inAll = tripsOf(name -> PARENT.on(system, name).start("in").result(PATIENCE));
-    String counts = inAll + " round trips, of which " + separateDeletions + " only delete messages";
-    assertTrue(inAll - separateDeletions.get() <= 13, counts);
-    assertTrue(separateDeletions.get() <= 3, counts);
-  }
-
-  /// Unlike a wrapper, the proxy has all interfaces of the store, and so costs no round trips.
-  private Store countingDeletions(Store store) {
-    return (Store)
-        Proxy.newProxyInstance(
-            store.getClass().getClassLoader(),
-            store.getClass().getInterfaces(),
-            (_, method, arguments) -> {
-              if (method.getName().equals("commit")
-                  && ((List<?>) arguments[0]).stream().allMatch(it -> onlyDeletes((Change) it))
-                  && ((List<?>) arguments[1])
-                      .stream().allMatch(it -> ((Remarks) it).journal().isEmpty())) {
-                separateDeletions.incrementAndGet();
-              }
-              try {
-                return method.invoke(store, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getCause();
-              }
-            });
-  }
-
-  private static boolean onlyDeletes(Change change) {
-    return !change.confirmed().isEmpty()
-        && change.sent().isEmpty()
-        && change.replies().isEmpty()
-        && change.timers().isEmpty()
-        && change.state() instanceof Change.StateChange.Kept;
+    // The caller waits for one commit after the function has returned. Up to two further commits
+    // race with the caller's return, so the caller cannot take the count.
+    long inAll = tripsOf(name -> parent.on(system, name).start("in").result(PATIENCE));
+    long ofParent = tripsAtReturnOfParent + 1;
+    assertTrue(ofParent <= 13, ofParent + " round trips");
+    assertTrue(inAll <= 15, inAll + " round trips, with those after the result");
   }
 
   @Test
