@@ -80,6 +80,7 @@ class ManyMovesTest {
       Cluster second = cluster.add();
       say("had moved, and the views had settled,", second, start);
       addTo(second, 10);
+      assertSums(11, second); // asks through the first node could overtake the additions
       assertSums(11, first);
       start = System.nanoTime();
       first.close();

@@ -49,14 +49,17 @@ class NodeLossTest {
       assertEquals("node-3", single.ask(new Chat.Host()));
 
       BlockingQueue<ExitReason> downs = new LinkedBlockingQueue<>();
+      var watching = new CompletableFuture<Boolean>();
       Actor<ExitReason> watcher =
           (mailbox, ctx) -> {
             ctx.monitor(room, down -> down.reason());
+            watching.complete(true);
             for (var reason : mailbox) {
               downs.add(reason);
             }
           };
       here.spawn(watcher);
+      assertTrue(watching.get(20, TimeUnit.SECONDS));
       CompletableFuture<String> pending = room.askAsync(new Chat.Later(LONG), LONG);
       // this ask arrives after the monitor and the pending ask
       assertEquals("node-3", room.ask(new Chat.Host()));

@@ -120,8 +120,13 @@ class RepliesAcrossNodesTest extends TwoNodes {
       ActorRef<Chat> room = near.actor(Chat.ROOM, name);
       Chat.Later never = new Chat.Later(LONG);
       room.send(never, near.spawn(listener(_ -> {})));
-      near.spawn(listener(ctx -> ask(ctx, room, never)));
-      near.spawn(listener(ctx -> ctx.ask(room, new Chat.Host(), reply -> reply)));
+      near.spawn(
+          listener(
+              ctx -> {
+                ask(ctx, room, never);
+                // The reply to this ask shows that the first request has arrived.
+                ctx.ask(room, new Chat.Host(), reply -> reply);
+              }));
       assertEquals("node-3", next());
       three.crash(doomed);
       assertEquals("NodeLostException", next());

@@ -160,6 +160,7 @@ class BrowserTest {
 
   private static void showsTree(ChromeDriver browser) {
     browser.findElement(By.linkText("Actors")).click();
+    Await.until("the nodes are shown", SOON, () -> all(browser, "tr[data-path]").size() == 3);
     browser.findElement(By.cssSelector("tr[data-path] button")).click();
     Await.until(
         "the first 100 actors are shown", SOON, () -> all(browser, "tr[data-path]").size() == 103);

@@ -188,7 +188,8 @@ class DurableBrowserTest extends OperatorDesk {
         }
       }
       case "#actors" -> {
-        all(browser, "tr[data-path] button").forEach(twig -> twig.click());
+        // Starts at the bottom, because the children of a node move the rows below it.
+        all(browser, "tr[data-path] button").reversed().forEach(twig -> twig.click());
         shows("main", "payment:1001", "payment:1002", "payment:1003");
         picture("actors");
       }

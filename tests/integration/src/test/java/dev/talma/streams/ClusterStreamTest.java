@@ -84,6 +84,7 @@ class ClusterStreamTest {
     Cluster third = cluster.add();
     List<Watched> devices = Watched.devices("lost");
     cluster.crash(third);
+    cluster.awaitMembers(); // an earlier message could be lost with the crashed node
     devices.forEach(Watched::expectNewReadings);
   }
 
