@@ -59,8 +59,8 @@ class ChangingPhaseTest {
 
   @ParameterizedTest
   @CsvSource({"RUNNING,WAITING", "WAITING,RUNNING", "WAITING,STUCK", "RUNNING,DONE"})
-  void changeAfterAnyCallOfTheStore(String from, String to) throws SQLException {
-    for (int calls = 1; calls <= WorkflowFilter.phases().size(); calls++) {
+  void changeAfterTheCountOrTheFirstSearch(String from, String to) throws SQLException {
+    for (int calls = 1; calls <= 2; calls++) {
       setPhase("lamp", from);
       StoreAdmin changing = changingAfter(calls, to);
       NewestFirst page =

@@ -1,6 +1,7 @@
 package dev.talma.workflow.inspect;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import dev.talma.admin.InputIndexes;
@@ -10,6 +11,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreAdmin.Row;
 import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.model.Phases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -95,27 +98,39 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
     if (!filter.keys().isEmpty()) {
       return Optional.of(byStart(store, filter, after, count));
     }
-    List<StoreAdmin.Group> all = withAllPhases(groups);
-    return all.isEmpty() || keepsTimes(store, all.getFirst().type())
-        ? byChange(store, Source.of(store), all, filter, after, count)
+    List<StoreAdmin.Group> possible = possibleGroups(groups);
+    return possible.isEmpty() || keepsTimes(store)
+        ? byChange(store, Source.of(store), possible, filter, after, count)
         : Optional.empty();
   }
 
-  /// A workflow can enter a phase that was empty when the groups were counted.
-  private static List<StoreAdmin.Group> withAllPhases(List<StoreAdmin.Group> groups) {
-    List<String> phases = WorkflowFilter.phases().stream().sorted().toList();
-    return groups.stream()
-        .filter(it -> WorkflowFilter.isPhase(it.label()))
-        .map(StoreAdmin.Group::type)
-        .distinct()
-        .flatMap(type -> phases.stream().map(it -> new StoreAdmin.Group(type, Optional.of(it), 1)))
-        .toList();
+  /// A workflow can enter a phase that was empty when the groups were counted. So the open phases of each type
+  /// are read, which takes one statement. Empty ended phases are read only if the type had an open workflow.
+  private static List<StoreAdmin.Group> possibleGroups(List<StoreAdmin.Group> counted) {
+    Map<String, List<String>> phasesOfTypes =
+        counted.stream()
+            .filter(it -> WorkflowFilter.isPhase(it.label()))
+            .collect(
+                groupingBy(
+                    StoreAdmin.Group::type,
+                    LinkedHashMap::new,
+                    mapping(it -> it.label().orElseThrow(), toList())));
+    List<StoreAdmin.Group> possible = new ArrayList<>();
+    phasesOfTypes.forEach(
+        (type, phases) -> {
+          boolean hadOpen = phases.stream().anyMatch(Phases::isOpen);
+          WorkflowFilter.phases().stream()
+              .filter(it -> hadOpen || Phases.isOpen(it) || phases.contains(it))
+              .sorted()
+              .forEach(it -> possible.add(new StoreAdmin.Group(type, Optional.of(it), 1)));
+        });
+    return possible;
   }
 
   /// The store in memory keeps no times of changes, although its [Source] derives some from the journals.
-  private static boolean keepsTimes(StoreAdmin store, String type) {
-    var any = new StoreAdmin.Search(type, StoreAdmin.STUCK, "", "", "", Instant.MAX, "");
-    return store.newest(any, 1).isPresent();
+  private static boolean keepsTimes(StoreAdmin store) {
+    var withoutMatches = new StoreAdmin.Search("", StoreAdmin.STUCK, "", "", "", Instant.MAX, "");
+    return store.newest(withoutMatches, 1).isPresent();
   }
 
   private static int maxCandidates(StoreAdmin store, WorkflowFilter filter, int count) {
