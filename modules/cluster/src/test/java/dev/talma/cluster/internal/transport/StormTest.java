@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.transport;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
@@ -54,20 +55,29 @@ final class StormTest {
     }
   }
 
-  private static void calm(List<Nodes.Node> all, String where) throws Exception {
+  /// A late proposal on a closed connection can still replace a good session, and then both end. So the nodes
+  /// connect until no handshake is left, as the members of a cluster do.
+  private static void calm(List<Nodes.Node> all, String where) {
+    Nodes.until(
+        "quiet, " + where,
+        () -> {
+          assertDoesNotThrow(() -> reachAll(all, where));
+          return all.stream()
+              .allMatch(it -> it.network().entrance().handshakes() == 0 && it.ears().open() == 2);
+        });
+    for (Nodes.Node node : all) {
+      assertEquals(List.of(), node.ears().faults, where);
+      node.ears().heard.clear();
+    }
+  }
+
+  private static void reachAll(List<Nodes.Node> all, String where) throws Exception {
     for (Nodes.Node from : all) {
       for (Nodes.Node to : all) {
         if (from != to) {
           reach(from, to, where);
         }
       }
-    }
-    for (Nodes.Node node : all) {
-      Nodes.until(
-          "quiet, " + where,
-          () -> node.network().entrance().handshakes() == 0 && node.ears().open() == 2);
-      assertEquals(List.of(), node.ears().faults, where);
-      node.ears().heard.clear();
     }
   }
 
