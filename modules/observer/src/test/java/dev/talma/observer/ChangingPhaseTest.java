@@ -59,7 +59,18 @@ class ChangingPhaseTest {
 
   @ParameterizedTest
   @CsvSource({"RUNNING,WAITING", "WAITING,RUNNING", "WAITING,STUCK", "RUNNING,DONE"})
-  void changeAfterTheCountOrTheFirstSearch(String from, String to) throws SQLException {
+  void openWorkflowChangesItsPhase(String from, String to) throws SQLException {
+    assertBothAreListed(from, to);
+  }
+
+  @Test
+  void workflowRestartsInATypeWithoutOpenWorkflows() throws SQLException {
+    setPhase("sofa", "DONE");
+    assertBothAreListed("FAILED", "RUNNING");
+  }
+
+  /// Changes the lamp's phase after each of the calls that precede the search: the count, and the check for times.
+  private void assertBothAreListed(String from, String to) throws SQLException {
     for (int calls = 1; calls <= 2; calls++) {
       setPhase("lamp", from);
       StoreAdmin changing = changingAfter(calls, to);
