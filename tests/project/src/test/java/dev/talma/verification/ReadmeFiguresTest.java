@@ -3,6 +3,7 @@ package dev.talma.verification;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,10 +31,8 @@ class ReadmeFiguresTest {
                 figure(changes, "Talma"),
                 "Pekko: %s, with event sourcing %s"
                     .formatted(figure(changes, "Pekko, states"), figure(changes, "Pekko, events"))),
-            List.of(figure(flows, "Talma"), "DBOS: " + figure(flows, "DBOS, 50 connections")),
-            List.of(
-                figure("one caller", "Talma"),
-                "DBOS: " + figure("one caller", "DBOS, 10 connections")));
+            List.of(figure(flows, "Talma"), "DBOS: " + bestOfDbos(flows)),
+            List.of(figure("one caller", "Talma"), "DBOS: " + bestOfDbos("one caller")));
 
     assertEquals(
         expected,
@@ -42,6 +41,13 @@ class ReadmeFiguresTest {
             .flatMap(table -> table.stream().skip(2))
             .map(row -> row.subList(1, row.size()))
             .toList());
+  }
+
+  private String bestOfDbos(String name) {
+    return Stream.of("DBOS, 10 connections", "DBOS, 50 connections")
+        .map(column -> figure(name, column))
+        .max(Comparator.comparingDouble(rate -> Double.parseDouble(rate.replaceAll("[^0-9.]", ""))))
+        .orElseThrow();
   }
 
   /// {@return the only figure in a row and a column, with the unit from the row's second cell}
