@@ -46,13 +46,8 @@
     <module>examples/template</module>
     <module>benchmarks</module>
     <module>tests/support</module>
-    <module>tests/core</module>
-    <module>tests/chaos</module>
-    <module>tests/durable</module>
-    <module>tests/workflow</module>
-    <module>tests/upgrade</module>
+    <module>tests/library</module>
     <module>tests/jcstress</module>
-    <module>tests/integration</module>
     <module>tests/project</module>
   </modules>
 
@@ -154,11 +149,6 @@
       <dependency>
         <groupId>dev.talma</groupId>
         <artifactId>talma-tests-support</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.talma</groupId>
-        <artifactId>talma-tests-chaos</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

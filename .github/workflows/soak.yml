@@ -42,6 +42,6 @@ jobs:
           name: logs-${{ matrix.postgres }}
           path: |
             **/target/surefire-reports
-            tests/chaos/target/chaos/*.log
+            tests/library/target/chaos/*.log
             modules/core/target/storm
             tests/jcstress/target/stress

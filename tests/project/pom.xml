@@ -159,47 +159,7 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-core</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-chaos</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-durable</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-workflow</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-upgrade</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-integration</artifactId>
+      <artifactId>talma-tests-library</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

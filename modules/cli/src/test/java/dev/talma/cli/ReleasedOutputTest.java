@@ -19,7 +19,7 @@ import picocli.CommandLine;
 /// Compares what the tool prints for the released databases with the output of release 4.
 @Tag("long")
 class ReleasedOutputTest {
-  private static final Path DATA = Path.of("../../tests/upgrade/src/test/resources/released");
+  private static final Path DATA = Path.of("../../tests/library/src/test/resources/released");
   private static final Path RECORDED = Path.of("src/test/resources/released-output.txt");
   private static final CommandLine TOOL =
       TalmaCli.commandLine().setErr(new PrintWriter(new StringWriter()));

@@ -118,7 +118,7 @@ final class Modules {
   static List<Path> testClassFolders() {
     return Stream.concat(
             folders().map(module -> module.resolve("target/test-classes")),
-            Stream.of("tests/support", "tests/chaos")
+            Stream.of("tests/support", "tests/library")
                 .map(module -> ROOT.resolve(module).resolve("target/classes")))
         .filter(Files::isDirectory)
         .toList();

@@ -31,10 +31,9 @@ class PromisesTest {
   private static final List<Path> CONTRACTS =
       List.of(
           Modules.ROOT.resolve("modules/core/src/test/java/dev/talma/contract"),
-          Modules.ROOT.resolve("tests/core/src/test/java/dev/talma/contract"),
-          Modules.ROOT.resolve("tests/durable/src/test/java/dev/talma/durable"),
-          Modules.ROOT.resolve("tests/upgrade/src/test/java/dev/talma/durable"),
-          Modules.ROOT.resolve("tests/integration/src/test/java/dev/talma/streams"));
+          Modules.ROOT.resolve("tests/library/src/test/java/dev/talma/contract"),
+          Modules.ROOT.resolve("tests/library/src/test/java/dev/talma/durable"),
+          Modules.ROOT.resolve("tests/library/src/test/java/dev/talma/streams"));
 
   private record TestMethod(Path file, String name, List<String> ids) {
     @Override
