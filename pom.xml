@@ -19,6 +19,7 @@
   <name>Talma</name>
   <description>An actor framework for Java 25: typed actors on virtual threads, with OTP's supervision.</description>
 
+  <!-- The modules that the quick tier builds. The profile "all-modules" has the others. -->
   <modules>
     <module>modules/bom</module>
     <module>modules/core</module>
@@ -33,22 +34,10 @@
     <module>modules/micrometer</module>
     <module>modules/opentelemetry</module>
     <module>modules/observer</module>
-    <module>modules/cli</module>
-    <module>modules/spring-boot-starter</module>
-    <module>modules/spring-boot-starter-test</module>
-    <module>examples/agent</module>
-    <module>examples/auction</module>
     <module>examples/gallery</module>
-    <module>examples/kafka</module>
-    <module>examples/kotlin</module>
     <module>examples/manual</module>
-    <module>examples/spring-service</module>
-    <module>examples/template</module>
-    <module>benchmarks</module>
     <module>tests/support</module>
     <module>tests/library</module>
-    <module>tests/jcstress</module>
-    <module>tests/project</module>
   </modules>
 
   <properties>
@@ -58,7 +47,11 @@
     <!-- How many JVMs run the test classes of a module side by side. A module whose tests mostly wait
          sets more. -->
     <talma.forks>1</talma.forks>
-    <talma.order>alphabetical</talma.order>
+    <!-- The tests of a module that the gate adds to the quick tier. A module without quick tests sets !long. -->
+    <talma.gate.groups>(gate | setups) &amp; !long</talma.gate.groups>
+    <!-- The packages of two parts of the deep tier, below dev/talma. The part "cluster" has all others. -->
+    <talma.deep.durable>application|data|durable|engines|moves|simulation|sql|store</talma.deep.durable>
+    <talma.deep.workflows>contract|laws|orders|overload|regression|soak|upgrade|verification/(badday|blocking)|workflows?</talma.deep.workflows>
     <!-- The limits for one JVM with tests, and for one test method, in seconds; 0 for none in the first. -->
     <talma.fork.timeout>1800</talma.fork.timeout>
     <talma.test.timeout>60</talma.test.timeout>
@@ -353,7 +346,7 @@
             <!-- @{…} is read when the tests start, after JaCoCo has put its agent there. -->
             <argLine>@{argLine} ${talma.jvm} ${talma.jvm.local} -Dtalma.seed=${talma.seed} -Dtalma.patience=${talma.patience} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
             <forkCount>${talma.forks}</forkCount>
-            <runOrder>${talma.order}</runOrder>
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <!-- A test that hangs is a failure that names itself, with the threads' stacks. -->
             <forkedProcessTimeoutInSeconds>${talma.fork.timeout}</forkedProcessTimeoutInSeconds>
@@ -515,13 +508,132 @@
       </properties>
     </profile>
 
-    <!-- -Dtalma.shard=N: compiles and copies nothing, and runs the test classes that the file
-         target/shard-N of each module lists. tests/run.sh starts several such builds at once. -->
     <profile>
-      <id>shard</id>
+      <id>all-modules</id>
       <activation>
         <property>
-          <name>talma.shard</name>
+          <name>talma.tier</name>
+          <value>!quick</value>
+        </property>
+      </activation>
+      <modules>
+        <module>modules/cli</module>
+        <module>modules/spring-boot-starter</module>
+        <module>modules/spring-boot-starter-test</module>
+        <module>examples/agent</module>
+        <module>examples/auction</module>
+        <module>examples/kafka</module>
+        <module>examples/kotlin</module>
+        <module>examples/spring-service</module>
+        <module>examples/template</module>
+        <module>benchmarks</module>
+        <module>tests/jcstress</module>
+        <module>tests/project</module>
+      </modules>
+    </profile>
+
+    <!-- -Dtalma.tier=NAME selects the tests of a tier, or of a part of it. Each test is in one of them,
+         which TiersTest checks. See docs/contributors/testing.md. -->
+    <profile>
+      <id>tier-quick</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>quick</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>!gate &amp; !long</groups>
+      </properties>
+    </profile>
+    <profile>
+      <id>tier-gate</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>gate</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>${talma.gate.groups}</groups>
+      </properties>
+    </profile>
+    <profile>
+      <id>tier-gate-long</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>gate-long</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>long</groups>
+        <surefire.includesFile>${maven.multiModuleProjectDirectory}/tests/gate.txt</surefire.includesFile>
+      </properties>
+    </profile>
+    <profile>
+      <id>tier-deep-durable</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>deep-durable</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>long &amp; !soak</groups>
+        <surefire.excludesFile>${maven.multiModuleProjectDirectory}/tests/gate.txt</surefire.excludesFile>
+        <surefire.includes>%regex[dev/talma/(${talma.deep.durable})/.*Test.class]</surefire.includes>
+        <surefire.excludes>**/*$*</surefire.excludes>
+      </properties>
+    </profile>
+    <profile>
+      <id>tier-deep-workflows</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>deep-workflows</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>long &amp; !soak</groups>
+        <surefire.excludesFile>${maven.multiModuleProjectDirectory}/tests/gate.txt</surefire.excludesFile>
+        <surefire.includes>%regex[dev/talma/(${talma.deep.workflows})/.*Test.class]</surefire.includes>
+        <surefire.excludes>**/*$*</surefire.excludes>
+      </properties>
+    </profile>
+    <profile>
+      <id>tier-deep-cluster</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>deep-cluster</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>long &amp; !soak</groups>
+        <surefire.excludesFile>${maven.multiModuleProjectDirectory}/tests/gate.txt</surefire.excludesFile>
+        <surefire.excludes>**/*$*,%regex[dev/talma/(${talma.deep.durable}|${talma.deep.workflows})/.*]</surefire.excludes>
+      </properties>
+    </profile>
+    <profile>
+      <id>tier-deep-soak</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>deep-soak</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>soak</groups>
+      </properties>
+    </profile>
+
+    <!-- -Dtalma.compiled: compiles and copies nothing. In .ci/run, the stage lint has done that. -->
+    <profile>
+      <id>compiled</id>
+      <activation>
+        <property>
+          <name>talma.compiled</name>
         </property>
       </activation>
       <properties>
@@ -540,26 +652,11 @@
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <skip>false</skip> <!-- maven.test.skip is meant for the compilers only -->
-                <includesFile>${project.basedir}/target/shard-${talma.shard}</includesFile>
               </configuration>
             </plugin>
           </plugins>
         </pluginManagement>
       </build>
-    </profile>
-    <profile>
-      <id>outside-shard</id>
-      <activation>
-        <property>
-          <name>talma.shard</name>
-        </property>
-        <file>
-          <missing>${basedir}/target/shard-${talma.shard}</missing>
-        </file>
-      </activation>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
     </profile>
 
     <!-- The guards: the formatter, Error Prone and NullAway, with warnings as errors. On unless

@@ -15,6 +15,7 @@
   <description>JMH benchmarks of Talma and of the baselines it is measured against. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- "processing": if there is an annotation processor, javac warns about each annotation that no
          processor handles. "this-escape": JMH's state classes must not be final, so javac warns about

@@ -1,4 +1,4 @@
-# Runs all stages of .ci/run, each night and before a release.
+# Runs the gate, the deep tier and the further stages of .ci/run, each night and before a release.
 name: All stages
 on:
   schedule:

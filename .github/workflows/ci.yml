@@ -1,3 +1,4 @@
+# Runs the gate for each change, and the deep tier after each merge.
 name: CI
 on:
   push:
@@ -8,12 +9,7 @@ permissions:
   contents: read
 
 jobs:
-  checks:
-    name: ${{ matrix.stage }}
-    strategy:
-      fail-fast: false
-      matrix:
-        stage: [lint, tests, docs, examples, projects, long, soak] # the default stages of .ci/run
+  gate:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -25,9 +21,32 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - if: matrix.stage == 'long'
-        uses: actions/cache@v5
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/talma # the compiled classes of old releases
           key: releases-${{ hashFiles('pom.xml', '**/ReleasedCode.java') }}
-      - run: .ci/run ${{ matrix.stage }}
+      - run: .ci/run
+
+  deep:
+    name: ${{ matrix.part }}
+    if: github.event_name == 'push'
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [deep-durable, deep-workflows, deep-cluster]
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # ReleasedNodeTest compiles the last release from the history
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: actions/cache@v5
+        with:
+          path: ~/.cache/talma # the compiled classes of old releases
+          key: releases-${{ hashFiles('pom.xml', '**/ReleasedCode.java') }}
+      - run: .ci/run ${{ matrix.part }}

@@ -16,6 +16,7 @@
   <description>A chat agent with Spring Boot and LangChain4j. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
     <langchain4j.version>1.19.0</langchain4j.version>
     <!-- The versions of Spring Boot ${spring-boot.version}. -->

@@ -16,6 +16,7 @@
   <description>Live auctions with Spring Boot. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The versions of Spring Boot ${spring-boot.version}. -->
     <slf4j.version>2.0.20</slf4j.version>

@@ -16,6 +16,7 @@
   <description>Runnable examples, each one a page of code. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -110,6 +111,19 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The quick tier builds this module only because tests/library uses its programs. -->
+    <profile>
+      <id>tier-quick</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>quick</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
     </profile>
   </profiles>
 </project>

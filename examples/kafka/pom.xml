@@ -16,6 +16,7 @@
   <description>Feeds durable actors from a topic, and publishes their events. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
     <kafka.version>4.4.0</kafka.version>
   </properties>

@@ -16,6 +16,7 @@
   <description>A durable actor, a workflow and a projection in Kotlin, and the tests of Kotlin's classes. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>

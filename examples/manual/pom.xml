@@ -16,6 +16,7 @@
   <description>The whole programs and tests that the manual shows. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- A program is one compact source file, so it has no class for its comment. It is short, so its
          exceptions have no serialVersionUID, and it may open a system only to let it run. -->
@@ -94,4 +95,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The quick tier builds this module only because tests/library uses its programs. -->
+    <profile>
+      <id>tier-quick</id>
+      <activation>
+        <property>
+          <name>talma.tier</name>
+          <value>quick</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -16,6 +16,7 @@
   <description>A service with Spring Boot, PostgreSQL and two instances. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The versions of Spring Boot ${spring-boot.version}. -->
     <slf4j.version>2.0.20</slf4j.version>

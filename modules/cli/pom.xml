@@ -15,6 +15,10 @@
   <name>Talma command line</name>
   <description>A runnable jar for operators: members, stored state, parked work and workflows.</description>
 
+  <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.talma</groupId>

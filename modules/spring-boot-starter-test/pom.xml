@@ -16,6 +16,7 @@
   <description>Tests the actors of a Spring Boot application on virtual time.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <slf4j.version>2.0.20</slf4j.version>
     <jackson.version>3.1.8</jackson.version>
     <netty.version>4.2.20.Final</netty.version>

@@ -16,6 +16,7 @@
   <description>Starts and closes an actor system together with a Spring Boot application.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <talma.forks>2</talma.forks>
     <!-- The versions of Spring Boot ${spring-boot.version}, because an application has these versions, too. -->
     <slf4j.version>2.0.20</slf4j.version>

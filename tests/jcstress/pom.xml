@@ -16,6 +16,7 @@
   <description>Races of threads, with jcstress. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <!-- If there is an annotation processor, javac warns about each annotation that no processor
          handles. -->
     <talma.lint>all,-processing</talma.lint>

@@ -16,6 +16,7 @@
   <description>Checks of the released API, the layers, and the snippets and links of the documentation. Not published.</description>
 
   <properties>
+    <talma.gate.groups>!long</talma.gate.groups>
     <talma.forks>2</talma.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -176,6 +177,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

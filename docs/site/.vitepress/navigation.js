@@ -157,6 +157,8 @@ const PARTS = {
     'Inside the cluster': 'docs/contributors/cluster.md',
     Decisions: 'docs/adr/README.md',
     Contributing: 'CONTRIBUTING.md',
+    Layout: 'docs/contributors/layout.md',
+    Testing: 'docs/contributors/testing.md',
     Benchmarks: 'benchmarks/README.md',
     'Further results': 'benchmarks/results.md',
     Releasing: 'docs/contributors/releasing.md',

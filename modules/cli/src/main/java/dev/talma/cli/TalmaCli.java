@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -25,22 +26,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
     versionProvider = TalmaCli.Version.class,
     usageHelpWidth = 100,
     sortOptions = false,
-    subcommands = {
-      MembersCommand.class,
-      ObserveCommand.class,
-      CertCommand.class,
-      StateCommand.class,
-      ParkedCommand.class,
-      WorkflowsCommand.class,
-      LimitsCommand.class,
-      RetriesCommand.class,
-      JobsCommand.class,
-      ActionsCommand.class,
-      ProjectionsCommand.class,
-      MessagesCommand.class,
-      SqlCommand.class,
-      NewCommand.class
-    },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:success",
@@ -49,13 +34,30 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "3:there is no such actor, workflow, limit, job or parked work"
     })
 public final class TalmaCli {
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          MembersCommand.class,
+          ObserveCommand.class,
+          CertCommand.class,
+          StateCommand.class,
+          ParkedCommand.class,
+          WorkflowsCommand.class,
+          LimitsCommand.class,
+          RetriesCommand.class,
+          JobsCommand.class,
+          ActionsCommand.class,
+          ProjectionsCommand.class,
+          MessagesCommand.class,
+          SqlCommand.class,
+          NewCommand.class);
+
   private TalmaCli() {}
 
   /// Runs a command, and ends the JVM with its exit code.
   ///
   /// @param args the command line
   public static void main(String[] args) {
-    CommandLine command = commandLine();
+    CommandLine command = commandLine(args);
     // Without a locale, Java would print a question mark for each other character.
     if (System.out.charset().equals(StandardCharsets.US_ASCII)) {
       command.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
@@ -69,9 +71,18 @@ public final class TalmaCli {
     }
   }
 
-  static CommandLine commandLine() {
+  /// Picocli needs longer to build all commands than most commands need to run. So if the arguments
+  /// begin with a command, only that command is built. The help and the suggestions need all.
+  static CommandLine commandLine(String... args) {
+    List<Class<?>> named =
+        COMMANDS.stream()
+            .filter(it -> args.length > 0 && it.getAnnotation(Command.class).name().equals(args[0]))
+            .toList();
     var all = new CommandLine(new TalmaCli());
-    Objects.requireNonNull(all.getSubcommands().get("new")).setOverwrittenOptionsAllowed(true);
+    for (Class<?> type : named.isEmpty() ? COMMANDS : named) {
+      var command = new CommandLine(type);
+      all.addSubcommand(command.setOverwrittenOptionsAllowed(type == NewCommand.class));
+    }
     return all.setExpandAtFiles(false) // a name may begin with @
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler((wrong, _) -> refuse(wrong))

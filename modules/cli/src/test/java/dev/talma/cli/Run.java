@@ -19,11 +19,12 @@ record Run(int exitCode, String out, String err) {
   static Run of(Object... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
+    String[] args = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
     int exitCode =
-        TalmaCli.commandLine()
+        TalmaCli.commandLine(args)
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err))
-            .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
+            .execute(args);
     return new Run(exitCode, out.toString(), err.toString());
   }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests named actors that always run, even if no actor sends them a message. The actors are spread
 /// over several nodes.
+@Tag("gate")
 class AlwaysRunningActorsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final String[] NAMES = {"a", "b", "c", "d", "e", "f", "g", "h"};

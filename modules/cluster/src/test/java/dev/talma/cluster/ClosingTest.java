@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests asks that are pending when the node of the asker or the node of the actor closes.
+@Tag("gate")
 class ClosingTest {
   private static final Duration LONG = Duration.ofMinutes(5);
 

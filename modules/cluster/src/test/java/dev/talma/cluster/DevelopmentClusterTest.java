@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests [DevelopmentCluster] with up to three nodes in one JVM.
+@Tag("gate")
 class DevelopmentClusterTest {
   private static final ActorType<Counter> BACK =
       ActorType.of("back", Counter.class, Counters::counter).withRole("back");

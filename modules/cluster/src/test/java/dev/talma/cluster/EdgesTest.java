@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests special cases in a cluster: links between nodes, crashes, large messages, and references
 /// from other nodes.
+@Tag("gate")
 class EdgesTest {
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final AtomicReference<ActorRef<Edge>> GREETED = new AtomicReference<>();

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /// Tests that the next actor of a name gets the messages that an ended actor has not handled.
+@Tag("gate")
 class LeftMessagesTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests mistakes that the compiler must find. Each test compiles a snippet with one mistake, and
 /// expects exactly one error, at the marked line. The corrected snippet must compile without an
 /// error.
+@Tag("gate")
 class CompileErrorTest {
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests actors that call `System.exit` while a shutdown hook closes their system. Each test runs
 /// in a new JVM.
+@Tag("gate")
 class ExitTest {
 
   @Test

@@ -10,10 +10,13 @@ import dev.talma.Handler;
 import dev.talma.Request;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two threads send messages to an event-driven actor, which falls asleep again and again. Each
 /// thread that runs the actor must see its present state, although the fields are not volatile.
+@Tag("gate")
+@Tag("soak")
 class HandOverTest {
   private static final int ROUNDS = System.getProperty("talma.quick") == null ? 200_000 : 20_000;
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the alert rules with Prometheus's own tool. [MetricsPageTest] checks that their metrics
 /// exist.
+@Tag("gate")
 class AlertRulesTest {
   static final Path RULES = Path.of("src/main/resources/talma-alerts.yml");
   private static final Path CASES = Path.of("src/test/resources/talma-alerts-test.yml");

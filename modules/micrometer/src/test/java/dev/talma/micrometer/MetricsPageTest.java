@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Compares the page `docs/reference/metrics.md` with the metrics of a node that has a store.
+@org.junit.jupiter.api.Tag("gate")
 class MetricsPageTest {
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(talma\\.[a-z.]+)` \\| (\\w+) \\| [^|]* \\| ([^|]*)\\|");

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what an agent sees, on virtual time.
+@Tag("gate")
 class AgentTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration AGES = Duration.ofDays(1);

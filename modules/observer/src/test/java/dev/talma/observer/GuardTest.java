@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which requests a page answers.
+@Tag("gate")
 class GuardTest {
   private static final String PULSE = "{\"type\":\"Pulse\"}";
   private static final String PASSWORD = "correct horse";

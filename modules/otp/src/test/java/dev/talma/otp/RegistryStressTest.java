@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 /// a thread knows that an actor has ended, its lookups must not find this actor. After the test, no
 /// registration may be left. The property `talma.seed` repeats a run, and the property
 /// `talma.quick` makes the test shorter.
+@Tag("gate")
+@Tag("soak")
 class RegistryStressTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final int THREADS = 4;

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 /// `-Dtalma.storm.seconds=N` sets the length of a run.
 @Tag("long")
 @Timeout(60)
+@Tag("soak")
 class SupervisorStormTest {
   private static final int WIDTH = 10;
   private static final int WORKERS = 9 * WIDTH * WIDTH;

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// A change of a workflow has the same effect alone and beside each other kind of change.
+@Tag("gate")
 class JournalGroupsTest extends StoreFixture {
   private enum Row {
     NONE,

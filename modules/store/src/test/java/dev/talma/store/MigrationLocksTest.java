@@ -17,6 +17,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// A store changes its tables while a dump reads them.
 @Tag("DU-34")
+@Tag("gate")
 class MigrationLocksTest extends StoreFixture {
   private static final String IDENTITY =
       "select relreplident from pg_class where oid = 'talma_version'::regclass";

@@ -1,6 +1,7 @@
 package dev.talma.store;
 
 import dev.talma.durable.Store;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.support.TestPostgres;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -14,6 +15,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// javadoc of [Store].
 @ParameterizedClass
 @EnumSource
+@FirstSetupIsQuick
 abstract class OnEachStore extends StoreFixture {
   enum Kind {
     MEMORY,

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests a store behind a real PgBouncer in transaction mode, with the defaults of the driver.
+@Tag("gate")
 class PgBouncerTest extends StoreFixture {
   private final PGSimpleDataSource direct;
   private final PGSimpleDataSource pooled = new PGSimpleDataSource();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests a store that shares a pool of HikariCP with its program.
+@Tag("gate")
 class PoolTest extends StoreFixture {
   private static final int SIZE = 3;
   private static final int SOCKET_TIMEOUT_SECONDS = 77;

@@ -18,6 +18,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests the store against the gaps and options of PostgreSQL's driver.
 @Tag("DU-36")
+@Tag("gate")
 class PostgresDriverTest extends StoreFixture {
   private final PGSimpleDataSource source;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.sqlite.SQLiteDataSource;
 
+@Tag("gate")
 class PostgresStoreTest extends DatabaseContract {
   private static final String CONNECTIONS =
       "from pg_stat_activity where application_name = current_schema and pid <> pg_backend_pid()";

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("DU-36")
+@Tag("gate")
 class PreparedStatementsTest extends StoreFixture {
   /// Each of four kinds of parts has no row, one row, or two.
   private static final int MIXES = 81;

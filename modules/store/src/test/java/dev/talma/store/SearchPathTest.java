@@ -18,6 +18,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests which tables a store uses if the search path has two schemas. The later schema has the
 /// tables of a bank.
+@Tag("gate")
 class SearchPathTest extends StoreFixture {
   private static final ActorId SCORE = new ActorId("score", "x");
   private static final String FIRST = "\"the $first's one?\"";

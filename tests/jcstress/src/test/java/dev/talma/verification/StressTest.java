@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 /// contains `Inbox`. `-Dtalma.stress=false` skips them in any case.
 @Tag("long")
 @EnabledIf(value = "isRequested", disabledReason = "jcstress takes minutes: ./talma soak runs it")
+@Tag("soak")
 class StressTest {
 
   /// The default arguments of jcstress: one short iteration for each JVM mode, without separate

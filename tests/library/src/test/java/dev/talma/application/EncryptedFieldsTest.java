@@ -21,9 +21,11 @@ import javax.crypto.Cipher;
 import javax.crypto.KeyGenerator;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The recipe of `docs/manual/personal-data.md`.
+@Tag("gate")
 class EncryptedFieldsTest extends Service {
   private static final Map<String, SecretKey> KEYS = new ConcurrentHashMap<>();
 

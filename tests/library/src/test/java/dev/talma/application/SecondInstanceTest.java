@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
 class SecondInstanceTest extends Service {
   private final WorkflowType<String, String> order =
       WorkflowType.of(

@@ -1,5 +1,6 @@
 package dev.talma.contract;
 
+import dev.talma.support.FirstSetupIsQuick;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -12,4 +13,5 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedClass(name = "{0}")
 @EnumSource(Style.class)
+@FirstSetupIsQuick
 @interface BothStyles {}

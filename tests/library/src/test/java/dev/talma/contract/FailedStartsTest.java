@@ -9,6 +9,7 @@ import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @ParameterizedClass
 @ValueSource(strings = {"handler", "loop"})
+@FirstSetupIsQuick
 class FailedStartsTest {
   record Get() implements Request<Get, String> {}
 

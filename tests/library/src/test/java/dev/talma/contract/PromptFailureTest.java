@@ -8,6 +8,7 @@ import dev.talma.AskException;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
 import dev.talma.spi.BehaviourContext;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Gate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// wait for the end of the target's children, or for the target's clean-up.
 @ParameterizedClass
 @EnumSource(Style.class)
+@FirstSetupIsQuick
 class PromptFailureTest extends StyledContract {
 
   @Test

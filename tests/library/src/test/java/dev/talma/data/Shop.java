@@ -14,6 +14,7 @@ import dev.talma.observation.Problem;
 import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.support.Rounds;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.Parameter;
 import org.sqlite.SQLiteDataSource;
 
 /// The base of tests that run on each store, alone and in a cluster, on virtual time.
+@FirstSetupIsQuick
 abstract class Shop {
   static final Duration PATIENCE = Duration.ofSeconds(30);
 

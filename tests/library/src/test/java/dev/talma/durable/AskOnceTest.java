@@ -18,6 +18,7 @@ import dev.talma.durable.Account.Deposit;
 import dev.talma.durable.Account.DepositAndCrash;
 import dev.talma.durable.Account.Pay;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.FirstSetupIsQuick;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Tests requests that the asker repeats with the same id.
 @ParameterizedClass
 @MethodSource("dev.talma.durable.DurableActorsTest#types")
+@FirstSetupIsQuick
 class AskOnceTest {
   private final MemoryStore store = new MemoryStore();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

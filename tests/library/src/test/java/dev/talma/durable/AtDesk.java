@@ -1,10 +1,12 @@
 package dev.talma.durable;
 
+import dev.talma.support.FirstSetupIsQuick;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.Parameter;
 
 /// The base of tests that run in both styles of actors, alone and in a cluster.
+@FirstSetupIsQuick
 abstract class AtDesk {
   @Parameter Desk.Setup setup;
 

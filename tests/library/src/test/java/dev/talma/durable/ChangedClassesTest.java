@@ -13,6 +13,7 @@ import dev.talma.TalmaException;
 import dev.talma.codec.KnownAs;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Runs versions of a program, one after the other, on one store.
 @ParameterizedClass
 @ValueSource(strings = {"memory", "sqlite"})
+@FirstSetupIsQuick
 class ChangedClassesTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 

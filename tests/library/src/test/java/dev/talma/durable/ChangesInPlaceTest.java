@@ -21,6 +21,7 @@ import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// States whose lists, maps, arrays and beans the program changes in place.
 @ParameterizedClass
 @EnumSource
+@FirstSetupIsQuick
 class ChangesInPlaceTest {
   static {
     Converters.register(Tally.class, Integer.class, tally -> tally.count, Tally::new);

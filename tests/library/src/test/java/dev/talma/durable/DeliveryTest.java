@@ -13,6 +13,7 @@ import dev.talma.durable.Account.DepositAndAsk;
 import dev.talma.durable.Account.Transfer;
 import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Tests that no message between durable actors is lost or handled twice.
 @ParameterizedClass
 @MethodSource("dev.talma.durable.DurableActorsTest#types")
+@FirstSetupIsQuick
 class DeliveryTest {
   private final MemoryStore store = new MemoryStore();
   private final VirtualTime time = new VirtualTime();

@@ -18,6 +18,7 @@ import dev.talma.durable.Account.DepositAndCrash;
 import dev.talma.durable.Account.DepositAndTell;
 import dev.talma.durable.Account.Pay;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Tests the promises of durable actors, with a store that the test can make slow or unreachable.
 @ParameterizedClass
 @MethodSource("types")
+@FirstSetupIsQuick
 class DurableActorsTest {
   private final MemoryStore store = new MemoryStore();
   private ActorSystem system;

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Tests durable actors in a cluster whose nodes share a store.
 @ParameterizedClass
 @MethodSource("dev.talma.durable.DurableActorsTest#types")
+@Tag("gate")
 class DurableClusterTest {
   private static final int ACCOUNTS = 30;
 

@@ -9,6 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.TargetStoppedException;
 import dev.talma.durable.Desk.Job;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Await;
 import java.io.IOException;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// memory and durable.
 @ParameterizedClass
 @MethodSource("setups")
+@FirstSetupIsQuick
 class NamedLifeCycleTest {
   @Parameter(0)
   Desk.Setup setup;

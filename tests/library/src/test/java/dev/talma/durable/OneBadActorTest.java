@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests that the trouble of one actor in the store concerns no other actor.
+@Tag("gate")
 class OneBadActorTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final ActorId BAD = new ActorId("stateful", "bad");

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Checks the work that a change causes in PostgreSQL, by the server's own counters.
+@Tag("gate")
 class PostgresCostsTest {
   record Put(String text) implements Request<Put, String> {}
 

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each bad day of a store becomes a problem, and the problem ends when the day is over.
+@Tag("gate")
 class ProblemsTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 

@@ -31,6 +31,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Counts the round trips to PostgreSQL, at the socket of the driver. The counts depend on the order of
 /// events, so the steps take virtual time, and no periodic job runs during a count.
+@Tag("gate")
 class RoundTripsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -12,6 +12,7 @@ import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Close;
 import dev.talma.durable.Account.Deposit;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Tests states that an actor deletes, and states that expire.
 @ParameterizedClass
 @MethodSource("dev.talma.durable.DurableActorsTest#types")
+@FirstSetupIsQuick
 class StateEndTest {
   private static final Duration MONTH = Duration.ofDays(30);
 

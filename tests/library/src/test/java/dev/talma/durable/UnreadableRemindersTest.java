@@ -17,6 +17,7 @@ import dev.talma.observation.Problem;
 import dev.talma.overload.ClockDriver;
 import dev.talma.spi.Schedule;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource
 @SuppressWarnings("SameNameButDifferent") // the versions of one protocol have the same names
+@FirstSetupIsQuick
 class UnreadableRemindersTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final ActorId ANN = new ActorId("member", "ann");

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests the warning about a URL with several servers.
+@Tag("gate")
 class FailoverUrlTest {
   static final String OPTIONS =
       "targetServerType=primary&loadBalanceHosts=true&hostRecheckSeconds=3600&connectTimeout=2&socketTimeout=20";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// Short histories that have broken a law. A failure of [LawsTest] prints such a test.
 @Tag("WF-31")
+@Tag("gate")
 class FoundHistoriesTest {
   private static void holds(History history) {
     new Laws(Database::memory)

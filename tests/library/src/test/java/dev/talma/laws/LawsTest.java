@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("WF-31")
 @Tag("rounds")
 @Timeout(value = 2, unit = TimeUnit.HOURS) // each trial has its own patience
+@Tag("gate")
 class LawsTest {
   /// A trial often waits for its own threads.
   private static final int AT_ONCE = 4;

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// gets that warning if and only if it has used something that the manual lists as lost.
 @Tag("C-64")
 @Tag("C-65")
+@Tag("gate")
 class GeneratedProgramsTest {
   private static final int ROUNDS = 4;
 

@@ -14,6 +14,7 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.spi.Poll;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.FirstSetupIsQuick;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ParameterizedClass(name = "loop: {0}, durable: {1}")
 @CsvSource({"false, false", "false, true", "true, false", "true, true"})
 @Tag("OV-5")
+@FirstSetupIsQuick
 class LateRepliesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

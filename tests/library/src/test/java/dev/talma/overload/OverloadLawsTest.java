@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Crosses each source of stored work with a burst, a hang, an outage and callers that repeat. All
 /// work needs one actor, which first asks a tariff, and so can serve five requests a second. The
 /// seed chooses the sizes, the times, the style and the supervision.
+@Tag("gate")
 class OverloadLawsTest {
   private static final long SEED = Long.getLong("talma.seed", 1);
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @ValueSource(strings = {"loop", "handler"})
 @Tag("DA-25")
+@Tag("gate")
 class LateChangeWarningTest {
   private static final String WARNING = "was changed in place after the message";
 

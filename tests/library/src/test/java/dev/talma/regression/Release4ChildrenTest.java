@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /// Programs with children that worked on release 4, and that release 5 stopped before their refund,
 /// or whose cancellation it ignored.
 @Tag("WF-31")
+@Tag("gate")
 class Release4ChildrenTest {
   private static final Duration DAY = Duration.ofDays(1);
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Roles, queries and restarts that work on the PostgreSQL of release 4, and failed with release 5.
+@Tag("gate")
 class Release4PostgresTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final WorkflowType<String, String> ECHO =

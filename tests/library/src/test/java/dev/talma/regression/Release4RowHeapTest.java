@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /// In release 4, the values that actors have put do not stay in the heap.
 @Tag("DA-25")
+@Tag("gate")
 class Release4RowHeapTest {
   record Upload() implements Request<Upload, Done> {}
 

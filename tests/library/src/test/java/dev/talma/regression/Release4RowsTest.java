@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.codec.Converters;
 import dev.talma.durable.Rows;
+import dev.talma.support.FirstSetupIsQuick;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @ValueSource(strings = {"loop", "handler"})
 @Tag("DA-25")
+@FirstSetupIsQuick
 class Release4RowsTest {
   record Page(List<String> lines) {}
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 /// and timers must be free.
 @Tag("long")
 @Timeout(180) // a million actors, on a machine that may be busy with other things
+@Tag("soak")
 class LeakTest {
   private static final int TREES = 5_000;
   private static final int TREE = 5;

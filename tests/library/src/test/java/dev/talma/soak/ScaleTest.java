@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs very many actors at the same time. Each actor must reply to a message.
 @Tag("long")
+@Tag("soak")
 class ScaleTest {
   private static final Duration PATIENCE = Duration.ofSeconds(55);
   private static final int FEWER = System.getProperty("talma.quick") == null ? 1 : 10;

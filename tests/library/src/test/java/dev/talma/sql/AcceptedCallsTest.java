@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// What the functions accept after a start, and what becomes of a call that the classes do not fit.
+@Tag("gate")
 class AcceptedCallsTest extends OnPostgres {
   record Line(String item, int quantity, boolean gift) {
     Line(String item) {

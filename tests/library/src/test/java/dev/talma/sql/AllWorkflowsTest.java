@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The view `talma_all_workflows`.
+@Tag("gate")
 class AllWorkflowsTest extends OnPostgres {
   private static final String NAMES = "select name from talma_all_workflows order by 1";
   private static final String VIEWS =

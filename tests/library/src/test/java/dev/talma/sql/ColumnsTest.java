@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 
 /// Values on their way from real columns, through a trigger, to an actor.
 @Tag("SQ-3")
+@Tag("gate")
 class ColumnsTest extends OnPostgres {
   private static final long SEED = Long.getLong("talma.seed", 1);
   private static final List<String> STYLES =

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A role that may call the functions runs no code of its own with their owner's rights.
 @Tag("SQ-5")
+@Tag("gate")
 class FunctionRightsTest extends OnPostgres {
   private static final String DEPOSIT =
       "select talma_send('account', 'ada', 'Deposit', '{\"cents\": 1}')";

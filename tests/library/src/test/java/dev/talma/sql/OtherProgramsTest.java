@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Runs the programs of `examples/sql`, and the statements of the manual.
+@Tag("gate")
 class OtherProgramsTest extends OnPostgres {
   private static final Path EXAMPLES = Path.of("../../examples/sql");
 

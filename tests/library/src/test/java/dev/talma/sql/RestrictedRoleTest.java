@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// The role of the program has only the rights that docs/reference/stores.md grants.
+@Tag("gate")
 class RestrictedRoleTest extends OnPostgres {
   sealed interface Till {}
 

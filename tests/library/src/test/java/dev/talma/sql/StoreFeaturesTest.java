@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 class StoreFeaturesTest extends OnPostgres {
   private static final String INSTANCES = "select count(*) from talma_instance where id > 0";
 

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 class WorkflowCallsTest extends OnPostgres {
   private static String start(String name, String item) {
     return "select talma_start('checkout', '%s', '{\"item\": \"%s\"}');".formatted(name, item);

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The view `talma_workflow_keys`, and the cost of a page. `-Dtalma.workflows=1000000` sets the size.
+@Tag("gate")
 class WorkflowKeysTest extends OnPostgres {
   private static final int SIZE = Integer.getInteger("talma.workflows", 6_000);
   private static final String KEYS =

@@ -14,6 +14,7 @@ import dev.talma.NotAnsweredException;
 import dev.talma.RequestFailedException;
 import dev.talma.SystemClosedException;
 import dev.talma.streams.Reading.Degrees;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.TalmaExtension;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("types")
 @ExtendWith(TalmaExtension.class)
+@FirstSetupIsQuick
 class ActorStreamTest {
   private final TestSystem system;
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests streams in a cluster. All subscribers run on one node, and the devices on all nodes.
+@Tag("gate")
 class ClusterStreamTest {
   private static final int DEVICES = 20;
 

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 ///
 /// `-Dtalma.seed=N` sets the random seed, which the name of the test shows. `-Dtalma.rounds=N` sets
 /// the number of seeds. `-Dtalma.quick` sends a tenth of the messages.
+@Tag("gate")
+@Tag("soak")
 class ConservationTest {
   private static final int MESSAGES =
       System.getProperty("talma.quick") == null ? 1_000_000 : 100_000;

@@ -7,11 +7,13 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests facts that must be true as soon as an actor counts as ended.
+@Tag("gate")
 class EndTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final Actor<String> IDLE = Actor.handler(() -> (message, ctx) -> {});

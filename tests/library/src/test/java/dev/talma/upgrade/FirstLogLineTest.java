@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Needs a new process, because only the first system of a process logs the release.
+@Tag("gate")
 class FirstLogLineTest {
   @Test
   void logNamesTheReleaseAndTheCommitOnce() throws IOException {

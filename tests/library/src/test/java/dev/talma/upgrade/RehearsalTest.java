@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -44,6 +45,7 @@ import org.sqlite.SQLiteDataSource;
 
 @ParameterizedClass
 @ValueSource(strings = {"sqlite", "postgres"})
+@Tag("gate")
 class RehearsalTest {
   record Amount(int cents) {}
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// stored data can make a workflow strict.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("gate")
 class ReleasedInvoicesTest extends ReleasedDatabase {
   private final Invoices invoices = new Invoices();
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Opens the [Rentals] that released versions have stored.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("gate")
 class ReleasedRentalsTest extends ReleasedDatabase {
   private final Rentals rentals = new Rentals();
 

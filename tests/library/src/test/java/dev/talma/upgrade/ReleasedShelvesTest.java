@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Opens the rows that released versions have stored.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("gate")
 class ReleasedShelvesTest extends ReleasedDatabase {
   static List<Path> databases() throws IOException {
     return since(4);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The SQL functions and views of released versions, and the calls that wait in their databases.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("gate")
 class ReleasedSqlTest extends ReleasedDatabase {
   /// A line for each public function, and for each column of a view.
   private static final String API =

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A workflow with a halted step moves to another node, and back.
 @ParameterizedClass
 @MethodSource("clusters")
+@Tag("gate")
 class HaltedMovesTest extends Office {
   static Stream<Setup> clusters() {
     return setups().filter(it -> it.name().endsWith("CLUSTER"));

@@ -13,6 +13,7 @@ import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.overload.ClockDriver;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.support.Rounds;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.Parameter;
 
 /// The base of tests whose workflows run on virtual time, with a function that the test writes.
 @Tag("rounds")
+@FirstSetupIsQuick
 abstract class Office {
   static final Duration LONG = Duration.ofDays(1_000);
   static final Duration PATIENCE = Duration.ofSeconds(40);

@@ -1,5 +1,6 @@
 package dev.talma.postgres;
 
+import dev.talma.support.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,6 +110,7 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   private static PostgresServer start(String host, String settings) throws IOException {
+    Tier.rejectIfQuick("PostgreSQL");
     PostgresServer server =
         new PostgresServer(
             programs().orElseThrow(() -> new IOException("PostgreSQL is not installed")), host);

@@ -33,6 +33,7 @@ public final class Browsers {
   }
 
   public static ChromeDriver browser() {
+    Tier.rejectIfQuick("a browser");
     LOG.setLevel(Level.SEVERE); // the driver warns that it does not know the newest browsers
     Optional<Path> driver = find("chromedriver");
     Optional<Path> chromium = find("chromium");

@@ -41,6 +41,7 @@ public final class JavaProcess {
   /// @param main the class
   /// @param args the arguments
   public static List<String> command(String classPath, Class<?> main, String... args) {
+    Tier.rejectIfQuick("a JVM");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));

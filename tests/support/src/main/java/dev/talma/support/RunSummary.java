@@ -17,21 +17,36 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /// Sums up Surefire's reports and Maven's logs at the end of `./talma test` and `./talma soak`: the
-/// slowest classes, the skipped tests with their reasons, and all failures. This class needs only the
-/// JDK, so that `java RunSummary.java` runs it even after a failed build.
+/// slowest classes, the skipped tests with their reasons, flaky tests, and all failures. This class
+/// needs only the JDK, so that `java RunSummary.java` runs it even after a failed build.
 public final class RunSummary {
   private static final String LOGS = "target/test-logs";
   private static final int SLOWEST = 20;
+  private static final int LINES_OF_A_FAILURE = 15;
 
-  /// The lines of a log that report a failed build. With `--fail-never`, Maven's exit code does not.
+  /// The reason for a skip that is not counted, because another tier runs the test.
+  static final String IN_ANOTHER_TIER = "another tier runs this set-up";
+
+  private static final String BEYOND_THE_QUICK_TIER =
+      """
+      This was the quick tier. It leaves out the further set-ups of each class, generated histories,
+      and the tests of PostgreSQL, processes, Spring, the command line, the examples and the docs.
+        ./talma test --short   runs these, too
+        ./talma test --all     also runs the long tests, which kill nodes and cut networks
+        .ci/run                runs what has to pass before a merge
+      """;
+
+  /// The lines of a log that report a failed build.
   private static final Pattern BUILD_FAILURE =
       Pattern.compile("(?m)(?:(?<=^\\[ERROR] )Failed to execute goal |^Maven has ended with ).*");
 
@@ -51,6 +66,7 @@ public final class RunSummary {
   private final Map<String, List<String>> skippedByReason = new TreeMap<>();
   private final List<String> failed = new ArrayList<>();
   private final List<String> causes = new ArrayList<>();
+  private final List<String> flaky = new ArrayList<>();
   private final Set<String> failedClasses = new TreeSet<>();
   private final List<String> buildFailures = new ArrayList<>();
   private int passed;
@@ -60,14 +76,14 @@ public final class RunSummary {
   /// Prints the summary, and ends with 1 if the run has failed. If the environment variable
   /// `TALMA_REQUIRE_TOOLS` is set, a test that was skipped because a tool is missing fails the run.
   ///
-  /// @param args the folder of the project, and the command that repeats the run
+  /// @param args the folder of the project, the command that repeats the run, and the tier
   /// @throws IOException if a report cannot be read
   public static void main(String[] args) throws IOException {
     boolean requiresTools = System.getenv("TALMA_REQUIRE_TOOLS") != null;
     Path root = Path.of(args[0]);
     RunSummary summary = read(root);
     Files.write(root.resolve(LOGS).resolve("times.txt"), summary.times());
-    System.exit(summary.print(args[1], requiresTools, System.out) ? 0 : 1);
+    System.exit(summary.print(args[1], args[2].equals("quick"), requiresTools, System.out) ? 0 : 1);
   }
 
   static RunSummary read(Path root) throws IOException {
@@ -141,13 +157,35 @@ public final class RunSummary {
         failedClasses.add(type.replaceFirst("\\$.*", ""));
         Element cause =
             (Element) test.getElementsByTagName(has(test, "error") ? "error" : "failure").item(0);
-        causes.add(name + ": " + cause.getAttribute("message"));
+        causes.add(describe(name, cause));
       } else if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
-        skippedByReason.computeIfAbsent(reason(skip), _ -> new ArrayList<>()).add(name);
+        if (!reason(skip).equals(IN_ANOTHER_TIER)) {
+          skippedByReason.computeIfAbsent(reason(skip), _ -> new ArrayList<>()).add(name);
+        }
       } else {
         passed++;
+        for (String kind : List.of("flakyFailure", "flakyError")) {
+          if (test.getElementsByTagName(kind).item(0) instanceof Element first) {
+            flaky.add(describe(name, first));
+          }
+        }
       }
     }
+  }
+
+  /// {@return the name of a test, with the message of its failure and the top of the stack trace}
+  private static String describe(String name, Element failure) {
+    Node trace = failure.getElementsByTagName("stackTrace").item(0);
+    String frames =
+        (trace == null ? failure : trace)
+            .getTextContent()
+            .lines()
+            .filter(line -> line.startsWith("Caused by") || line.matches("\tat (?!org.junit).*"))
+            .limit(LINES_OF_A_FAILURE)
+            .map(line -> System.lineSeparator() + line)
+            .collect(Collectors.joining());
+    return "%s: %s: %.3000s%s"
+        .formatted(name, failure.getAttribute("type"), failure.getAttribute("message"), frames);
   }
 
   private static boolean has(Element test, String child) {
@@ -165,11 +203,14 @@ public final class RunSummary {
         .replaceFirst("^.*(Exception:|Assumption failed:|==>) ", "");
   }
 
-  /// {@return whether the run is a success} Each failure gets a line that begins with `FAIL`, which
-  /// `.ci/run` repeats at its end.
-  boolean print(String command, boolean requiresTools, PrintStream out) {
-    out.printf("%nSlowest test classes (%s/times.txt has all):%n", LOGS);
-    times().stream().limit(SLOWEST).forEach(out::println);
+  /// {@return whether the run is a success} Each failure gets a line that begins with `FAIL`, and each
+  /// test that has passed only when it was repeated gets one with `FLAKY`. `.ci/run` repeats these
+  /// lines at its end.
+  boolean print(String command, boolean isQuickTier, boolean requiresTools, PrintStream out) {
+    if (!isQuickTier) {
+      out.printf("%nSlowest test classes (%s/times.txt has all):%n", LOGS);
+      times().stream().limit(SLOWEST).forEach(out::println);
+    }
 
     List<String> failures = new ArrayList<>(failed);
     failures.addAll(buildFailures);
@@ -185,9 +226,10 @@ public final class RunSummary {
     if (requiresTools && passed == 0) {
       failures.add("no test has passed");
     }
-    causes.stream().limit(5).forEach(cause -> out.printf("%n%.3000s%n", cause));
+    flaky.forEach(first -> out.printf("%nFLAKY %s%n", first));
+    causes.stream().limit(5).forEach(cause -> out.printf("%n%s%n", cause));
     if (!failures.isEmpty()) {
-      out.println();
+      out.printf("%nThe whole log is in %s.%n", LOGS);
       failures.forEach(failure -> out.println("FAIL  " + failure));
     }
     if (!failedClasses.isEmpty()) {
@@ -196,6 +238,9 @@ public final class RunSummary {
           command, String.join(",", failedClasses));
     }
     out.printf(Locale.ROOT, "%n%d passed, %d failed, %d skipped%n", passed, failed.size(), skipped);
+    if (isQuickTier) {
+      out.printf("%n%s", BEYOND_THE_QUICK_TIER);
+    }
     return failures.isEmpty();
   }
 }

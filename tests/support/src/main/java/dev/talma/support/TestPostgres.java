@@ -34,6 +34,7 @@ public final class TestPostgres {
   }
 
   private static void assumeInstalled() {
+    Tier.rejectIfQuick("PostgreSQL"); // also on a machine that would skip the test
     assumeTrue(
         PostgresServer.programs().isPresent(),
         "PostgreSQL is not installed. Install it, for example with `apt install postgresql`, or set TALMA_POSTGRES to the folder with its programs");

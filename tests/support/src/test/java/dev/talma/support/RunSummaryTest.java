@@ -17,6 +17,7 @@ class RunSummaryTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
   @TempDir Path root;
+  private boolean isQuick;
 
   /// {@return whether a run is a success in which one test passes, and another has this result}
   private boolean succeeds(String result, boolean built, boolean requiresTools) throws IOException {
@@ -31,8 +32,8 @@ class RunSummaryTest {
         </testsuite>
         """
             .formatted(result));
-    return RunSummary.read(root)
-        .print("./talma soak -Dtalma.seed=7", requiresTools, new PrintStream(output, true, UTF_8));
+    var out = new PrintStream(output, true, UTF_8);
+    return RunSummary.read(root).print("./talma soak -Dtalma.seed=7", isQuick, requiresTools, out);
   }
 
   private void writeLog(String name, String text) throws IOException {
@@ -49,6 +50,38 @@ class RunSummaryTest {
     assertFalse(succeeds("<failure/>", true, false));
     assertFalse(succeeds("<error/>", true, false));
     assertPrinted("1 passed, 1 failed, 0 skipped");
+  }
+
+  @Test
+  void testThatPassesWhenRepeatedIsListedWithItsFirstFailure() throws IOException {
+    String first =
+        "<flakyError type='a.Late' message='no reply'><stackTrace>a.Late\n\tat a.ATest.second"
+            + "</stackTrace></flakyError>";
+    assertTrue(succeeds(first, true, true));
+    assertPrinted("FLAKY ATest second: a.Late: no reply");
+    assertPrinted("at a.ATest.second");
+    assertPrinted("2 passed, 0 failed, 0 skipped");
+  }
+
+  @Test
+  void testThatFailsTwiceFailsTheRun() throws IOException {
+    assertFalse(succeeds("<failure/><rerunFailure/>", true, false));
+    assertFalse(output.toString(UTF_8).contains("FLAKY"));
+  }
+
+  @Test
+  void setupOfAnotherTierIsNotCounted() throws IOException {
+    assertTrue(succeeds("<skipped message='" + RunSummary.IN_ANOTHER_TIER + "'/>", true, true));
+    assertPrinted("1 passed, 0 failed, 0 skipped");
+  }
+
+  @Test
+  void onlyTheQuickTierSaysWhatItLeavesOut() throws IOException {
+    assertTrue(succeeds("", true, false));
+    assertFalse(output.toString(UTF_8).contains("leaves out"));
+    isQuick = true;
+    assertTrue(succeeds("", true, false));
+    assertPrinted("./talma test --short");
   }
 
   @Test

@@ -16,16 +16,21 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs `./talma test` and `.ci/run` in a small project, with a script in place of Maven.
 @DisabledOnOs(OS.WINDOWS)
+@Tag("gate")
 class ScriptsTest {
   @TempDir Path root;
 
   @BeforeEach
   void createProject() throws IOException {
     String summary = "tests/support/src/main/java/dev/talma/support/RunSummary.java";
-    for (String file : List.of("talma", "tests/run.sh", ".ci/run", summary)) {
+    String progress = summary.replace("Summary", "Progress");
+    for (String file : List.of("talma", "tests/select.sh", ".ci/run", summary, progress)) {
       write(file, Files.readString(Path.of("../..", file)));
     }
     write(
@@ -33,10 +38,12 @@ class ScriptsTest {
         """
         <module>modules/cron</module>
         <module>modules/store</module>
-        <module>tests/durable</module>
+        <module>tests/library</module>
         """);
-    write("tests/durable/src/test/java/a/jobs/ATest.java", "import dev.talma.cron.Cron;");
-    write("tests/durable/src/test/java/a/rows/BTest.java", "import dev.talma.store.Stores;");
+    String library = "tests/library/src/test/java/dev/talma/";
+    write(library + "laws/ATest.java", "import dev.talma.cron.Cron;");
+    write(library + "data/BTest.java", "import dev.talma.store.Stores;");
+    write("modules/cron/src/test/java/a/CronTest.java", "");
   }
 
   private void write(String file, String text) throws IOException {
@@ -58,14 +65,52 @@ class ScriptsTest {
     return output;
   }
 
+  /// {@return the arguments with which a command of `./talma` calls Maven, each between spaces}
+  private String argumentsOfMaven(String command) throws Exception {
+    writeScript("bin/mvn", "echo \" $* \" >arguments");
+    run(0, "./talma " + command);
+    return Files.readString(root.resolve("arguments"));
+  }
+
+  private List<String> selectedClasses() throws IOException {
+    return Files.readAllLines(root.resolve("target/test-logs/selected.txt"));
+  }
+
   @Test
   @Tag("long")
   void testOfAModuleIncludesThePackagesThatUseIt() throws Exception {
-    writeScript("bin/mvn", "echo \"$*\"");
-    String output = run(0, "./talma test cron");
-    assertTrue(output.contains("-pl modules/cron -am -Dtalma.shard="), output);
-    assertFalse(output.contains("modules/store"), output);
-    assertEquals("a/jobs/*Test\n", Files.readString(root.resolve("tests/durable/target/shard-1")));
+    String arguments = argumentsOfMaven("test cron");
+    assertTrue(arguments.contains(" -pl modules/cron,tests/library -am "), arguments);
+    assertTrue(arguments.contains(" -DexcludedGroups=long "), arguments);
+    assertEquals(List.of("a/CronTest.java", "dev/talma/laws/ATest.java"), selectedClasses());
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(strings = {"durable", "tests/durable", "-pl tests/durable -am"})
+  void nameOfASubjectSelectsItsPackages(String selection) throws Exception {
+    String arguments = argumentsOfMaven("test " + selection);
+    assertTrue(arguments.contains(" -pl tests/library -am "), arguments);
+    assertEquals(List.of("dev/talma/data/BTest.java"), selectedClasses());
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "test, true, false",
+    "test -Dtalma.seed=2, true, false",
+    "test --short, false, true",
+    "test -pl modules/cron -am, false, true",
+    "check, false, true",
+    "test --all, false, false",
+    "test cron --long, false, false",
+    "test -Dtest=ATest, false, false",
+    "test -Dgroups=S-12, false, false"
+  })
+  void argumentsChooseTheTier(String command, boolean isQuick, boolean isShort) throws Exception {
+    String arguments = argumentsOfMaven(command);
+    assertEquals(isQuick, arguments.contains(" -Dtalma.tier=quick "), arguments);
+    assertEquals(isShort, arguments.contains(" -DexcludedGroups=long "), arguments);
   }
 
   @Test
@@ -76,18 +121,31 @@ class ScriptsTest {
 
   @Test
   @Tag("long")
-  void failedShardFailsTheRunAndStopsNoOtherShard() throws Exception {
-    writeScript("bin/mvn", "echo \"$*\"; case $* in *shard=1*) exit 137 ;; esac");
+  void killedMavenFailsTheRun() throws Exception {
+    writeScript("bin/mvn", "echo '[INFO] a line of the log'; exit 137");
     String output = run(1, "./talma test");
-    assertTrue(output.contains("shard-1.log: Maven has ended with the exit code 137"), output);
-    assertTrue(output.contains("shard=2") && output.contains("shard=3"), output);
+    assertTrue(output.contains("tests.log: Maven has ended with the exit code 137"), output);
+    assertFalse(output.contains("a line of the log"), output);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void onlyTheGateRepeatsAFailedTestAndListsItAsFlaky() throws Exception {
+    writeScript(".ci/tools", "");
+    write("target/test-logs/times.txt", "");
+    writeScript("talma", "case $* in *rerunFailingTestsCount=1*) echo 'FLAKY ATest' ;; esac");
+    String gate = run(0, ".ci/run tests short long");
+    String list = gate.substring(gate.indexOf("== flaky"));
+    assertEquals(3, list.lines().filter("FLAKY ATest"::equals).count(), gate);
+    String deep = run(0, ".ci/run deep-durable deep-workflows");
+    assertFalse(deep.contains("FLAKY"), deep);
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void ciContinuesAfterAFailedStageAndListsAllFailures() throws Exception {
     writeScript(".ci/tools", "");
-    writeScript("talma", "case $* in test) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
+    writeScript("talma", "case $2 in -Dsurefire*) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
     List<String> lines = run(1, ".ci/run tests docs long").lines().toList();
     assertEquals(
         List.of("tests: ATest", "docs: documentation site", "long: it has ended with 3"),

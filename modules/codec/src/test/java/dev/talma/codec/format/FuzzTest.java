@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /// for runs with a large number of attempts.
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("long")
+@Tag("soak")
 class FuzzTest {
   private static final int COUNT = Integer.getInteger("talma.fuzz", 200_000);
 

@@ -7,10 +7,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.talma.Stash;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that [Stash] and [Router] use only the public API. If [Stash] and [Router] needed
 /// internal classes, users could not build similar tools.
+@Tag("gate")
 class PrimitivesSufficeTest {
   private static final List<String> PATTERNS =
       List.of(

@@ -59,6 +59,7 @@ import org.sqlite.SQLiteDataSource;
 ///
 /// A default run has three set-ups, and `-Dtalma.rounds=2` has all. Two further rounds repeat them with
 /// new seeds. `-Dtalma.store=memory`, `sqlite` or `postgres` replaces the store of each set-up.
+@Tag("gate")
 class BankTest {
   private static final int CALLERS = 8;
   private static final int FAULTS = 5;

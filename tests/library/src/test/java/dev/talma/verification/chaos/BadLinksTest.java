@@ -52,6 +52,7 @@ class BadLinksTest {
   @ParameterizedTest
   @MethodSource("rounds")
   @SoakOnly
+  @Tag("soak")
   void allLinksAreSlow(Round round) {
     String[] names = nodes(round, 2);
     try (Wires wires = Wires.open();
@@ -74,6 +75,7 @@ class BadLinksTest {
   @MethodSource("rounds")
   @Tag("C-24")
   @SoakOnly
+  @Tag("soak")
   void linkIsSilentInOneDirection(Round round) {
     String[] names = nodes(round, 3);
     try (Wires wires = Wires.open();

@@ -127,6 +127,7 @@ class GracefulTest {
   @MethodSource("rounds")
   @Tag("C-2")
   @SoakOnly
+  @Tag("soak")
   void severalNodesJoinAndLeaveAtOnce(Round round) {
     try (var arena =
         new Arena("come and go", round, Optional.empty(), ASK, 1, "a", "b", "c", "d", "e")) {

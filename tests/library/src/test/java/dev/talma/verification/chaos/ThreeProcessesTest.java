@@ -11,6 +11,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 /// The cluster of processes in each run of the tests. It shares the cores with other tests, so its
 /// nodes have the timing for hosts that pause. [GracefulTest] has the default timing.
 @DisabledIfSystemProperty(named = "talma.chaos", matches = "off")
+@Tag("gate")
 class ThreeProcessesTest {
   @Test
   @Tag("C-7")

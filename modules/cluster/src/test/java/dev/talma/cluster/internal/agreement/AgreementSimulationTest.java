@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 @ParameterizedClass
 @EnumSource(Simulation.Kind.class)
+@Tag("soak")
 class AgreementSimulationTest {
   private static final long SEEDS = Long.getLong("talma.seeds", 200);
   private static final long FIRST = Long.getLong("talma.seed", 1);

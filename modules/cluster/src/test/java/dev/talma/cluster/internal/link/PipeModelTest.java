@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /// Two nodes send frames to each other in a random schedule, in which sessions end at any point,
 /// and nodes forget each other. `-Dtalma.seed=N` repeats a run, and `-Dtalma.rounds=N` runs more
 /// schedules.
+@Tag("soak")
 class PipeModelTest {
   private static final int ROUNDS = 3000 * Integer.getInteger("talma.rounds", 1);
   private static final int STEPS = 300;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /// refused, must arrive, or must be reported as lost before the end of the session.
 /// `-Dtalma.seed=N` repeats a run.
 @Tag("long")
+@Tag("soak")
 final class ConservationTest {
   private static final int SENDERS = 4;
   private static final int EACH = 4000;

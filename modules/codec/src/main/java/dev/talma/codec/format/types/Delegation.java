@@ -30,6 +30,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -46,6 +47,11 @@ final class Delegation {
 
   private static final Set<Opcode> UNARY =
       Set.of(Opcode.INEG, Opcode.LNEG, Opcode.FNEG, Opcode.DNEG, Opcode.ARRAYLENGTH);
+
+  /// For each constructor and its suggested places: the places that it takes, and whether they are a
+  /// guess.
+  private static final ClassMemo<List<?>, Optional<Map.Entry<List<Integer>, Boolean>>> FINDINGS =
+      new ClassMemo<>();
 
   /// The components that a constructor takes.
   ///
@@ -69,6 +75,15 @@ final class Delegation {
   ///
   /// @param places for each parameter the index of the component that its type suggests
   static Optional<Finding> check(Constructor<?> constructor, List<Integer> places) {
+    return FINDINGS
+        .get(
+            constructor.getDeclaringClass(),
+            List.of(constructor, places),
+            () -> read(constructor, places).map(it -> Map.entry(it.places(), it.isGuess())))
+        .map(it -> new Finding(it.getKey(), it.getValue()));
+  }
+
+  private static Optional<Finding> read(Constructor<?> constructor, List<Integer> places) {
     Class<?> type = constructor.getDeclaringClass();
     try (InputStream in =
         type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {

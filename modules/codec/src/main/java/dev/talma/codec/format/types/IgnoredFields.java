@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /// Finds fields that Jackson's annotations exclude. The codec stores them nevertheless.
 public final class IgnoredFields {
   private static final String IGNORE = "com.fasterxml.jackson.annotation.JsonIgnore";
+  private static final ClassMemo<Field, Boolean> IGNORED = new ClassMemo<>();
 
   private IgnoredFields() {}
 
@@ -29,6 +30,10 @@ public final class IgnoredFields {
   }
 
   static boolean isIgnored(Field field) {
+    return IGNORED.get(field.getDeclaringClass(), field, () -> hasAnnotation(field));
+  }
+
+  private static boolean hasAnnotation(Field field) {
     Class<?> owner = field.getDeclaringClass();
     List<AnnotatedElement> places = new ArrayList<>(List.of(field));
     Reflection.getter(field).ifPresent(places::add);

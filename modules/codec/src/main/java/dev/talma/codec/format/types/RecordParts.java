@@ -17,6 +17,15 @@ import java.util.stream.IntStream;
 /// Finds the components of a record class, its canonical constructor, and the constructors that
 /// take only some of the components.
 final class RecordParts implements Parts {
+  /// Unlike its fields and methods, the JDK does not cache the components of a class.
+  private static final ClassValue<RecordComponent[]> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+          return type.getRecordComponents();
+        }
+      };
+
   private final LocalRecord record;
   private final Class<?> raw;
   private final RecordComponent[] components;
@@ -26,7 +35,7 @@ final class RecordParts implements Parts {
   RecordParts(LocalRecord record, Class<?> raw) {
     this.record = record;
     this.raw = raw;
-    this.components = raw.getRecordComponents();
+    this.components = COMPONENTS.get(raw);
     this.known = ReplyType.arguments(record.type);
     this.lookup = Access.to(raw);
   }

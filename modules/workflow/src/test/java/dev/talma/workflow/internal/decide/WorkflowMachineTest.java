@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// After each commit, something in the store continues an open workflow, and each step is stored
 /// before the next begins. Kills come at any commit, also at that of an admission.
+@Tag("gate")
 class WorkflowMachineTest {
   private static final long FIRST = Long.getLong("talma.seed", 1) * 1_000_000;
   private static final int SEEDS = 5_000 * Integer.getInteger("talma.rounds", 1);
