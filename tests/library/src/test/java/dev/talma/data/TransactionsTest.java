@@ -105,6 +105,7 @@ class TransactionsTest extends Shop {
 
   @Test
   @Tag("DA-6")
+  @Tag("gate")
   void badConnectionsAndReceiversAreRefused() throws SQLException {
     try (Connection connection = source.getConnection()) {
       assertContains(
