@@ -29,7 +29,7 @@ final class Demo {
         --auction.length=TIME  the time of an auction without late bids; 60s by default
         --server.port=PORT     serves at another port
 
-      docs/manual/browsers.md explains the code, and how to run two replicas on PostgreSQL.""";
+      examples/auction/README.md explains the code, and how to run two replicas on PostgreSQL.""";
 
   private Demo() {}
 

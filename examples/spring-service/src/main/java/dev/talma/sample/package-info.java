@@ -1,4 +1,4 @@
-/// A service that watches devices: `docs/manual/sample.md` explains its code.
+/// A service that watches devices: `examples/spring-service/README.md` explains its code.
 @NullMarked
 package dev.talma.sample;
 

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The recipe for a tenant in `docs/manual/workflow-recipes.md`.
+/// The recipe for a tenant in `docs/guides/workflow-recipes.md`.
 class TenantRecipeTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

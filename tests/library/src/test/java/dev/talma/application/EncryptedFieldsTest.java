@@ -24,7 +24,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The recipe of `docs/manual/personal-data.md`.
+/// The recipe of `docs/guides/personal-data.md`.
 @Tag("gate")
 class EncryptedFieldsTest extends Service {
   private static final Map<String, SecretKey> KEYS = new ConcurrentHashMap<>();

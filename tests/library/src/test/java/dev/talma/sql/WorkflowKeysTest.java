@@ -185,7 +185,7 @@ class WorkflowKeysTest extends OnPostgres {
     sql("analyze talma_state, talma_entry, talma_index");
     assertPagesReadFewRows();
     String query =
-        Files.readString(Path.of("../../docs/manual/find-workflows.md"))
+        Files.readString(Path.of("../../docs/guides/find-workflows.md"))
             .split("```sql\n", -1)[1]
             .split("```", -1)[0];
     assertReads("the SQL of the manual", 50, () -> sql(query).size());

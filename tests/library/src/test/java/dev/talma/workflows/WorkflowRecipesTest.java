@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The code of `docs/manual/workflow-recipes.md`.
+/// The code of `docs/guides/workflow-recipes.md`.
 class WorkflowRecipesTest extends Till {
   final WorkflowType<String, String> orders = type;
   final WorkflowType<String, Done> exports =

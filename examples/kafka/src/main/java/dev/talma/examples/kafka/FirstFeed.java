@@ -17,7 +17,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// The program at the top of `docs/manual/kafka.md`.
+/// The program at the top of `examples/kafka/README.md`.
 final class FirstFeed {
   sealed interface Message {}
 
