@@ -104,7 +104,7 @@ class AllWorkflowsTest extends OnPostgres {
         create table orders as select n as id, n / 10 as customer from generate_series(1, 3000) as n;
         analyze talma_state, orders""");
     List<String> queries =
-        Stream.of(Files.readString(Path.of("../../docs/manual/sql.md")).split("```(sql\n)?"))
+        Stream.of(Files.readString(Path.of("../../docs/reference/sql.md")).split("```(sql\n)?"))
             .filter(it -> it.startsWith("select") && it.contains("talma_all_workflows"))
             .toList();
     assertReadsFewStates(queries.get(0), 10);

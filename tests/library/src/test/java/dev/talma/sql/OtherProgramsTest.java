@@ -55,7 +55,7 @@ class OtherProgramsTest extends OnPostgres {
   void psqlRunsTheStatementsOfTheManual() throws Exception {
     start(ACCOUNT, CHECKOUT.actors());
     var caller = caller();
-    String page = Files.readString(Path.of("../../docs/manual/sql.md"));
+    String page = Files.readString(Path.of("../../docs/reference/sql.md"));
     var statements = page.split("```sql")[1].split("```")[0].lines().skip(1).toList();
     for (String each : statements) {
       String _ = psql(caller, each);
