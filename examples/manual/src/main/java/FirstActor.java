@@ -10,17 +10,19 @@ sealed interface Account {
 }
 
 Actor<Account> account() {
-  return Actor.stateful(
-      () -> 0, // the initial state
-      (balance, message, ctx) ->
-          switch (message) {
-            case Account.Deposit(int cents) -> balance + cents;
-            case Account.Withdraw withdraw -> {
-              boolean covered = withdraw.cents() <= balance;
-              ctx.reply(withdraw, covered);
-              yield covered ? balance - withdraw.cents() : balance;
-            }
-          });
+  return (mailbox, ctx) -> {
+    int balance = 0; // the state
+    for (Account message : mailbox) {
+      switch (message) {
+        case Account.Deposit(int cents) -> balance += cents;
+        case Account.Withdraw withdraw -> {
+          boolean covered = withdraw.cents() <= balance;
+          balance -= covered ? withdraw.cents() : 0;
+          ctx.reply(withdraw, covered);
+        }
+      }
+    }
+  };
 }
 
 void main() {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "workflows", description = "Lists, shows, mends and ends workflows.")
+@Command(name = "workflows", description = "Lists, shows, repairs and ends workflows.")
 final class WorkflowsCommand {
 
   private static final String DRY_RUN = "Only shows which steps would run again, and their keys.";
