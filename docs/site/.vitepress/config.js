@@ -18,7 +18,13 @@ export default {
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(ICON)}` }]],
   srcDir: ROOT,
   outDir: join(ROOT, 'target/site'),
-  srcExclude: ['!(docs|benchmarks|*.md)/**', 'benchmarks/*/**', 'docs/site/!(source)/**'],
+  srcExclude: [
+    '!(docs|benchmarks|examples|*.md)/**',
+    'benchmarks/*/**',
+    'examples/template/**',
+    'examples/*/!(*.md)/**',
+    'docs/site/!(source)/**',
+  ],
   rewrites: { ...PAGES, 'docs/site/source/:page*': 'source/:page*' },
   ignoreDeadLinks: true, // checkLinks looks at the finished pages, with their anchors and the javadoc
   markdown: {

@@ -11,7 +11,7 @@ export const JAVADOC = join(ROOT, 'target/run/reports/apidocs')
 
 /** The Markdown files of the repository that are pages, with their paths on the site. */
 export const PAGES = Object.fromEntries(
-  [...markdownIn('.'), ...markdownIn('benchmarks'), ...markdownBelow('docs')].map(
+  [...markdownIn('.'), ...markdownIn('benchmarks'), ...markdownBelow('docs'), ...guidesOfExamples()].map(
     (file) => [file, file.replace(/^docs\//, '').replace(/README\.md$/, 'index.md')],
   ),
 )
@@ -61,6 +61,13 @@ function markdownBelow(folder) {
     .filter((entry) => entry.isDirectory() && entry.name !== 'site')
     .flatMap((entry) => markdownBelow(join(folder, entry.name)))
   return [...markdownIn(folder), ...below]
+}
+
+/** Returns the guides that stand beside their examples. The template's README belongs to a new project. */
+function guidesOfExamples() {
+  return readdirSync(join(ROOT, 'examples'), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && entry.name !== 'template')
+    .flatMap((entry) => markdownIn(join('examples', entry.name)))
 }
 
 function markdownIn(folder) {

@@ -123,8 +123,8 @@ class ProgramsTest {
 
   private static List<Path> pages() throws IOException {
     List<Path> pages = new ArrayList<>(List.of(ROOT.resolve("README.md")));
-    for (String folder : List.of("docs/manual", "docs/reference")) {
-      try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
+    for (String folder : List.of("docs/manual", "docs/guides", "docs/reference", "examples")) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(folder), 2)) {
         files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
       }
     }

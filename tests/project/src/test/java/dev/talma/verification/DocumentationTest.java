@@ -131,6 +131,14 @@ class DocumentationTest {
           .sorted()
           .forEach(found::add);
     }
+    try (Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
+      examples
+          .filter(example -> !example.endsWith("template")) // its README is that of a new project
+          .map(example -> example.resolve("README.md"))
+          .filter(Files::exists)
+          .sorted()
+          .forEach(found::add);
+    }
     return found.stream();
   }
 

@@ -27,7 +27,8 @@ class LinksTest {
 
   /// The path of a page from the root of the project, also at the end of a URL.
   private static final Pattern PAGE =
-      Pattern.compile("docs/(?:manual|reference|contributors|adr)/[\\w/-]+\\.md(?:#[\\w-]+)?");
+      Pattern.compile(
+          "(?:docs/(?:manual|guides|reference|contributors|adr)|examples)/[\\w/-]+\\.md(?:#[\\w-]+)?");
 
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
   private static final Pattern ANCHOR = Pattern.compile("(?:id=\"|\\{#)([\\w-]+)");

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Compares the promises of the manual with the tests. A promise is a paragraph on any page that
+/// Compares the promises of the specification with the tests. A promise is a paragraph on any page that
 /// begins with an id in bold, such as `**S-12**`. Its test methods have this id as a JUnit tag, so
 /// `-Dgroups=S-12` runs them.
 class PromisesTest {

@@ -22,10 +22,10 @@ class ReadmeFiguresTest {
     String ask = "ask, one after the other, median";
     var expected =
         List.of(
-            List.of(figure(pair, "Talma events"), "Pekko: " + figure(pair, "Pekko")),
             List.of(figure(pair, "Talma loop"), "Pekko: " + figure(pair, "Pekko")),
-            List.of(figure(heap, "Talma events"), "Pekko: " + figure(heap, "Pekko")),
+            List.of(figure(pair, "Talma events"), "Pekko: " + figure(pair, "Pekko")),
             List.of(figure(heap, "Talma loop"), "Pekko: " + figure(heap, "Pekko")),
+            List.of(figure(heap, "Talma events"), "Pekko: " + figure(heap, "Pekko")),
             List.of(figure(ask, "Talma"), "Pekko: " + figure(ask, "Pekko")),
             List.of(
                 figure(changes, "Talma"),
