@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /// What operators want of the cron jobs of a store. These facts are marks, and no state of an actor,
-/// because the actor of a job takes no message during a run. See docs/adr/0342.
+/// because the actor of a job takes no message during a run. See docs/adr/0085.
 ///
 /// @param marks times in microseconds. `report/paused` has the time of the pause, or the negative time of
 ///   the resume. `report/run now/ID` has the time of a request that the job's actor has not taken yet

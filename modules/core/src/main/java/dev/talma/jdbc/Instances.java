@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The systems that share a store without forming a cluster, as during a rolling deploy. An actor is
-/// *held* by the instance that has loaded it last, as long as that instance lives. See docs/adr/0170.
+/// *held* by the instance that has loaded it last, as long as that instance lives. See docs/adr/0083.
 ///
 /// *Threading*: any thread. Methods that call the database can throw a `StoreException`.
 public interface Instances {

@@ -17,7 +17,7 @@ import java.lang.invoke.MethodHandles;
 /// frame only if it holds hundreds of values at once. This class generates such a method at run
 /// time, because the source code of the method would be too long.
 ///
-/// See `docs/adr/0020-shared-threads.md`.
+/// See `docs/adr/0002-scheduling.md#stack-overflows-and-a-full-heap`.
 public final class StackReserve {
   /// The number of values in a frame, 8 bytes each. The compilers refuse methods with many more
   /// values.

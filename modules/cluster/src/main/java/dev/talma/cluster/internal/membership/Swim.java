@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 import reactor.core.publisher.Sinks;
 
 /// Runs ScaleCube's SWIM probes and its gossip among the members of the view. ScaleCube's own
-/// membership protocol does not run: see docs/adr/0075.
+/// membership protocol does not run: see docs/adr/0033.
 ///
 /// *Threading*: only the thread of [Loop] calls the constructor and the methods.
 final class Swim {

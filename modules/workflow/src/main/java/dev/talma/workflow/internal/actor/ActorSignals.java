@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The messages and cancellations that durable actors send with their commits. No caller waits for the
-/// answer, so this class decides what follows a rejection. See docs/adr/0341.
+/// answer, so this class decides what follows a rejection. See docs/adr/0080.
 ///
 /// *Threading*: the sender calls the public methods, and the workflow's actor the others.
 public final class ActorSignals {

@@ -9,7 +9,7 @@ import org.slf4j.helpers.AbstractLogger;
 import org.slf4j.spi.CallerBoundaryAware;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// The logger of a workflow's function, which is silent during a replay. See docs/adr/0343.
+/// The logger of a workflow's function, which is silent during a replay. See docs/adr/0080.
 ///
 /// *Threading*: any thread.
 final class ReplayLogger extends AbstractLogger {

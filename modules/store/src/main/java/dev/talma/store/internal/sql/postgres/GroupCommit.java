@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/// Sends a group of changes to PostgreSQL in one round trip. See docs/adr/0220.
+/// Sends a group of changes to PostgreSQL in one round trip. See docs/adr/0071.
 ///
 /// The *fence* writes the states, and accepts only the changes with the current epoch and the next
 /// revision. The other statements are sent before its answer is known, so each of them has a *guard*

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// Fills and checks the [indexes over the inputs of workflows][dev.talma.admin.InputIndexes]. See docs/adr/0340.
+/// Fills and checks the [indexes over the inputs of workflows][dev.talma.admin.InputIndexes]. See docs/adr/0085.
 ///
 /// Each key has two rows in `talma_index`, so that the index of that table serves two orders:
 ///
