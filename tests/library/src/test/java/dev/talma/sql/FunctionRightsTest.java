@@ -61,8 +61,7 @@ class FunctionRightsTest extends OnPostgres {
   void upgradeSecuresAReleasedDatabase(String version) throws IOException, SQLException {
     source =
         TestPostgres.newDatabase(
-            Files.readString(
-                Path.of("src/test/resources/released", version, "postgres.sql")));
+            Files.readString(Path.of("src/test/resources/released", version, "postgres.sql")));
     system =
         ActorSystem.create(
             "shop", s -> s.withStore(Stores.postgres(source)).withAskTimeout(PATIENCE));

@@ -114,7 +114,8 @@ class TiersTest {
     List<String> wrong = new ArrayList<>();
     for (TestClass test : classes.stream().filter(it -> it.name.endsWith("Test")).toList()) {
       String moduleXml = read(test.module + "/pom.xml");
-      for (String tags : List.of("other", "gate", "long", "gate long", "setups gate", "setups long")) {
+      for (String tags :
+          List.of("other", "gate", "long", "gate long", "setups gate", "setups long")) {
         List<String> running = tiersThatRun(test, moduleXml, tags);
         if (running.size() != 1) {
           wrong.add(test + " with the tags " + tags + " is in " + running);
@@ -192,7 +193,8 @@ class TiersTest {
 
   @Test
   void listOfLongTestsFitsItsBudget() {
-    List<Integer> seconds = all("(?m)^# (\\d+) s: .*\\n[^#\\n]", LIST).map(Integer::valueOf).toList();
+    List<Integer> seconds =
+        all("(?m)^# (\\d+) s: .*\\n[^#\\n]", LIST).map(Integer::valueOf).toList();
     assertEquals(all("(?m)^([^#\\n])", LIST).count(), seconds.size(), "an entry has no seconds");
     int sum = seconds.stream().mapToInt(Integer::intValue).sum();
     assertTrue(sum <= MAX_SECONDS_OF_THE_LIST, "tests/gate.txt adds up to " + sum + " s");
