@@ -108,6 +108,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <skipTests>true</skipTests> <!-- for the profile "compiled", which ignores the property above -->
       </properties>
     </profile>
   </profiles>

@@ -39,7 +39,8 @@ class UnloadingTest {
     try (var loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
       Class<?> type = loader.loadClass("Account");
       Object account = type.getConstructor(String.class).newInstance("Ada");
-      assertEquals(account, Versions.upgraded(account, type));
+      // A record's equals would put its class into soft caches of the JDK.
+      assertEquals("Ada", type.getMethod("owner").invoke(Versions.upgraded(account, type)));
       return new WeakReference<>(loader);
     }
   }
