@@ -12,6 +12,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip> <!-- only in Talma's build -->
+    <talma.gate.groups>!long</talma.gate.groups> <!-- only in Talma's build -->
     <talma.version>0.1.0-SNAPSHOT</talma.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

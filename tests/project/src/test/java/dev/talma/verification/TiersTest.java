@@ -90,8 +90,8 @@ class TiersTest {
     classes = new ArrayList<>();
     for (Path module : Modules.folders().toList()) {
       Path sources = module.resolve("src/test");
-      // These two have builds of their own, which run all their tests.
-      if (Files.exists(sources) && !module.endsWith("quarkus") && !module.endsWith("template")) {
+      // Quarkus has a build of its own, which runs all its tests.
+      if (Files.exists(sources) && !module.endsWith("quarkus")) {
         try (Stream<Path> files = Files.walk(sources)) {
           for (Path file : files.filter(it -> it.toString().matches(".*\\.(java|kt)")).toList()) {
             String name = slashes(sources.relativize(file)).replaceAll("^\\w+/|\\.\\w+$", "");
@@ -173,7 +173,7 @@ class TiersTest {
   void someStageRunsEachTierAndGitHubRunsEachPart() {
     String script = read(".ci/run");
     for (Tier tier : tiers) {
-      String call = tier.name.equals("quick") ? "test \\$repeat" : "(tier=|m )" + tier.name + "\\s";
+      String call = tier.name.equals("quick") ? "test \\$repeat" : "tier=" + tier.name + "\\s";
       assertTrue(Pattern.compile(call).matcher(script).find(), "no stage runs " + tier.name);
     }
     assertEquals(

@@ -1,6 +1,5 @@
 package dev.talma.support;
 
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -15,7 +14,8 @@ final class SetupCondition implements ExecutionCondition {
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     // A method can have a tag that its class lacks, so the decision is made for each method.
     if (context.getTestMethod().isPresent()) {
-      boolean isQuick = isQuick(context.getUniqueId(), context.getTags());
+      boolean isQuick =
+          !FURTHER_SETUP.matcher(context.getUniqueId()).find() && !hasTagOfALaterTier(context);
       if (isQuick ? Tier.isGate() : Tier.isQuick()) {
         return ConditionEvaluationResult.disabled(RunSummary.IN_ANOTHER_TIER);
       }
@@ -23,7 +23,10 @@ final class SetupCondition implements ExecutionCondition {
     return ConditionEvaluationResult.enabled("this tier runs the set-up");
   }
 
-  private static boolean isQuick(String id, Set<String> tags) {
-    return !FURTHER_SETUP.matcher(id).find() && !tags.contains("gate") && !tags.contains("long");
+  /// Inside a set-up, the context of a method lacks the tags of its class.
+  private static boolean hasTagOfALaterTier(ExtensionContext context) {
+    return context.getTags().contains("gate")
+        || context.getTags().contains("long")
+        || context.getParent().filter(SetupCondition::hasTagOfALaterTier).isPresent();
   }
 }
