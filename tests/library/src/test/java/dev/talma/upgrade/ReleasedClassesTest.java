@@ -19,7 +19,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 10, unit = TimeUnit.MINUTES) // the release may have to be compiled
 class ReleasedClassesTest {
   @ParameterizedTest
-  @ValueSource(strings = {ReleasedCode.RELEASE_5, ReleasedCode.RELEASE_6, ReleasedCode.COMMIT})
+  @ValueSource(
+      strings = {
+        ReleasedCode.RELEASE_5,
+        ReleasedCode.RELEASE_6,
+        ReleasedCode.RELEASE_7,
+        ReleasedCode.COMMIT
+      })
   void ownClassesFitThoseOfARelease(String commit, @TempDir Path folder) throws IOException {
     Path file = folder.resolve("schemas.json");
     Process released =

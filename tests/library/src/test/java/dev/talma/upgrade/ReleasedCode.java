@@ -35,9 +35,10 @@ public final class ReleasedCode {
   static final String RELEASE_5 = "6e0b0a579b6fe91730fe9795330c6c6d89527004";
   static final String RELEASE_6 = "14a635119c51caa770b5fa5f555ffc68d8bcacec";
   static final String RELEASE_7 = "971fe1ac5b3ec5418c5564237c0bc7cca5f93666";
+  static final String RELEASE_8 = "9c94381bd936ec0a95106b38baafdc4a37292187";
 
   /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
-  static final String COMMIT = RELEASE_7;
+  static final String COMMIT = RELEASE_8;
 
   private static final List<String> MODULES =
       List.of("core", "codec", "store", "cluster", "workflow", "observer");

@@ -93,6 +93,11 @@ final class ReleasedDataWriter {
     Files.write(
         Invoices.attemptsOf(database),
         invoices.attempts.stream().map(Jobs.Attempt::toString).toList());
+    Bookings bookings = new Bookings();
+    bookings.write(stores.get());
+    Files.write(
+        Bookings.attemptsOf(database),
+        bookings.attempts.stream().map(Jobs.Attempt::toString).toList());
     OpenWork work = new OpenWork();
     work.writeAndClose(stores.get(), source);
 

@@ -48,7 +48,13 @@ class ReleasedObserverTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {RELEASE_4, ReleasedCode.RELEASE_5, ReleasedCode.RELEASE_6, ReleasedCode.COMMIT})
+      strings = {
+        RELEASE_4,
+        ReleasedCode.RELEASE_5,
+        ReleasedCode.RELEASE_6,
+        ReleasedCode.RELEASE_7,
+        ReleasedCode.COMMIT
+      })
   void pagesWorkInBothDirections(String commit, @TempDir Path folder) throws Exception {
     String url = TestPostgres.newDatabase("select 1").getUrl();
     String released = ReleasedCode.classPath(commit, folder);
@@ -61,7 +67,9 @@ class ReleasedObserverTest {
       String first = startOn("old", node);
       awaitReply(ofOld, details(first), "'action':'retry'");
       assertContains(
-          commit.equals(ReleasedCode.RELEASE_7) ? "'release':'" : "'release':null",
+          List.of(ReleasedCode.RELEASE_7, ReleasedCode.RELEASE_8).contains(commit)
+              ? "'release':'"
+              : "'release':null",
           ofOld.apply("{'type':'Pulse'}"));
       assertContains(
           "'release':'" + dev.talma.admin.Release.CURRENT + "'",

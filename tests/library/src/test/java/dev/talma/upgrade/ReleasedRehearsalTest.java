@@ -59,7 +59,8 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 invoices.export.actors(),
                 rentals.rental.actors(),
                 rentals.station,
-                rentals.inspection)
+                rentals.inspection,
+                new Bookings().booking.actors())
             .run();
 
     // From version-4 on, the store has the times of ends. By the real clock, they are long ago.
@@ -72,6 +73,9 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     }
     if (since(6).contains(released)) {
       withEnded.add("invoice");
+    }
+    if (since(8).contains(released)) {
+      withEnded.add("booking");
     }
     assertEquals(
         withEnded.stream().map(type -> type + ": ended workflows").toList(),
