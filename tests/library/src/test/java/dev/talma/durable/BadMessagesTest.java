@@ -15,10 +15,12 @@ import dev.talma.observation.SystemEvent;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.TestSystem;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,7 +115,9 @@ class BadMessagesTest {
     "resume, 10, send, send, false",
     "resume, 1, send, send, false",
     "resume, 1, ask, ask, false",
-    "resume, 0, ask, ask, true",
+    "resume, 0, ask, ask, false",
+    "resume, 0, ask, askOnce, false",
+    "resume, 0, send, send, true",
     "resume, 9, ask, stored, true",
     "resume, 10, ask, stored, false"
   })
@@ -128,6 +132,29 @@ class BadMessagesTest {
     deliver(bad, ada, BAD);
     system.await("the second restart", () -> restarts.all().size() >= 2);
     assertEquals(waits, restarts.all().get(1).delay().isPositive());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ask", "askOnce"})
+  @Tag("S-12")
+  void badAsksInARowDelayNeitherAGoodAskNorALaterRestart(String how) {
+    ActorRef<Add> ada = wallet(Supervision.resume());
+    IntStream.range(0, 20).forEach(_ -> deliver(how, ada, BAD));
+    deliver("stored", ada, BAD);
+    system.await("all restarts", () -> restarts.all().size() == 21);
+    assertEquals(List.of(), restarts.all().stream().filter(it -> it.delay().isPositive()).toList());
+    assertEquals(1, ada.ask(GOOD));
+  }
+
+  @Test
+  @Tag("S-12")
+  void badAskDoesNotResetTheBackoffOfOtherCrashes() {
+    ActorRef<Add> ada = wallet(Supervision.resume());
+    Stream.of("send", "ask", "stored").forEach(how -> deliver(how, ada, BAD));
+    system.await("the third restart", () -> restarts.all().size() >= 3);
+    assertEquals(
+        List.of(false, false, true),
+        restarts.all().stream().map(it -> it.delay().isPositive()).toList());
   }
 
   private void deliver(String how, ActorRef<Add> target, Add message) {
