@@ -12,18 +12,21 @@ final class KeepAliveHint implements ApplicationListener<ApplicationReadyEvent> 
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.spring");
 
   private final ApplicationContext context;
+  private final SystemLifecycle system;
 
-  KeepAliveHint(ApplicationContext context) {
+  KeepAliveHint(ApplicationContext context, SystemLifecycle system) {
     this.context = context;
+    this.system = system;
   }
 
   @Override
   public void onApplicationEvent(ApplicationReadyEvent event) {
     if (event.getApplicationContext() == context
+        && event.getApplicationContext().isActive() // an earlier listener may have closed it
         && !hasWebServer()
         && !event.getSpringApplication().isKeepAlive()
         && !context.getEnvironment().containsProperty("spring.main.keep-alive")
-        && context.getBean(SystemLifecycle.class).hasAlwaysRunningActors()) {
+        && system.hasAlwaysRunningActors()) {
       LOG.info(
           "This application has actors that always run, but no web server, and Talma's threads do not keep the JVM alive. If the application should keep running, set spring.main.keep-alive=true");
     }

@@ -67,7 +67,7 @@ final class PropertyChecks {
     }
   }
 
-  private InvalidConfigurationPropertyValueException refusal(String property, String reason) {
+  InvalidConfigurationPropertyValueException refusal(String property, String reason) {
     return new InvalidConfigurationPropertyValueException(
         property, text(property).orElse(null), reason);
   }

@@ -37,13 +37,18 @@ class SystemConfiguration {
   }
 
   @Bean
-  static RunningTasks talmaRunningTasks(ConfigurableApplicationContext context) {
-    return new RunningTasks(context, System::nanoTime);
+  static RunningTasks talmaRunningTasks(
+      ConfigurableApplicationContext context, TalmaProperties properties, Environment environment) {
+    return new RunningTasks(
+        context,
+        properties.checkedSpringTasksTimeout(new PropertyChecks(environment)),
+        System::nanoTime);
   }
 
   @Bean
-  static KeepAliveHint talmaKeepAliveHint(ConfigurableApplicationContext context) {
-    return new KeepAliveHint(context);
+  static KeepAliveHint talmaKeepAliveHint(
+      ConfigurableApplicationContext context, SystemLifecycle system) {
+    return new KeepAliveHint(context, system);
   }
 
   @Bean

@@ -14,6 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param stopTimeout How long an actor waits for a child to stop before it kills the child.
 /// @param shutdownTimeout How long the closing system waits for its actors before it kills them.
 ///   Without a value, 10 s, after the running steps of workflows have finished.
+/// @param springTasksTimeout How long the actor system stays open for running scheduled and
+///   asynchronous methods after the application began to close; 0s turns the wait off.
 /// @param logContext Whether log lines of an actor's code have the actor's path in the MDC.
 /// @param requestRetention How long the store remembers the requests that actors have handled.
 /// @param defaultRetryLanes Whether types without their own retry lanes have the standard lanes.
@@ -27,6 +29,7 @@ record TalmaProperties(
     @DefaultValue("5s") Duration askTimeout,
     @DefaultValue("5s") Duration stopTimeout,
     @Nullable Duration shutdownTimeout,
+    @DefaultValue("10s") Duration springTasksTimeout,
     @DefaultValue("false") boolean logContext,
     @DefaultValue("30d") Duration requestRetention,
     @Nullable Boolean defaultRetryLanes,
@@ -59,6 +62,14 @@ record TalmaProperties(
     }
     return checks.apply(
         changed, "talma.request-retention", s -> s.withRequestRetention(requestRetention));
+  }
+
+  Duration checkedSpringTasksTimeout(PropertyChecks checks) {
+    checks.requireUnit(RunningTasks.PROPERTY, PropertyChecks.LEAST_TIMEOUT);
+    if (springTasksTimeout.isNegative()) {
+      throw checks.refusal(RunningTasks.PROPERTY, "Write a time such as 10s, or 0s for no wait");
+    }
+    return springTasksTimeout;
   }
 
   /// {@return the value of a property; null if the value is empty, as in `${NAME:}` without NAME}

@@ -1,10 +1,14 @@
 package dev.talma.spring;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
@@ -50,6 +55,10 @@ class RunningTasksTest {
     void run() {
       work.run();
     }
+  }
+
+  private static Duration timeoutOf(ApplicationContext context) {
+    return context.getBean(TalmaProperties.class).springTasksTimeout();
   }
 
   private void work() {
@@ -107,7 +116,7 @@ class RunningTasksTest {
     runner.run(
         context -> {
           var now = new AtomicLong();
-          var tasks = new RunningTasks(context, now::get);
+          var tasks = new RunningTasks(context, timeoutOf(context), now::get);
           beginAsync(context);
           try {
             assertFalse(tasks.mustWait(), "before the close");
@@ -123,6 +132,64 @@ class RunningTasksTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"0s, false", "0, false", "1h, true", "999999d, true"})
+  void propertyDecidesWhetherTheCloseWaits(String timeout, boolean waits) {
+    runner
+        .withPropertyValues("talma.spring-tasks-timeout=" + timeout)
+        .run(
+            context -> {
+              beginAsync(context);
+              try {
+                var tasks = context.getBean(RunningTasks.class);
+                tasks.onApplicationEvent(
+                    new ContextClosedEvent(context.getSourceApplicationContext()));
+                assertEquals(waits, tasks.mustWait());
+              } finally {
+                mayEnd.complete(true);
+              }
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, the executor applicationTaskExecutor",
+    "true, the @Scheduled method dev.talma.spring.RunningTasksTest$Nightly.run"
+  })
+  void waitOfTwoSecondsLogsItsCauseOnce(boolean isScheduled, String cause) {
+    (isScheduled ? runner.withBean(Nightly.class, () -> new Nightly(this::work)) : runner)
+        .run(
+            context -> {
+              if (!isScheduled) {
+                beginAsync(context);
+              }
+              begun.join();
+              var now = new AtomicLong();
+              var tasks = new RunningTasks(context, Duration.ofSeconds(3), now::get);
+              try (var log = new LoggedErrors(Level.INFO)) {
+                tasks.onApplicationEvent(new ContextClosedEvent(context));
+                now.set(Duration.ofSeconds(2).toNanos() - 1);
+                assertTrue(tasks.mustWait());
+                assertThat(log.all("talma.spring-tasks-timeout")).isEmpty();
+
+                now.incrementAndGet();
+                assertTrue(tasks.mustWait());
+                assertThat(log.all("talma.spring-tasks-timeout"))
+                    .singleElement()
+                    .asString()
+                    .contains(cause, "3000 ms");
+
+                now.set(Duration.ofSeconds(3).toNanos() - 1);
+                assertTrue(tasks.mustWait());
+                now.incrementAndGet();
+                assertFalse(tasks.mustWait());
+                assertThat(log.all("talma.spring-tasks-timeout")).hasSize(1);
+              } finally {
+                mayEnd.complete(true);
+              }
+            });
+  }
+
   @Test
   void closeDoesNotWaitForAPausedPool() {
     runner.run(
@@ -131,7 +198,7 @@ class RunningTasksTest {
           pool.stop();
           pool.execute(() -> {});
           Await.until("a thread has the task", () -> pool.getActiveCount() == 1);
-          var tasks = new RunningTasks(context, () -> 0);
+          var tasks = new RunningTasks(context, timeoutOf(context), () -> 0);
           tasks.onApplicationEvent(new ContextClosedEvent(context));
           assertFalse(tasks.mustWait());
         });

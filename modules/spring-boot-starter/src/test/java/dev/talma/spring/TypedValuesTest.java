@@ -44,6 +44,8 @@ class TypedValuesTest {
     "talma.ask-timeout,-5s",
     "talma.stop-timeout,5",
     "talma.shutdown-timeout,60",
+    "talma.spring-tasks-timeout,5",
+    "talma.spring-tasks-timeout,-1s",
     "talma.cluster.lease,3",
     "talma.cluster.leave-timeout,10",
     "talma.cluster.ready-timeout,10",
