@@ -7,6 +7,7 @@ import dev.talma.streams.TopicType;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -28,7 +29,7 @@ class AlertController {
 
   /// Sends each new alert. An alert reaches this instance once, however many browsers watch.
   @GetMapping(path = "/alerts/live", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-  Flow.Publisher<Alerts.Raise> live() {
-    return news.stream();
+  ResponseEntity<Flow.Publisher<Alerts.Raise>> live() {
+    return ResponseEntity.ok().header("X-Accel-Buffering", "no").body(news.stream());
   }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -44,7 +45,9 @@ class DeviceController {
 
   /// Sends the present status, and then each new status.
   @GetMapping(path = "/live", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-  Flow.Publisher<Device.Status> live(@PathVariable String name) {
-    return devices.stream(name, Device.Watch::new);
+  ResponseEntity<Flow.Publisher<Device.Status>> live(@PathVariable String name) {
+    return ResponseEntity.ok()
+        .header("X-Accel-Buffering", "no")
+        .body(devices.stream(name, Device.Watch::new));
   }
 }

@@ -54,8 +54,10 @@ public interface ActorRefs<M> {
   ///
   /// {@snippet :
   /// @GetMapping(path = "/devices/{name}/count", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-  /// Flow.Publisher<Integer> count(@PathVariable String name) {
-  ///   return devices.stream(name, Device.Watch::new);
+  /// ResponseEntity<Flow.Publisher<Integer>> count(@PathVariable String name) {
+  ///   return ResponseEntity.ok()
+  ///       .header("X-Accel-Buffering", "no")
+  ///       .body(devices.stream(name, Device.Watch::new));
   /// }
   /// }
   ///

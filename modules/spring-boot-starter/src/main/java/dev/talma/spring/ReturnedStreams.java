@@ -1,15 +1,18 @@
 package dev.talma.spring;
 
 import dev.talma.streams.ActorStream;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.codec.ServerSentEvent;
@@ -60,6 +63,21 @@ final class ReturnedStreams implements BeanPostProcessor {
         : new ContentNegotiationManager();
   }
 
+  /// A stream that completes at once.
+  private static final class NoEvents implements Flow.Publisher<Object>, Flow.Subscription {
+    @Override
+    public void subscribe(Flow.Subscriber<? super Object> subscriber) {
+      subscriber.onSubscribe(this);
+      subscriber.onComplete();
+    }
+
+    @Override
+    public void request(long count) {}
+
+    @Override
+    public void cancel() {}
+  }
+
   /// Replaces a stream with an emitter, so that Spring still sets the status and the headers.
   private record StreamHandler(
       HandlerMethodReturnValueHandler spring,
@@ -80,20 +98,32 @@ final class ReturnedStreams implements BeanPostProcessor {
         throws Exception {
       ResponseEntity<?> entity = value instanceof ResponseEntity<?> it ? it : null;
       Object body = entity == null ? value : entity.getBody();
-      if (!(body instanceof ActorStream<?> stream) || !isEventStream(entity, type, request)) {
+      if (!(body instanceof ActorStream<?> stream)) {
         spring.handleReturnValue(value, type, view, request);
         return;
       }
+      // The container discards the body of a HEAD request, so no write would fail and end its
+      // stream.
+      Flow.Publisher<?> events = isHead(request) ? new NoEvents() : stream;
+      if (!isEventStream(entity, type, request)) {
+        spring.handleReturnValue(withBody(entity, events), type, view, request);
+        return;
+      }
       var emitter = new SseEmitter(-1L); // no timeout, as for each publisher
-      Object replaced =
-          entity == null
-              ? emitter
-              : ResponseEntity.status(entity.getStatusCode())
-                  .headers(entity.getHeaders())
-                  .body(emitter);
-      var writer = new StreamWriter(emitter, heartbeat);
-      spring.handleReturnValue(replaced, type, view, request);
-      stream.subscribe(writer);
+      var writer = new StreamWriter(emitter, heartbeat, FilterExit.of(request));
+      spring.handleReturnValue(withBody(entity, emitter), type, view, request);
+      events.subscribe(writer); // at once, while the request's trace and thread-locals are set
+    }
+
+    private static boolean isHead(NativeWebRequest request) {
+      HttpServletRequest http = request.getNativeRequest(HttpServletRequest.class);
+      return http != null && HttpMethod.HEAD.matches(http.getMethod());
+    }
+
+    private static Object withBody(@Nullable ResponseEntity<?> entity, Object body) {
+      return entity == null
+          ? body
+          : ResponseEntity.status(entity.getStatusCode()).headers(entity.getHeaders()).body(body);
     }
 
     /// Whether Spring would send a publisher as Server-Sent Events.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,8 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 /// notices a closed connection only when a write fails.
 ///
 /// *Threading*: the stream's own virtual thread writes the events, and a second one the heartbeats.
-/// So a client that does not read blocks no shared thread. The emitter keeps the writes apart.
+/// So a client that does not read blocks no shared thread. The emitter keeps the writes apart. Nothing is
+/// written until the thread of the request has [left its filters][FilterExit].
 final class StreamWriter implements Flow.Subscriber<Object> {
   /// No empty line follows, because Spring's `WebClient` would take it for an event without data.
   private static final Set<DataWithMediaType> HEARTBEAT =
@@ -31,6 +33,7 @@ final class StreamWriter implements Flow.Subscriber<Object> {
 
   private final SseEmitter emitter;
   private final long heartbeatNanos;
+  private final CompletableFuture<?> filterExit;
   private final CountDownLatch ended = new CountDownLatch(1);
 
   /// Writes [#event]. As in Spring, serializers see the propagated thread-locals of the request.
@@ -41,8 +44,9 @@ final class StreamWriter implements Flow.Subscriber<Object> {
   private volatile long wroteAt = System.nanoTime();
 
   /// Called on the thread of the request, before Spring gets the emitter.
-  StreamWriter(SseEmitter emitter, Duration heartbeat) {
+  StreamWriter(SseEmitter emitter, Duration heartbeat, CompletableFuture<?> filterExit) {
     this.emitter = emitter;
+    this.filterExit = filterExit;
     this.heartbeatNanos = TimeUnit.NANOSECONDS.convert(heartbeat);
     Runnable write = () -> write(event);
     this.writeInContext =
@@ -113,6 +117,7 @@ final class StreamWriter implements Flow.Subscriber<Object> {
 
   private void write(Set<DataWithMediaType> parts) {
     try {
+      var _ = filterExit.join();
       emitter.send(parts);
       wroteAt = System.nanoTime();
     } catch (IOException | RuntimeException failure) {
@@ -125,18 +130,19 @@ final class StreamWriter implements Flow.Subscriber<Object> {
     if (ended.getCount() == 0) {
       return; // for example, a heartbeat has come just after the last event
     }
-    end();
-    try {
-      emitter.completeWithError(failure);
-    } catch (RuntimeException _) {
-      // the server has already ended the request
-    }
+    finish(() -> emitter.completeWithError(failure));
   }
 
   @Override
   public void onComplete() {
+    finish(emitter::complete);
+  }
+
+  /// Does not wait for the filters, because the thread of the request may be the caller. The last call
+  /// throws only if the server has already ended the request, so its exception is ignored.
+  private void finish(Runnable lastCall) {
     end();
-    emitter.complete();
+    var _ = filterExit.thenRun(lastCall);
   }
 
   private void end() {

@@ -27,6 +27,11 @@ public final class TalmaWebMvcAutoConfiguration {
   }
 
   @Bean
+  FilterExit.Registration talmaFilterExit() {
+    return new FilterExit.Registration();
+  }
+
+  @Bean
   EventStreams talmaEventStreams() {
     return new EventStreams();
   }

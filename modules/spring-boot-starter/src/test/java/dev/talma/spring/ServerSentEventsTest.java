@@ -14,7 +14,14 @@ import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
 import dev.talma.testkit.Await;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,6 +33,7 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -39,7 +47,10 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -47,6 +58,7 @@ import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
@@ -92,6 +104,11 @@ class ServerSentEventsTest {
         viewers.add(watch, new Price(1), new Price(2));
         viewers.complete();
       }
+      case Watch watch when name.equals("silent") -> viewers.add(watch);
+      case Watch watch when name.equals("empty") -> {
+        viewers.add(watch);
+        viewers.complete();
+      }
       case Watch watch -> viewers.add(watch, "first");
       case Show(Object event) -> viewers.send(event);
     }
@@ -132,6 +149,35 @@ class ServerSentEventsTest {
           .contentType(MediaType.TEXT_EVENT_STREAM)
           .body(produces(name, request));
     }
+
+    @GetMapping(path = "/future/{name}", produces = SSE)
+    CompletableFuture<Flow.Publisher<Object>> future(
+        @PathVariable("name") String name, HttpServletRequest request) {
+      return CompletableFuture.completedFuture(produces(name, request));
+    }
+
+    @Bean
+    FilterRegistrationBean<Filter> lateHeader() {
+      var registration = new FilterRegistrationBean<Filter>(ServerSentEventsTest::addLateHeader);
+      registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+      registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
+      return registration;
+    }
+  }
+
+  /// Adds a header on the way out of the dispatch that the parameter `late` names, but only when the
+  /// stream has written, or waits to write.
+  private static void addLateHeader(ServletRequest request, ServletResponse out, FilterChain chain)
+      throws IOException, ServletException {
+    boolean isLate =
+        request.getDispatcherType().name().equals(request.getParameter("late"))
+            && !out.isCommitted();
+    chain.doFilter(request, out);
+    if (isLate) {
+      var exit = FilterExit.of(new ServletWebRequest((HttpServletRequest) request));
+      Await.until("the first write", () -> out.isCommitted() || exit.getNumberOfDependents() > 0);
+      ((HttpServletResponse) out).setHeader("X-Frame-Options", "DENY");
+    }
   }
 
   @BeforeAll
@@ -169,6 +215,46 @@ class ServerSentEventsTest {
       assertTrue(isWatched(withHeartbeats, "quiet"));
     }
     Await.until("the subscription has ended", () -> !isWatched(withHeartbeats, "quiet"));
+  }
+
+  @ParameterizedTest
+  @Tag("ST-14")
+  @CsvSource({
+    "/produces/unseen, */*, 200, text/event-stream",
+    "/entity/unseen, */*, 202, text/event-stream",
+    "/future/unseen, */*, 200, text/event-stream",
+    "/negotiated/unseen, application/x-ndjson, 200, application/x-ndjson",
+    "/negotiated/unseen, application/json, 200, application/json"
+  })
+  void headRequestEndsWithoutASubscription(String path, String accept, int status, String type)
+      throws IOException {
+    try (Socket monitor = send(withHeartbeats, "HEAD " + path, "Accept: " + accept + "\r\n")) {
+      assertThat(new String(monitor.getInputStream().readAllBytes(), UTF_8))
+          .startsWith("HTTP/1.1 " + status)
+          .contains("Content-Type: " + type)
+          .endsWith("\r\n\r\n");
+    }
+    assertThat(withHeartbeats.getBean(ActorSystem.class).snapshot().children())
+        .noneMatch(it -> it.path().equals("/feed:unseen"));
+  }
+
+  @ParameterizedTest
+  @Tag("ST-19")
+  @CsvSource({
+    "GET /produces/plain?late=REQUEST, false, 200",
+    "GET /future/plain?late=ASYNC, false, 200",
+    "GET /produces/silent?late=REQUEST, true, 200",
+    "GET /produces/empty?late=REQUEST, false, 200",
+    "GET /produces/forbidden?late=REQUEST, false, 403",
+    "HEAD /produces/plain?late=REQUEST, false, 200"
+  })
+  void nothingIsWrittenWhileAFilterRuns(String request, boolean hasHeartbeats, int status)
+      throws IOException {
+    try (Socket tab = send(hasHeartbeats ? withHeartbeats : withoutHeartbeats, request, "")) {
+      assertThat(readUntil(tab, "\r\n\r\n"))
+          .startsWith("HTTP/1.1 " + status)
+          .contains("X-Frame-Options: DENY");
+    }
   }
 
   @Test
@@ -251,13 +337,21 @@ class ServerSentEventsTest {
     return application.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
   }
 
-  /// {@return a connection that has read the first event} With HTTP/1.0, the response has no chunks.
+  /// {@return a connection that has read the first event}
   private static Socket open(ConfigurableApplicationContext application, String path)
+      throws IOException {
+    Socket socket = send(application, "GET " + path, "");
+    assertThat(readUntil(socket, "first\n\n")).contains(SSE);
+    return socket;
+  }
+
+  /// With HTTP/1.0, the response has no chunks, and the connection ends with the response.
+  private static Socket send(
+      ConfigurableApplicationContext application, String request, String headers)
       throws IOException {
     var socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port(application));
     socket.setSoTimeout(30_000);
-    socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));
-    assertThat(readUntil(socket, "first\n\n")).contains(SSE);
+    socket.getOutputStream().write((request + " HTTP/1.0\r\n" + headers + "\r\n").getBytes(UTF_8));
     return socket;
   }
 

@@ -45,6 +45,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -137,8 +138,10 @@ class WebApplicationTest {
     }
 
     @GetMapping(path = "/devices/{name}/count", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    Flow.Publisher<Integer> count(@PathVariable String name) {
-      return devices.stream(name, Device.Watch::new);
+    ResponseEntity<Flow.Publisher<Integer>> count(@PathVariable String name) {
+      return ResponseEntity.ok()
+          .header("X-Accel-Buffering", "no")
+          .body(devices.stream(name, Device.Watch::new));
     }
 
     @GetMapping("/late")

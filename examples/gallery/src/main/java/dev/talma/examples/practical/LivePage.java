@@ -72,6 +72,7 @@ final class LivePage {
   private static void stream(HttpExchange exchange, ActorStream<Reading> readings)
       throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
+    exchange.getResponseHeaders().set("X-Accel-Buffering", "no"); // or nginx holds the events back
     exchange.sendResponseHeaders(200, 0);
     try (exchange) {
       var body = exchange.getResponseBody();
