@@ -206,8 +206,8 @@ final class ClassInitializer implements Runnable {
         if (!name.isEmpty()) {
           Class<?> _ = Class.forName(PACKAGE + name);
         }
-      } catch (ClassNotFoundException e) {
-        throw new AssertionError(e);
+      } catch (ClassNotFoundException _) {
+        // A tool such as shade's minimizeJar has removed a class that the program never uses.
       }
     }
     // load ActorResources, too: otherwise the JIT compiler does not inline the methods that return
