@@ -7,6 +7,7 @@ import dev.talma.spring.ActorRefs;
 import dev.talma.streams.ActorStream;
 import java.util.UUID;
 import java.util.concurrent.Flow;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -23,6 +24,10 @@ import org.springframework.web.server.ResponseStatusException;
 @RestController
 final class LotController {
   private static final int MAX_EUROS = 1_000_000;
+
+  /// Scripts such as Devanagari also need combining marks, and the zero-width joiner and non-joiner.
+  private static final Pattern NAME =
+      Pattern.compile("[\\p{L}\\p{M}\\p{Nd}\\x{200C}\\x{200D} .'’-]{1,30}");
 
   private final ActorRefs<Lot> lots;
 
@@ -55,9 +60,10 @@ final class LotController {
     if (!Lot.NAMES.contains(lot)) {
       throw new ResponseStatusException(HttpStatus.NOT_FOUND, "There is no such lot");
     }
-    if (user == null || !user.matches("[\\p{L}\\d -]{1,30}")) {
+    if (user == null || !NAME.matcher(user).matches()) {
       throw new ResponseStatusException(
-          HttpStatus.BAD_REQUEST, "A name has 1 to 30 letters, digits, spaces or dashes");
+          HttpStatus.BAD_REQUEST,
+          "A name has 1 to 30 letters, digits, spaces, dots, apostrophes or dashes");
     }
   }
 }
