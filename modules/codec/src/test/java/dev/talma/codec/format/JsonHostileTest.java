@@ -30,6 +30,8 @@ class JsonHostileTest {
 
   record Forest(Tree<Pair<String, Integer>> tree) {}
 
+  record Comment(List<Comment> replies) {}
+
   private String refusal(Class<?> state, String text) {
     JsonTranslator translator = actors.translator(state, Counter.class);
     return assertThrows(UnreadableStateException.class, () -> translator.readState(text))
@@ -72,6 +74,21 @@ class JsonHostileTest {
     assertTrue(refusal(Holder.class, "{\"ref\":\"x\"}").contains("which names no actor"));
     assertTrue(
         refusal(Holder.class, "{\"ref\":\"unknown:x\"}").contains("which cannot be resolved"));
+  }
+
+  @Test
+  void eachRecordAndEachListCountsAsALevel() {
+    JsonTranslator translator = actors.translator(Comment.class, Counter.class);
+    Comment thread = new Comment(List.of());
+    for (int i = 1; i < 32; i++) {
+      thread = new Comment(List.of(thread));
+    }
+    assertEquals(thread, translator.readState(translator.writeState(thread)));
+
+    Comment longer = new Comment(List.of(thread));
+    String message =
+        assertThrows(RuntimeException.class, () -> translator.writeState(longer)).getMessage();
+    assertTrue(message.contains("nested more than 64 deep"), message);
   }
 
   @Test
