@@ -85,7 +85,7 @@
     <!-- JaCoCo puts its agent here; without JaCoCo it has to be empty, not undefined. -->
     <argLine/>
 
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <logback.version>1.6.6</logback.version>
     <junit.version>6.1.3</junit.version>
@@ -95,20 +95,20 @@
     <jmh.version>1.37</jmh.version>
     <pekko.version>1.7.0</pekko.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
-    <jackson.version>3.3.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jackson2.version>2.22.3</jackson2.version>
     <kotlin.version>2.4.21</kotlin.version>
     <microraft.version>0.9</microraft.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <scalecube.version>2.7.10</scalecube.version>
     <shade.version>3.6.2</shade.version>
-    <reactor.version>3.9.0</reactor.version>
+    <reactor.version>3.9.1</reactor.version>
     <micrometer.version>1.18.0</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-framework.version>7.1.0</spring-framework.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
     <picocli.version>4.7.7</picocli.version>
     <selenium.version>4.35.0</selenium.version>
     <!-- The JavaScript libraries of the observer's page. -->
