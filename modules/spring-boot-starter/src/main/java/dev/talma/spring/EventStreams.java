@@ -39,6 +39,14 @@ final class EventStreams
     }
   }
 
+  /// If a future gives a stream, the request becomes asynchronous a second time, and Spring never calls
+  /// [#afterCompletion] for the future.
+  @Override
+  public <T> void postProcess(
+      NativeWebRequest request, DeferredResult<T> result, @Nullable Object value) {
+    open.remove(result);
+  }
+
   @Override
   public <T> void afterCompletion(NativeWebRequest request, DeferredResult<T> result) {
     open.remove(result);
@@ -49,10 +57,14 @@ final class EventStreams
   /// request is an event stream.
   private static void endStream(DeferredResult<?> result, NativeWebRequest request) {
     HttpServletResponse response = request.getNativeResponse(HttpServletResponse.class);
-    // the response has no type before the first event
-    if (isEventStream(response == null ? null : response.getContentType())
-        || isEventStream(request.getHeader(HttpHeaders.ACCEPT))) {
-      boolean _ = result.setResult(null);
+    try {
+      // the response has no type before the first event
+      if (isEventStream(response == null ? null : response.getContentType())
+          || isEventStream(request.getHeader(HttpHeaders.ACCEPT))) {
+        boolean _ = result.setResult(null);
+      }
+    } catch (IllegalStateException _) {
+      // the server has just ended this request, and the other streams must still end
     }
   }
 

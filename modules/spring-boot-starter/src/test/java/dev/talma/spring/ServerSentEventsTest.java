@@ -302,6 +302,18 @@ class ServerSentEventsTest {
   }
 
   @Test
+  void shutdownEndsOpenStreamsAfterAFutureHasGivenAStream() throws Exception {
+    assertEquals(200, get("/future/plain", SSE).statusCode());
+    var streams = withoutHeartbeats.getBean(EventStreams.class);
+    try (Socket tab = open(withoutHeartbeats, "/future/lasting")) {
+      streams.stop();
+      assertEquals(-1, tab.getInputStream().read());
+    } finally {
+      streams.start();
+    }
+  }
+
+  @Test
   void errorBeforeFirstEventKeepsItsStatus() throws Exception {
     assertEquals(403, get("/produces/forbidden", "*/*").statusCode());
   }
