@@ -45,7 +45,8 @@ public final class SystemSettings {
   }
 
   /// {@return how long a closing system waits for its actors before it kills the remaining actors;
-  /// 10 s by default}
+  /// 10 s by default} With the default, a shutdown that has killed an actor at its stop timeout can
+  /// take one more second, in which the actors that still await their turn stop together.
   public Duration shutdownTimeout() {
     return values.shutdownTimeout;
   }

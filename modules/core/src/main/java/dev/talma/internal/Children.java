@@ -34,6 +34,9 @@ public final class Children {
   @GuardedBy("this")
   private boolean closed;
 
+  /// See [PoolWorkers].
+  volatile boolean arePoolWorkers;
+
   /// The children without a name, by their steps; null until the first search for such a child.
   @GuardedBy("this")
   private @Nullable Map<String, ActorCell<?>> unnamed;

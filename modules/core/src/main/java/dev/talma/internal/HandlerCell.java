@@ -405,6 +405,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
     } else {
       Objects.requireNonNull(handler).handle(message(envelope), context);
     }
+    CaughtCrashes.requireNoRestart(this);
   }
 
   private void handleInSpan(Envelope envelope, Instruments instruments) throws Exception {

@@ -55,6 +55,18 @@ final class JavadocSnippets {
     }; // code after the loop is the clean-up
   }
 
+  static void handle(Greeting greeting) {}
+
+  static void resuming(Mailbox<Greeting> mailbox, Context<Greeting> ctx) {
+    for (var msg : mailbox) {
+      try {
+        handle(msg);
+      } catch (Exception e) {
+        ctx.resume(e);
+      }
+    }
+  }
+
   static Actor<Greeting> greeter() {
     return Actor.handler(() -> (message, ctx) -> IO.println("Hello, " + message.name()));
   }

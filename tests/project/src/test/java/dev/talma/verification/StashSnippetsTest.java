@@ -2,16 +2,19 @@ package dev.talma.verification;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Request;
+import dev.talma.RequestFailedException;
 import dev.talma.Stash;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,10 +42,12 @@ class StashSnippetsTest {
             early.unstashAll(); // they come next, in their order
           }
           case Get get -> {
-            if (table.isEmpty()) {
-              early.stash();
-            } else {
+            if (table.isPresent()) {
               ctx.reply(get, table.get().row(get.key()));
+            } else if (early.isFull()) { // stash() would crash the actor
+              ctx.fail(get, new IllegalStateException("The table is still loading"));
+            } else {
+              early.stash();
             }
           }
         }
@@ -68,6 +73,17 @@ class StashSnippetsTest {
 
     store.send(new Loaded(this::row));
     assertEquals("row of tea", answer.join());
+  }
+
+  @Test
+  void fullStashFailsFurtherRequestsAndKeepsTheEarlyOnes() {
+    ActorRef<Store> store = system.spawn("store", store());
+    var early = Stream.generate(() -> store.askAsync(new Get("tea"))).limit(1_000).toList();
+
+    assertThrows(RequestFailedException.class, () -> store.ask(new Get("one too many")));
+
+    store.send(new Loaded(this::row));
+    early.forEach(answer -> assertEquals("row of tea", answer.join()));
   }
 
   @Test

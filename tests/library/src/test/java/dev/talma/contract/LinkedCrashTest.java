@@ -1,0 +1,103 @@
+package dev.talma.contract;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.Restart;
+import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Gate;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Tests the crash of a linked actor beside the supervision of the other actor.
+@BothStyles
+class LinkedCrashTest extends StyledContract {
+
+  /// Lets `linked` crash while `actor` handles a message, and then lets `actor` crash at that message.
+  private void crashBoth(ActorRef<Cue> actor, ActorRef<Cue> linked) {
+    Gate gate = system.gate("before the crash");
+    actor.send(
+        Cue.act(
+            _ -> {
+              gate.pass();
+              throw new IllegalStateException("on purpose");
+            }));
+    gate.awaitArrival();
+    linked.send(Cue.crash("linked"));
+    awaitEnd(linked);
+    gate.open();
+  }
+
+  private ActorRef<Cue> startRestarting() {
+    return start("actor", puppet("actor").supervised(Restart.always()));
+  }
+
+  @Test
+  @Tag("W-7")
+  void restartDropsTheExitSignalOfAChildOfTheCrashedRun() {
+    ActorRef<Cue> actor = startRestarting();
+    crashBoth(actor, in(actor, ctx -> ctx.spawnLinked(puppet("child"))));
+    settled(actor);
+    assertEquals(1, system.counters().restarts());
+  }
+
+  @Test
+  @Tag("W-7")
+  void nextRunDoesNotTrapTheExitOfAFormerChild() {
+    Actor<Cue> trapping =
+        (mailbox, ctx) -> {
+          ctx.trapExits(_ -> Cue.note("exit"));
+          puppet("actor").run(mailbox, ctx);
+        };
+    ActorRef<Cue> actor = start("actor", trapping.supervised(Restart.always()));
+    crashBoth(actor, in(actor, ctx -> ctx.spawnLinked(puppet("child"))));
+    settled(actor);
+    assertEquals(List.of(), journal.of("actor: exit"));
+  }
+
+  @Test
+  @Tag("W-6")
+  void restartKeepsTheExitSignalOfAnActorThatIsNoChild() {
+    ActorRef<Cue> other = start("other");
+    ActorRef<Cue> actor = startRestarting();
+    tell(actor, ctx -> ctx.link(other));
+    crashBoth(actor, other);
+    awaitEnd(actor);
+    assertEquals(other.exitReason(), actor.exitReason());
+  }
+
+  @Test
+  @Tag("W-2")
+  void supervisedActorLogsThatTheCrashOfItsCurrentChildEndsIt() {
+    ActorRef<Cue> actor = startRestarting();
+    actor.send(Cue.crash("the first run"));
+    try (var log = new LoggedErrors(Level.WARN)) {
+      in(actor, ctx -> ctx.spawnLinked("child", puppet("child"))).send(Cue.crash("child"));
+      awaitEnd(actor);
+      assertEquals(
+          List.of(
+              "WARN contract:/actor ends, because the linked actor contract:/actor/child has"
+                  + " crashed. Supervision does not apply to links. For a task that may fail, use"
+                  + " Task.asyncNolink"),
+          log.all("linked"));
+    }
+  }
+
+  @Test
+  @Tag("W-2")
+  void linkEndsAnActorSilentlyWithoutSupervisionOrWithoutACrash() {
+    ActorRef<Cue> plain = start("plain");
+    ActorRef<Cue> supervised = startRestarting();
+    try (var log = new LoggedErrors(Level.WARN)) {
+      in(plain, ctx -> ctx.spawnLinked(puppet("child"))).send(Cue.crash("child"));
+      in(supervised, ctx -> ctx.spawnLinked(puppet("child"))).stop();
+      system.awaitStopped(plain, supervised);
+      assertFalse(log.messages().isEmpty());
+      assertEquals(List.of(), log.all("linked"));
+    }
+  }
+}
