@@ -20,12 +20,18 @@ import java.util.Objects;
 /// DynamicSupervisor.terminateChild(sessions, session);
 /// }
 ///
+/// Make children that come and go [RestartType#TEMPORARY], or [RestartType#TRANSIENT] with a higher
+/// [intensity][DynamicSupervisorSpec#withIntensity]. By default, a child is [RestartType#PERMANENT],
+/// and its normal end counts as a restart. Two idle sessions would then end all sessions.
+///
 /// Differences from a [Supervisor]:
 ///
 /// - If a child crashes, only this child is restarted.
 /// - Several children may have the same id. The actor of the first such child has the id as its
 ///   name. The actors of the other children get generated names.
 /// - If a child has ended and is not restarted, the supervisor forgets the child.
+/// - If a restart fails in `init` because a sibling holds the child's key in a registry, the repeats
+///   do not count for the limit. After as many attempts as the limit allows, the child is dropped.
 /// - When the supervisor ends, all children stop at the same time, each as its [Shutdown] says.
 ///
 /// *Threading*: any thread may call these methods. The supervisor handles one call at a time, and

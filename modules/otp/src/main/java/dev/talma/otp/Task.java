@@ -53,7 +53,8 @@ public final class Task<R> {
   // --- starting
 
   /// Starts a task. If the owner is the context of an actor and the task crashes, that actor ends,
-  /// too, unless it traps exits. A cancelled task does not end its owner.
+  /// too, unless it traps exits. A cancelled task does not end its owner. So inside an actor, use
+  /// [#asyncNolink] for work that may fail.
   ///
   /// @param owner the owner: a context, a scope or a system
   /// @param work the work; it may block. If it returns null, the task fails
