@@ -3,6 +3,8 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Selection;
 import dev.talma.Stash;
+import dev.talma.routing.Router;
+import dev.talma.routing.Routing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +59,12 @@ sealed interface Ferry {
   record Captain(String name) implements Ferry {}
 }
 
+<M> Actor<M> exporters(Actor<M> worker) {
+  Duration backlog = Duration.ofMinutes(10); // for all jobs of one worker
+  return Router.pool(4, worker.stopTimeout(backlog), Routing.leastLoaded())
+      .stopTimeout(backlog.multipliedBy(4));
+}
+
 Actor<Ferry> ferry() {
   return (mailbox, _) -> {
     Optional<String> captain =
@@ -82,6 +90,8 @@ Actor<Ferry> loading() {
         case Ferry.Car(String plate) -> {
           if (open) {
             IO.println("Loaded " + plate);
+          } else if (early.isFull()) {
+            IO.println("No room for " + plate); // for a request, call ctx.fail
           } else {
             early.stash(); // keeps the current message
           }

@@ -133,11 +133,18 @@ void supervisors(ActorSystem system) {
               .withChild(sales));
   IO.println(Supervisor.child(system, shop, visits).ask(new Count.Add(1)));
 
-  var sessions =
-      DynamicSupervisor.start(system, "sessions", DynamicSupervisor.spec().withMaxChildren(10_000));
-  ActorRef<Count> session =
-      DynamicSupervisor.startChild(sessions, ChildSpec.server("session", Counter::new));
-  DynamicSupervisor.terminateChild(sessions, session);
+  var sessions = startSessions(system);
+  DynamicSupervisor.terminateChild(sessions, logIn(sessions));
+}
+
+ActorRef<DynamicSupervisor.Message> startSessions(ActorSystem system) {
+  return DynamicSupervisor.start(
+      system, "sessions", DynamicSupervisor.spec().withMaxChildren(10_000));
+}
+
+ActorRef<Count> logIn(ActorRef<DynamicSupervisor.Message> sessions) {
+  return DynamicSupervisor.startChild(
+      sessions, ChildSpec.server("session", Counter::new).withRestart(RestartType.TEMPORARY));
 }
 
 void registries(ActorSystem system) {
@@ -160,8 +167,8 @@ int priceOf(String item) {
 
 void tasks(ActorSystem system) {
   try (ActorScope scope = system.scope()) {
-    Task<Integer> book = Task.async(scope, () -> priceOf("book")); // priceOf is your slow call
-    Task<Integer> lamp = Task.async(scope, () -> priceOf("lamp"));
+    Task<Integer> book = Task.asyncNolink(scope, () -> priceOf("book")); // your slow call
+    Task<Integer> lamp = Task.asyncNolink(scope, () -> priceOf("lamp"));
     IO.println(Task.awaitMany(List.of(book, lamp), Duration.ofSeconds(5))); // a List<Integer>
   } // here all tasks of the scope have ended
 

@@ -21,6 +21,20 @@ Actor<Add> adder() {
       });
 }
 
+Actor<Add> loopingAdder() {
+  return (mailbox, ctx) -> {
+    int sum = 0;
+    for (Add add : mailbox) {
+      try {
+        sum += Integer.parseInt(add.number());
+        ctx.reply(add, sum);
+      } catch (Exception e) {
+        ctx.resume(e); // the last statement for this message
+      }
+    }
+  };
+}
+
 record Ended(ExitReason reason) {}
 
 Actor<Ended> watcher(ActorRef<Add> adder) {

@@ -18,16 +18,20 @@ sealed interface Post {
       int likes = ctx.saved(Integer.class).orElse(0);
       var display = ctx.spawn("display", display(screen).supervised(Restart.always()));
       for (Post message : mailbox) {
-        switch (message) {
-          case Like _ -> {
-            likes++;
-            ctx.save(likes);
-            if (!ctx.timers().isActive("refresh")) {
-              ctx.timers().start("refresh", new Refresh(), Duration.ofSeconds(1));
+        try {
+          switch (message) {
+            case Like _ -> {
+              likes++;
+              ctx.save(likes);
+              if (!ctx.timers().isActive("refresh")) {
+                ctx.timers().start("refresh", new Refresh(), Duration.ofSeconds(1));
+              }
             }
+            case Count count -> ctx.reply(count, likes);
+            case Refresh _ -> display.send(likes);
           }
-          case Count count -> ctx.reply(count, likes);
-          case Refresh _ -> display.send(likes);
+        } catch (Exception e) {
+          ctx.resume(e); // a bad message must not cost the likes
         }
       }
     };

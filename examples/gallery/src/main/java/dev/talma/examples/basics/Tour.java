@@ -23,11 +23,15 @@ final class Tour {
     return (mailbox, ctx) -> {
       int count = ctx.saved(Integer.class).orElse(0);
       for (var msg : mailbox) {
-        switch (msg) {
-          case Counter.Increment(int amount) -> count += amount;
-          case Counter.Get get -> ctx.reply(get, count);
+        try {
+          switch (msg) {
+            case Counter.Increment(int amount) -> count = Math.addExact(count, amount);
+            case Counter.Get get -> ctx.reply(get, count);
+          }
+          ctx.save(count);
+        } catch (Exception e) {
+          ctx.resume(e); // drops the bad message, and keeps the count
         }
-        ctx.save(count);
       }
     };
   }

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 
 /// The actors that users copy.
 enum ActorProgram {
+  README_LOOP,
+  DURABLE_README_LOOP,
+  DYNAMIC_SUPERVISOR,
+  POOL,
   TUTORIAL,
   TELLER,
   SUPERVISED_SERVER,
@@ -35,14 +39,24 @@ enum ActorProgram {
 
   static final String GALLERY = "dev.talma.examples.practical.";
 
-  /// The server has neither a dependency nor a named actor.
+  /// An outage needs a dependency, and a move needs a named actor. A caller can only leave in the
+  /// middle of a request if the test can hold the actor up.
   boolean meets(ActorDay.Trouble trouble) {
-    return this != SUPERVISED_SERVER
-        || (trouble != ActorDay.Trouble.OUTAGE && trouble != ActorDay.Trouble.JOIN_AND_LEAVE);
+    boolean isSpawned = this == SUPERVISED_SERVER || this == DYNAMIC_SUPERVISOR || this == POOL;
+    return switch (trouble) {
+      case OUTAGE -> !isSpawned && this != README_LOOP;
+      case JOIN_AND_LEAVE -> !isSpawned;
+      case CALLERS_LEAVE -> this != README_LOOP && this != POOL;
+      default -> true;
+    };
   }
 
   TaughtActor open(ActorDay.Trouble trouble) {
     return switch (this) {
+      case README_LOOP -> new TaughtCounter(/* isDurable= */ false);
+      case DURABLE_README_LOOP -> new TaughtCounter(/* isDurable= */ true);
+      case DYNAMIC_SUPERVISOR -> new TaughtSessions();
+      case POOL -> new TaughtPool();
       case TUTORIAL -> new Stock(trouble == ActorDay.Trouble.BAD_REQUESTS);
       case TELLER -> new Teller();
       case SUPERVISED_SERVER -> new Server();
