@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the extra second of a shutdown. It exists only with the default timeout of 10 s, on real time,
 /// so all systems close at the same time.
-@Tag("gate")
+@Tag("long")
 class LastCallTest {
   private static final Duration AGES = Duration.ofDays(1);
 
