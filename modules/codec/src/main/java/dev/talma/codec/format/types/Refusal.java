@@ -2,8 +2,12 @@ package dev.talma.codec.format.types;
 
 import dev.talma.ReplyTo;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 
 /// Creates the exceptions for types that can neither be sent nor stored. Each message says where
 /// the type was found, and what to do.
@@ -62,8 +66,8 @@ public final class Refusal {
     }
     if (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
       return is
-          + ", and collections arrive as ones of the JDK that cannot be changed. Declare it as List,"
-          + " Set or Map, or one of their sequenced or sorted kinds";
+          + ", and collections arrive without their own class. Declare it as "
+          + interfaceFor(type);
     }
     if (type.getName().equals("java.util.Date")
         || java.util.Calendar.class.isAssignableFrom(type)) {
@@ -91,6 +95,25 @@ public final class Refusal {
         + (lacksGetters ? "" : OR_JACKSON);
   }
 
+  /// {@return the supported interface that is closest to a class of collections, in words}
+  private static String interfaceFor(Class<?> type) {
+    if (EnumSet.class.isAssignableFrom(type)) {
+      return "SortedSet, and use a TreeSet, which has the same order";
+    }
+    if (EnumMap.class.isAssignableFrom(type)) {
+      return "SortedMap, and use a TreeMap, which has the same order";
+    }
+    if (Map.class.isAssignableFrom(type)) {
+      return "Map, SequencedMap or SortedMap";
+    }
+    if (Set.class.isAssignableFrom(type)) {
+      return "Set, SequencedSet or SortedSet";
+    }
+    return Queue.class.isAssignableFrom(type)
+        ? "List, which also has addFirst, addLast, removeFirst and removeLast"
+        : "List";
+  }
+
   /// {@return further sentences for a value that Jackson has failed to write}
   static String insteadOfJackson(Class<?> type) {
     return ". That converter is Jackson. " + converterOfSupertype(type).orElse(REGISTER);
@@ -107,6 +130,9 @@ public final class Refusal {
 
   /// Creates the exception for a class that a sealed type permits, but that is no record or enum.
   static IllegalArgumentException member(Class<?> type, String union) {
+    if (EnumSet.class.isAssignableFrom(type)) { // a sealed class, but not one of the program
+      return of(EnumSet.class, "a value");
+    }
     return new IllegalArgumentException(
         type.getName()
             + " is a part of "
@@ -124,12 +150,24 @@ public final class Refusal {
               + ", whose type argument the JVM does not keep. Make it a data class",
           where);
     }
+    if (type == EnumSet.class) {
+      return of(type, where);
+    }
+    int parameters = type.getTypeParameters().length;
+    if (where.startsWith("the state")) {
+      return of(
+          "names %1$s without type arguments, so the type of its elements is not known. In place of withState, write withGenericState(%1$s.class%2$s) with the classes of its type arguments, or wrap the state in a record"
+              .formatted(
+                  type.getSimpleName(),
+                  ", String.class" + ", Integer.class".repeat(Math.max(0, parameters - 1))),
+          where);
+    }
     return of(
         "names "
             + type.getSimpleName()
             + " without type arguments, so the type of its elements is not known. Name it, as in "
             + type.getSimpleName()
-            + (type.getTypeParameters().length > 1 ? "<String, Integer>" : "<String>"),
+            + (parameters > 1 ? "<String, Integer>" : "<String>"),
         where);
   }
 }

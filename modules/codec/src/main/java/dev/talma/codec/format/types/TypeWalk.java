@@ -20,6 +20,7 @@ import java.lang.reflect.TypeVariable;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -222,6 +223,9 @@ public final class TypeWalk {
     }
     if (raw == ActorRef.class) {
       return ref(arguments.getFirst(), where);
+    }
+    if (raw == EnumSet.class && Jackson.chosen == null) {
+      throw Refusal.of(raw, where);
     }
     return isOurs(raw) ? ofOurs(type, raw) : foreign(type, where);
   }
