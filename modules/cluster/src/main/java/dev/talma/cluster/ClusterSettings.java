@@ -146,7 +146,9 @@ public final class ClusterSettings {
     return with(copy -> copy.node = value);
   }
 
-  /// {@return these settings with another name of the cluster}
+  /// {@return these settings with another name of the cluster} Give each application and each
+  /// environment a name of its own: clusters with seeds that have the same name merge when they
+  /// meet. To rename a running cluster, stop all its nodes first.
   ///
   /// @param value any text
   public ClusterSettings withClusterName(String value) {

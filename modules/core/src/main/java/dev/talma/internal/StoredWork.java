@@ -236,6 +236,8 @@ public final class StoredWork {
     if (message instanceof WakeUp(boolean isDue)) {
       if (isDue) {
         woken(cell);
+      } else if (DurableGate.of(cell) == null) {
+        cell.resources().wakeUps++;
       }
       return true;
     }

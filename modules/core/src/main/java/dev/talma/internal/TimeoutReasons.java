@@ -4,6 +4,7 @@ import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
 import dev.talma.internal.support.Texts;
 import dev.talma.remote.AskFailure;
+import dev.talma.remote.Extension;
 import java.time.Duration;
 
 /// Makes the exception of an ask that has timed out, with all reasons that this node knows.
@@ -27,6 +28,9 @@ final class TimeoutReasons {
     Duration timeout = Duration.ofNanos(ask.timeoutNanos);
     boolean isOverload = QueueWatch.explains(ask);
     String reasons = ofTarget(ask, isOverload);
+    if (ask.asked instanceof RemoteRef<?> remote && remote.id() != null) {
+      reasons += ask.system.extension().flatMap(Extension::outage).map(". "::concat).orElse("");
+    }
     if (caller != null) {
       reasons += ". The ask has inherited the deadline of %s. %s".formatted(caller, OPTION);
     }

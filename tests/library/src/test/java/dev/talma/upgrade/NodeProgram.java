@@ -86,6 +86,7 @@ final class NodeProgram {
       case "code" ->
           Path.of(Cluster.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       case "members" -> members();
+      case "running" -> node.runningNames(type(words[1]), "", 1000);
       case "owner" -> node.owner(type(words[1]), words[2]).map(Member::name).orElseThrow();
       case "deposit" -> wallet(words[1]).askOnce(words[2], new Wallet.Deposit(words[2], 1));
       case "transfer" -> wallet(words[1]).ask(new Wallet.Transfer(words[2], 1, wallet(words[3])));

@@ -64,6 +64,8 @@ class ReleasedNodeTest {
     staying = start(to, released);
     nodes.forEach(node -> node.await("members", List.of("new", "old")));
     checkHandoffAtJoin();
+    NodeProcess upgraded = to.equals("new") ? staying : leaving;
+    assertContains("The member old runs an older release", upgraded.ask("running wallet"));
     for (NodeProcess caller : nodes) {
       NodeProcess owner = caller == leaving ? staying : leaving;
       checkAsks(caller, owner);
@@ -83,6 +85,10 @@ class ReleasedNodeTest {
     leaving.change("leave");
     staying.await("members", List.of(to));
     afterLeave.forEach(Runnable::run);
+    if (upgraded == staying) {
+      staying.expect("deposit listed first", 1);
+      assertContains("listed", staying.ask("running wallet"));
+    }
     checkAttempts();
   }
 

@@ -1,6 +1,7 @@
 package dev.talma.internal.named;
 
 import dev.talma.ActorType;
+import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.ActorCell;
 import dev.talma.internal.LocalSystem;
@@ -25,6 +26,9 @@ final class AlwaysRunning {
 
   /// How many looks were requested, and are not finished.
   private final AtomicInteger requests = new AtomicInteger();
+
+  /// Whether the last look could not reach the node of an actor. Only the first such look is logged.
+  private volatile boolean wasUnreachable;
 
   AlwaysRunning(LocalSystem system, ActorType<?> type) {
     this.system = system;
@@ -89,6 +93,7 @@ final class AlwaysRunning {
   }
 
   private void look() {
+    boolean isUnreachable = false;
     for (String name : type.alwaysRunning()) {
       try {
         var actor = new ActorId(type.name(), name);
@@ -96,10 +101,20 @@ final class AlwaysRunning {
           system.typedActors().wake(actor, false);
         }
       } catch (RuntimeException notStarted) {
-        if (system.root().isAlive()) {
+        if (!system.root().isAlive()) {
+          continue;
+        }
+        // In a cluster, wake() only sends a message, and the owner node logs a failing factory.
+        if (system.extension().isEmpty() || !(notStarted instanceof TalmaException)) {
           RuntimeLog.notKeptRunning(type, name, notStarted);
+        } else {
+          if (!isUnreachable && !wasUnreachable) {
+            RuntimeLog.waitsForCluster(type, name, notStarted);
+          }
+          isUnreachable = true;
         }
       }
     }
+    wasUnreachable = isUnreachable;
   }
 }

@@ -22,7 +22,7 @@ public final class UnsavedStates {
   /// Called when an actor leaves without a state. An actor that has crashed has lost its state for
   /// another reason.
   public void leaves(ActorRuntime<?> cell) {
-    if (cell.hasServed() && !cell.hasCrashed()) {
+    if (cell.hasServedProgram() && !cell.hasCrashed()) {
       typeOf(cell)
           .filter(UnsavedStates::mayHaveState)
           .filter(type -> unsaved.add(type.name()))

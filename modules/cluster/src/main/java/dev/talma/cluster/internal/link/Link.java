@@ -84,6 +84,11 @@ public final class Link {
     return codec.problem(Detour.Fetch.class).isEmpty();
   }
 
+  /// Returns whether the other node can read a [NameQuery]. A node of release 8 cannot.
+  public boolean knowsNameQueries() {
+    return codec.problem(NameQuery.Request.class).isEmpty();
+  }
+
   public References references() {
     return references;
   }

@@ -77,6 +77,13 @@ public final class NodeLog {
     LOG.error("{} could not be started, so its messages are dropped", target, cause);
   }
 
+  /// The caller logs this once for each node.
+  public static void notStartedInShutdown(Target.Named target) {
+    LOG.warn(
+        "This node is shutting down, so it starts no more named actors, such as {}. The messages and states that wait for them here are dropped. This is logged once",
+        PlainText.of(target.path()));
+  }
+
   public static void unknownType(Target.Named target) {
     warn(
         Topic.UNKNOWN_TYPES,

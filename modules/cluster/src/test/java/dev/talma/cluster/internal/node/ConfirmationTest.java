@@ -1,0 +1,80 @@
+package dev.talma.cluster.internal.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.cluster.Address;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.AgreedMember;
+import dev.talma.cluster.internal.agreement.Allocation;
+import dev.talma.cluster.internal.agreement.Move;
+import dev.talma.cluster.internal.agreement.Origin;
+import dev.talma.cluster.internal.agreement.Rules;
+import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.link.FakeSession;
+import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.Note;
+import dev.talma.cluster.internal.link.Wire;
+import dev.talma.cluster.internal.placement.PlacementMessage;
+import dev.talma.codec.format.types.Input;
+import dev.talma.testkit.Await;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Tests when a starting node confirms a move. The test holds the lease of the node back.
+class ConfirmationTest {
+  private final OneNode node = new OneNode();
+  private final FakeSession session = new FakeSession(OneNode.peer());
+  private final Link link = node.connect(session, String.class);
+
+  @BeforeEach
+  void receiveActorsWithoutLease() {
+    node.lease(false);
+    List<NodeId> ids = List.of(OneNode.SELF, OneNode.peer());
+    List<AgreedMember> members =
+        ids.stream()
+            .map(id -> new AgreedMember(id, new Address("x", 1), 1, Set.of(), 1, false))
+            .toList();
+    var move = new Move(OneNode.SELF, Optional.of(OneNode.peer()), 2);
+    var types = Map.of("room", new Allocation("", ids, Map.of(0, move)));
+    var origin = new Origin(1, OneNode.peer());
+    node.mover().follow(new View(origin, 2, List.of(), members, Rules.SHARDS, types, Map.of(), 0));
+    node.mover().received(link, new PlacementMessage.Sent(2, 1, Set.of()));
+    Await.until("the node has decided", () -> node.leaseChecks() >= 3 || confirmations() > 0);
+    assertEquals(0, confirmations());
+  }
+
+  @AfterEach
+  void close() {
+    node.mover().close("the test is over");
+    node.close();
+  }
+
+  private long confirmations() {
+    return session.taken().stream()
+        .filter(
+            frame ->
+                Wire.read(link, Input.of(frame.bytes()))
+                    instanceof Wire.Arrival.OfNote(Note.Placement(PlacementMessage.Received _)))
+        .count();
+  }
+
+  @Test
+  @Tag("C-38")
+  void nodeConfirmsWhenItsLeaseBegins() {
+    node.lease(true);
+    Await.until("the node confirms", () -> confirmations() == 1);
+  }
+
+  @Test
+  @Tag("C-38")
+  void nodeThatShutsDownConfirmsWithoutLease() {
+    node.mover().leave("the node is shutting down");
+    Await.until("the node confirms", () -> confirmations() == 1);
+  }
+}

@@ -1,0 +1,84 @@
+package dev.talma.cluster.internal.placement;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.cluster.Address;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.AgreedMember;
+import dev.talma.cluster.internal.agreement.Allocation;
+import dev.talma.cluster.internal.agreement.Move;
+import dev.talma.cluster.internal.agreement.Origin;
+import dev.talma.cluster.internal.agreement.Rules;
+import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.agreement.Views;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Tests for which clients a move waits.
+class UnconnectedClientTest {
+  private final NodeId self = Views.id("self");
+  private final NodeId peer = Views.id("peer");
+  private final NodeId client = Views.id("client");
+  private final Origin origin = new Origin(1, self);
+  private final Step step = new Step(peer, 3);
+  private final List<Action> send = List.of(new Action.Send(step, 1));
+  private final Placement placement = new Placement(self, 1);
+
+  @BeforeEach
+  void form() {
+    List<Action> _ = placement.follow(view(2, Map.of()));
+  }
+
+  private View view(long number, Map<Integer, Move> moves) {
+    var members = List.of(member(self, 1), member(peer, 1), member(client, 0));
+    var types = Map.of("room", new Allocation("", List.of(self, peer), moves));
+    return new View(origin, number, List.of(), members, Rules.SHARDS, types, Map.of(), 0);
+  }
+
+  private static AgreedMember member(NodeId id, int weight) {
+    return new AgreedMember(id, new Address("x", 1), weight, Set.of(), 1, false);
+  }
+
+  /// {@return what the node does when only the client may still be unaware of a move}
+  private List<Action> move() {
+    List<Action> _ = placement.follow(view(3, Map.of(0, new Move(peer, Optional.of(self), 3))));
+    List<Action> _ = placement.received(peer, new PlacementMessage.Follows(origin, 3));
+    return placement.ready(step);
+  }
+
+  @Test
+  @Tag("C-59")
+  void waitingMoveContinuesWithoutClientThatHasNeverConnected() {
+    assertEquals(List.of(), move());
+    assertEquals(send, placement.neverConnected(client));
+  }
+
+  @Test
+  @Tag("C-59")
+  void laterMoveDoesNotWaitForSuchClient() {
+    assertEquals(List.of(), placement.neverConnected(client));
+    assertEquals(send, move());
+  }
+
+  @Test
+  @Tag("C-59")
+  void moveWaitsForClientThatHasConnectedLate() {
+    assertEquals(List.of(), placement.neverConnected(client));
+    placement.connected(client);
+    assertEquals(List.of(), move());
+    assertEquals(send, placement.received(client, new PlacementMessage.Follows(origin, 3)));
+  }
+
+  @Test
+  @Tag("C-59")
+  void moveWaitsForClientThatHasLostItsLink() {
+    List<Action> _ = placement.received(client, new PlacementMessage.Follows(origin, 2));
+    assertEquals(List.of(), move());
+    assertEquals(List.of(), placement.neverConnected(client));
+  }
+}
