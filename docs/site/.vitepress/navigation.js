@@ -46,6 +46,7 @@ const PARTS = {
     'An actor with a workflow': 'docs/guides/actor-and-workflow.md',
     'Find workflows': 'docs/guides/find-workflows.md',
     'Workflow recipes': 'docs/guides/workflow-recipes.md',
+    'Cluster recipes': 'docs/guides/cluster-recipes.md',
     'Personal data': 'docs/guides/personal-data.md',
     Scaling: 'docs/guides/scaling.md',
     Quarkus: 'docs/guides/quarkus.md',

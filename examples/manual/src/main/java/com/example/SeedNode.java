@@ -25,7 +25,8 @@ final class SeedNode {
     Cluster node =
         Cluster.join(
             c ->
-                c.withNode("node-" + args[0])
+                c.withClusterName("visits-dev")
+                    .withNode("node-" + args[0])
                     .withBind("127.0.0.1", Integer.parseInt(args[0]))
                     .withSeeds("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
                     .withTypes(type));

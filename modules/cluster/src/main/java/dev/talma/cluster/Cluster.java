@@ -20,6 +20,7 @@ import javax.sql.DataSource;
 ///
 /// {@snippet :
 /// try (var system = Cluster.join(c -> c
+///     .withClusterName("shop-production")
 ///     .withNode("node-1")
 ///     .withBind("0.0.0.0", 8001)
 ///     .withAdvertised("node-1.example.com", 8001)

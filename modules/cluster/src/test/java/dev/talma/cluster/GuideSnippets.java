@@ -70,7 +70,8 @@ final class GuideSnippets {
     var system =
         Cluster.join(
             c ->
-                c.withNode("node-1")
+                c.withClusterName("shop-production")
+                    .withNode("node-1")
                     .withBind("0.0.0.0", 8001)
                     .withAdvertised("node-1.example.com", 8001)
                     .withSeeds(
@@ -87,7 +88,8 @@ final class GuideSnippets {
     var system =
         Cluster.join(
             c ->
-                c.withNode(name)
+                c.withClusterName("shop-production")
+                    .withNode(name)
                     .withBind("0.0.0.0", 8001)
                     .withAdvertised(host, 8001)
                     .withTls(Tls.pem(certificate, key, authority))
@@ -109,7 +111,8 @@ final class GuideSnippets {
     try (var system =
         Cluster.join(
             c ->
-                c.withNode("node-1")
+                c.withClusterName("shop-production")
+                    .withNode("node-1")
                     .withBind("0.0.0.0", 8001)
                     .withAdvertised("node-1.example.com", 8001)
                     .withPostgres(dataSource)
