@@ -7,10 +7,18 @@ import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.support.LoggedErrors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// Tests the log of a node that still gets messages for named actors after its system has closed.
 class ShutdownLogTest {
+  /// The tests run inside the module of the cluster, which does not read Logback.
+  @BeforeAll
+  static void readLogback() {
+    Module own = ShutdownLogTest.class.getModule();
+    ModuleLayer.boot().findModule("ch.qos.logback.classic").ifPresent(own::addReads);
+  }
+
   @Test
   void actorsThatCannotStartInShutdownShareOneLine() {
     Actor<String> idle = (mailbox, _) -> mailbox.forEach(_ -> {});
