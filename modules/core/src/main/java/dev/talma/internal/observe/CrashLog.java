@@ -19,6 +19,8 @@ public final class CrashLog {
 
   private CrashLog() {}
 
+  /// Logs a crash with its cause.
+  ///
   /// @param losesState whether the actor's next run lacks the state that the actor has saved
   public static void crashed(
       ActorCell<?> cell, String messageType, Throwable cause, boolean losesState) {
