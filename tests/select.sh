@@ -1,4 +1,4 @@
-# The commands "test" and "soak" of ./talma, which reads this file. Plain POSIX sh.
+# The selection of tests and modules for ./talma, which reads this file. Plain POSIX sh.
 # shellcheck shell=sh disable=SC2154 # ./talma sets root, jdk, lock and huge_pages
 #
 # These functions turn the arguments into one call of Maven. The profiles "tier-…" in pom.xml select
@@ -6,6 +6,7 @@
 
 logs=$root/target/test-logs
 library=tests/library
+subjects='tests/core tests/chaos tests/durable tests/workflow tests/upgrade tests/integration'
 tools=$root/tests/support/src/main/java/dev/talma/support
 
 all_modules() {
@@ -56,10 +57,15 @@ test_sources() (
     done
     if [ -d "$name/src/test" ]; then find "$name/src/test" -name '*Test.*'; fi
     case $name in
-      modules/*) if $with_users; then for used in $(users_of "$name"); do tests_in "$used"; done; fi ;;
+      modules/*) for used in $(users_of "$name"); do tests_in "$used"; done ;;
     esac
   done
 )
+
+# Turns the paths of source files into patterns for Surefire.
+as_patterns() {
+  sed -E 's|.*/src/test/[a-z]+/||; s|dev/talma/\.\./\.\./||; s|\.[a-z]+$|.java|'
+}
 
 # Removes the results of the last run, and makes a folder for the temporary files of this one. That
 # folder is in memory if there is room: the tests kill processes, so they need no flush to a disk.
@@ -90,23 +96,25 @@ run_tests() {
     # shellcheck disable=SC2086 # the names have no spaces
     sources=$(test_sources $names)
     [ -n "$sources" ] || refuse "there are no tests in$names."
-    echo "$sources" | sed -E 's|.*/src/test/[a-z]+/||; s|dev/talma/\.\./\.\./||; s|\.[a-z]+$|.java|' >"$logs/selected.txt"
-    set -- -Dsurefire.includesFile="$logs/selected.txt" "$@"
-    if $with_users; then
-      set -- -pl "$(echo "$sources" | sed 's|/src/test/.*||' | sort -u | paste -s -d , -)" -am "$@"
-    fi
+    echo "$sources" | as_patterns >"$logs/selected.txt"
+    set -- -Dsurefire.includesFile="$logs/selected.txt" \
+      -pl "$(echo "$sources" | sed 's|/src/test/.*||' | sort -u | paste -s -d , -)" -am "$@"
+  elif [ -n "$left_out" ]; then
+    # shellcheck disable=SC2086
+    { test_sources $left_out | as_patterns && echo '**/*$*'; } >"$logs/left-out.txt" # and nested classes
+    set -- -Dsurefire.excludesFile="$logs/left-out.txt" "$@"
   fi
-  show=progress after_failure=--fail-at-end
+  show=progress after_failure=--fail-never
   for argument in "$@"; do
     case $argument in
       -Dtest=* | -Dtalma.log=* | -X) show=log ;;
       # The summary cannot read such a log, so Maven's exit code has to report a failure.
-      -l* | --log-file*) after_failure='' ;;
+      -l* | --log-file*) after_failure=--fail-at-end ;;
     esac
   done
   {
     maven -Dtalma.jvm.local="\"-Djava.io.tmpdir=$scratch\" $huge_pages" ${TALMA_COMPILED:+-Dtalma.compiled} \
-      --fail-at-end ${after_failure:+-Dmaven.test.failure.ignore} test "$@" 2>&1 ||
+      "$after_failure" test "$@" 2>&1 ||
       printf '\nMaven has ended with the exit code %s\n' $?
   } | tee "$logs/tests.log" | if [ $show = log ]; then cat; else run_tool "$tools/RunProgress.java"; fi
   run_tool "$tools/RunSummary.java" "$root" "$repeat" "$tier"
@@ -122,26 +130,52 @@ quoted() {
   done
 }
 
-# Sets projects to Maven's list of projects $1, with tests/library in place of each subject. If the list
-# has a subject, then only the tests of the list run.
+# Sets projects to Maven's list of projects $1, with tests/library in place of each subject. Sets left_out
+# to the subjects that the list does not mean. For example, "tests/core" leaves out the five others.
 translate_projects() {
-  projects='' listed='' has_subject=false
-  for project in $(echo "$1" | tr , ' '); do
-    listed="$listed $project"
-    if [ -n "$(packages_of "$project")" ]; then project=$library has_subject=true; fi
+  projects='' named=''
+  for project in $(echo "$1" | sed -E 's/(dev.talma)?:talma-tests-(core|chaos|durable|workflow|upgrade|integration)/tests\/\2/g; s/,/ /g'); do
+    if [ -n "$(packages_of "${project#[!t]}")" ]; then
+      case $project in
+        tests/*) named="$named ${project%/} " project=$library ;;
+        *) left_out="$left_out ${project#?}" && continue ;; # after Maven's ! or -
+      esac
+    fi
     projects=${projects:+$projects,}$project
   done
-  if $has_subject; then names=$listed with_users=false; fi
+  for subject in ${named:+$subjects}; do
+    case $named in *" $subject "*) ;; *) left_out="$left_out $subject" ;; esac
+  done
+}
+
+# Calls function $1 with the other arguments, in whose list of projects the subjects are translated.
+with_projects() {
+  function=$1 left_out='' is_list=false
+  shift
+  for argument in "$@"; do
+    shift
+    case $is_list:$argument in
+      *:-pl | *:--projects) is_list=true ;;
+      true:* | *:--projects=*)
+        is_list=false
+        translate_projects "${argument#--projects=}"
+        set -- "$@" -pl "${projects:-$(all_modules | paste -s -d , -),.}"
+        ;;
+      *) set -- "$@" "$argument" ;;
+    esac
+  done
+  "$function" "$@"
 }
 
 # Runs the quick tier, unless an argument selects other tests. Only the modules of short tests run side
 # by side: the clusters of the long tests miss their leases if they get no core.
 select_tests() {
-  tier=quick names='' with_users=true previous='' has_projects=false has_module=false
+  tier=quick names='' previous='' has_projects=false
   for argument in "$@"; do
     shift
     case $argument in
-      --short | -DexcludedGroups=long) [ $tier = chosen ] || tier=short ;;
+      # These options concern modules or set-ups that the quick tier lacks.
+      --short | -DexcludedGroups=long | -pl | -rf | --resume-from* | -P* | *talma.setups=*) [ $tier != quick ] || tier=short ;;
       -Dtalma.tier=quick) ;;
       -Dtalma.tier=gate) tier=gate ;;
       --all | --long | *test=* | *groups=* | *excludedGroups=* | *talma.tier=* | *talma.chaos=full | *talma.stress=true | *talma.stress.args=*)
@@ -149,26 +183,23 @@ select_tests() {
         ;;
     esac
     case $previous:$argument in
-      *:--all | *:--short) ;;
+      *:--all) ;;
+      *:--short) set -- "$@" -DexcludedGroups=long ;;
       *:--long) set -- "$@" -Dgroups=long ;;
-      -pl:* | --projects:*)
-        translate_projects "$argument"
-        set -- "$@" "$projects"
-        has_projects=true
-        ;;
+      *:-pl) set -- "$@" -pl && has_projects=true ;;
       # an option, its value, a goal or a phase of Maven
       *:-* | -?*:* | *:*:* | *:clean | *compile | *:test | *:*package | *:verify | *:install) set -- "$@" "$argument" ;;
       *)
         name=$(name_of "$argument")
         [ -n "$name" ] || refuse "there is no module $argument. The modules are: $(all_modules | paste -s -d ' ' -)." \
-          "The subjects of $library are: tests/core tests/chaos tests/durable tests/workflow tests/upgrade tests/integration."
-        names="$names $name" has_module=true
+          "The subjects of $library are: $subjects."
+        names="$names $name"
         ;;
     esac
     case $argument in --all | --long | --short | -D?* | -P?* | -o | -q | -am) previous='' ;; -*) previous=$argument ;; *) previous='' ;; esac
   done
-  if $has_module && $has_projects; then refuse "select the modules either by their names or with -pl."; fi
-  if [ $tier = quick ] && { $has_module || $has_projects; }; then tier=short; fi
+  if [ -n "$names" ] && $has_projects; then refuse "select the modules either by their names or with -pl."; fi
+  if [ -n "$names" ] && [ $tier = quick ]; then tier=short; fi
   repeat="./talma test$(quoted "$@")"
   # Maven takes the first -T.
   case $tier in

@@ -3,6 +3,7 @@ package dev.talma.data;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.talma.postgres.FreePort;
+import dev.talma.support.Tier;
 import dev.talma.testkit.Await;
 import java.io.File;
 import java.io.IOException;
@@ -31,6 +32,7 @@ final class MariaDbServer {
             .map(each -> Path.of(each, "mariadbd"))
             .filter(Files::isExecutable)
             .findFirst();
+    Tier.rejectIfQuick("MariaDB");
     assumeTrue(
         program.isPresent(),
         "MariaDB is not installed. Install it, for example with `apt install mariadb-server-core`");

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -154,7 +155,7 @@ class TiersTest {
         classes.stream()
             .filter(it -> it.name.endsWith("Test") && it.text.contains("new ProcessBuilder("))
             .filter(it -> all("@Tag\\(\"(gate|long)\"", it.text).findAny().isEmpty())
-            .filter(it -> tiersThatRun(it, read(it.module + "/pom.xml"), "other").contains("quick"))
+            .filter(TiersTest::isInTheQuickTier)
             .toList());
   }
 
@@ -170,15 +171,42 @@ class TiersTest {
   }
 
   @Test
+  void onlyModulesOfTheQuickTierDivideTheirSetups() {
+    assertEquals(
+        List.of(),
+        classes.stream()
+            .filter(it -> all("(?m)^(@FirstSetupIsQuick)", it.text).findAny().isPresent())
+            .filter(it -> !isInTheQuickTier(it))
+            .toList(),
+        "no tier would run their first set-up");
+  }
+
+  private static boolean isInTheQuickTier(TestClass test) {
+    return tiersThatRun(test, read(test.module + "/pom.xml"), "other").contains("quick");
+  }
+
+  @Test
   void someStageRunsEachTierAndGitHubRunsEachPart() {
     String script = read(".ci/run");
+    String stages =
+        all("(?m)^(?:gate|deep)=\\((.*)\\)", script)
+            .flatMap(names -> Stream.of(names.split(" ")))
+            .map(stage -> commandsOf(stage, script))
+            .collect(Collectors.joining());
     for (Tier tier : tiers) {
       String call = tier.name.equals("quick") ? "test \\$repeat" : "tier=" + tier.name + "\\s";
-      assertTrue(Pattern.compile(call).matcher(script).find(), "no stage runs " + tier.name);
+      assertTrue(Pattern.compile(call).matcher(stages).find(), "no stage runs " + tier.name);
     }
     assertEquals(
         all("(?m)^deep=\\((.*)\\)", script).map(it -> it.replace(" ", ", ")).toList(),
         all("part: \\[(.*)]", read(".github/workflows/ci.yml")).toList());
+  }
+
+  /// {@return the body of a stage of `.ci/run`, with those of the stages that it calls}
+  private static String commandsOf(String stage, String script) {
+    String body = all("(?ms)^stage_" + stage + "\\(\\) \\{(.*?)^}", script).findFirst().orElseThrow();
+    return body
+        + all("stage_([\\w-]+)", body).map(it -> commandsOf(it, script)).collect(Collectors.joining());
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -152,23 +153,22 @@ public final class RunSummary {
       Element test = (Element) tests.item(i);
       String type = test.getAttribute("classname");
       String name = type.substring(type.lastIndexOf('.') + 1) + " " + test.getAttribute("name");
-      if (has(test, "failure") || has(test, "error")) {
+      Optional<Element> failure = child(test, "error", "failure");
+      Optional<Element> firstFailure = child(test, "flakyError", "flakyFailure");
+      // If one set-up of a class cannot start, Surefire treats the other set-ups as passed repeats.
+      if (test.getAttribute("name").matches("initializationError|executionError")) {
+        failure = failure.or(() -> firstFailure);
+      }
+      Optional<Element> skip = child(test, "skipped");
+      if (failure.isPresent()) {
         failed.add(name);
         failedClasses.add(type.replaceFirst("\\$.*", ""));
-        Element cause =
-            (Element) test.getElementsByTagName(has(test, "error") ? "error" : "failure").item(0);
-        causes.add(describe(name, cause));
-      } else if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
-        if (!reason(skip).equals(IN_ANOTHER_TIER)) {
-          skippedByReason.computeIfAbsent(reason(skip), _ -> new ArrayList<>()).add(name);
-        }
-      } else {
+        causes.add(describe(name, failure.get()));
+      } else if (skip.isEmpty()) {
         passed++;
-        for (String kind : List.of("flakyFailure", "flakyError")) {
-          if (test.getElementsByTagName(kind).item(0) instanceof Element first) {
-            flaky.add(describe(name, first));
-          }
-        }
+        firstFailure.ifPresent(first -> flaky.add(describe(name, first)));
+      } else if (!reason(skip.get()).equals(IN_ANOTHER_TIER)) {
+        skippedByReason.computeIfAbsent(reason(skip.get()), _ -> new ArrayList<>()).add(name);
       }
     }
   }
@@ -188,8 +188,10 @@ public final class RunSummary {
         .formatted(name, failure.getAttribute("type"), failure.getAttribute("message"), frames);
   }
 
-  private static boolean has(Element test, String child) {
-    return test.getElementsByTagName(child).getLength() > 0;
+  private static Optional<Element> child(Element test, String... names) {
+    return Stream.of(names)
+        .flatMap(name -> Stream.ofNullable((Element) test.getElementsByTagName(name).item(0)))
+        .findFirst();
   }
 
   /// A condition gives its reason in an attribute. A failed assumption gives a stack trace.

@@ -64,6 +64,13 @@ class RunSummaryTest {
   }
 
   @Test
+  void setupThatCannotStartIsNeverFlaky() throws IOException {
+    String start = "</testcase><testcase classname='a.ATest' name='initializationError'>";
+    assertFalse(succeeds(start + "<flakyFailure/>", true, false));
+    assertPrinted("FAIL  ATest initializationError");
+  }
+
+  @Test
   void testThatFailsTwiceFailsTheRun() throws IOException {
     assertFalse(succeeds("<failure/><rerunFailure/>", true, false));
     assertFalse(output.toString(UTF_8).contains("FLAKY"));

@@ -87,11 +87,36 @@ class ScriptsTest {
 
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"durable", "tests/durable", "-pl tests/durable -am"})
+  @ValueSource(strings = {"durable", "tests/durable"})
   void nameOfASubjectSelectsItsPackages(String selection) throws Exception {
     String arguments = argumentsOfMaven("test " + selection);
     assertTrue(arguments.contains(" -pl tests/library -am "), arguments);
     assertEquals(List.of("dev/talma/data/BTest.java"), selectedClasses());
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "test -pl tests/durable -am",
+        "test --projects=:talma-tests-durable -am",
+        "check -pl tests/durable -am",
+        "soak -pl tests/durable -am",
+        "test -pl '!tests/workflow'"
+      })
+  void subjectInAListOfProjectsLeavesOutTheOtherSubjects(String command) throws Exception {
+    String arguments = argumentsOfMaven(command);
+    assertTrue(arguments.matches("(?s).*left-out.txt.* -pl \\S*tests/library.*"), arguments);
+    assertEquals(
+        List.of("dev/talma/laws/ATest.java", "**/*$*"),
+        Files.readAllLines(root.resolve("target/test-logs/left-out.txt")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lint", "verify"})
+  void otherBuildsAcceptASubjectAsAProject(String command) throws Exception {
+    String arguments = argumentsOfMaven(command + " -pl tests/core,modules/cron");
+    assertTrue(arguments.contains(" -pl tests/library,modules/cron "), arguments);
   }
 
   @Tag("long")
@@ -101,7 +126,10 @@ class ScriptsTest {
     "test -Dtalma.seed=2, true, false",
     "test --short, false, true",
     "test -pl modules/cron -am, false, true",
+    "test -Pcoverage, false, true",
+    "test -Dtalma.setups=further, false, true",
     "check, false, true",
+    "check -Dgroups=S-12, false, true",
     "test --all, false, false",
     "test cron --long, false, false",
     "test -Dtest=ATest, false, false",

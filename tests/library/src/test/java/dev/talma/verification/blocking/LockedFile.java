@@ -1,5 +1,6 @@
 package dev.talma.verification.blocking;
 
+import dev.talma.support.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -22,6 +23,7 @@ final class LockedFile implements AutoCloseable {
   }
 
   static LockedFile create() throws IOException {
+    Tier.rejectIfQuick("a JVM");
     Path path = Files.createTempFile("talma-lock", null);
     Process holder =
         new ProcessBuilder(

@@ -1,5 +1,6 @@
 package dev.talma.verification.chaos;
 
+import dev.talma.support.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -52,6 +53,7 @@ final class NodeProcess {
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(ChaosNode.class.getName());
     command.addAll(arguments);
+    Tier.rejectIfQuick("a JVM");
     try {
       Path file = Files.createDirectories(LOGS).resolve(log);
       Process started =

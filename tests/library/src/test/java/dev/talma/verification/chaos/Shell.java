@@ -1,5 +1,6 @@
 package dev.talma.verification.chaos;
 
+import dev.talma.support.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ final class Shell {
 
   /// {@return the error; empty if the command succeeded}
   static Optional<String> tryToRun(String... command) {
+    Tier.rejectIfQuick("a process");
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       try {
