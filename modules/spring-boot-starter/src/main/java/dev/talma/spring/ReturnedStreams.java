@@ -106,7 +106,8 @@ final class ReturnedStreams implements BeanPostProcessor {
       // stream.
       Flow.Publisher<?> events = isHead(request) ? new NoEvents() : stream;
       if (!isEventStream(entity, type, request)) {
-        spring.handleReturnValue(withBody(entity, events), type, view, request);
+        Object held = AfterFilters.of(events, FilterExit.of(request));
+        spring.handleReturnValue(withBody(entity, held), type, view, request);
         return;
       }
       var emitter = new SseEmitter(-1L); // no timeout, as for each publisher

@@ -258,6 +258,15 @@ class ServerSentEventsTest {
   }
 
   @Test
+  @Tag("ST-19")
+  void noLineOfJsonIsWrittenWhileAFilterRuns() throws IOException {
+    String accept = "Accept: application/x-ndjson\r\n";
+    try (Socket tab = send(withoutHeartbeats, "GET /negotiated/plain?late=REQUEST", accept)) {
+      assertThat(readUntil(tab, "\r\n\r\n")).contains("x-ndjson", "X-Frame-Options: DENY");
+    }
+  }
+
+  @Test
   @Tag("ST-8")
   void stalledViewerDelaysNoOtherViewer() throws IOException {
     try (Socket _ = open(withHeartbeats, "/produces/busy");

@@ -157,6 +157,33 @@ class BadMessagesTest {
         restarts.all().stream().map(it -> it.delay().isPositive()).toList());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("S-12")
+  void badAskThatEachStartSendsAgainHasTheBackoff(boolean isFromChild) {
+    class Eager implements Handler<Add> {
+      @Override
+      public void init(Context<Add> ctx) {
+        ActorRef<Add> self = ctx.self();
+        if (isFromChild) {
+          Actor<Add> child = (_, _) -> self.askAsync(BAD);
+          ctx.spawn(child);
+        } else {
+          self.askAsync(BAD);
+        }
+      }
+
+      @Override
+      public void handle(Add add, Context<Add> ctx) {
+        ctx.reply(add, Integer.parseInt(add.cents()));
+      }
+    }
+    durable("eager", Actor.handler(Add.class, Eager::new).supervised(Supervision.resume()))
+        .send(GOOD);
+    system.await("a delay", () -> restarts.all().stream().anyMatch(it -> it.delay().isPositive()));
+    assertEquals(2, restarts.all().size());
+  }
+
   private void deliver(String how, ActorRef<Add> target, Add message) {
     try {
       switch (how) {

@@ -34,7 +34,7 @@ class BusyRouteesTest {
             ctx.reply(job, ctx.self().name());
           };
       Actor<Job> handler = Actor.handler(Job.class, () -> work);
-      Actor<Job> worker = isLoop ? handler::run : handler;
+      Actor<Job> worker = isLoop ? (mailbox, ctx) -> handler.run(mailbox, ctx) : handler;
       var type = ActorType.of("worker", Job.class, () -> worker);
       ActorRef<Job> router =
           system.spawn(
