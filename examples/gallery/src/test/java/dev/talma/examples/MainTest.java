@@ -37,6 +37,9 @@ class MainTest {
         files.filter(it -> it.toString().endsWith(".md")).forEach(pages::add);
       }
     }
+    try (Stream<Path> examples = Files.list(Path.of(".."))) {
+      examples.map(it -> it.resolve("README.md")).filter(Files::exists).forEach(pages::add);
+    }
     Set<String> names = new TreeSet<>();
     Pattern call = Pattern.compile("\\./talma run ([a-z][a-z-]*)");
     for (Path page : pages) {

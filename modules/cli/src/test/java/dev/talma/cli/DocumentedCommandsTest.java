@@ -80,6 +80,9 @@ class DocumentedCommandsTest {
         files.filter(it -> it.toString().endsWith(".md")).forEach(pages::add);
       }
     }
+    try (Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
+      examples.map(it -> it.resolve("README.md")).filter(Files::exists).forEach(pages::add);
+    }
     return pages;
   }
 }
