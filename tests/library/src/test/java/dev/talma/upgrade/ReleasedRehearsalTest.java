@@ -75,7 +75,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
       withEnded.add("invoice");
     }
     if (since(8).contains(released)) {
-      withEnded.add("booking");
+      withEnded.add(withEnded.indexOf("trip"), "booking"); // the report sorts by count
     }
     assertEquals(
         withEnded.stream().map(type -> type + ": ended workflows").toList(),
