@@ -117,6 +117,7 @@ final class ClassInitializer implements Runnable {
       internal.named.AlwaysRunning
       internal.named.Eviction
       internal.named.SharedHandlers
+      internal.observe.CrashLog
       internal.observe.LogContext
       internal.observe.OpenStreams
       internal.observe.ProblemBoard

@@ -1,32 +1,18 @@
 package dev.talma.internal;
 
-import dev.talma.ActorRef;
-import dev.talma.Context;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Observes the workers of a router. An object watches the workers of one pool while they stop.
+/// Watches the progress of the workers of one pool while they stop.
 ///
 /// A stopped actor handles its backlog without a time limit. A router has passed its backlog on to
 /// its workers, so the stop timeout must only end a worker that hangs. For example, a worker with 120
 /// jobs of 100 ms completes them all, although it needs 12 s.
 ///
 /// *Threading*: any thread.
-public final class PoolWorkers {
+final class PoolWorkers {
   /// The progress of each worker when its stop timeout last began.
   private final Map<ActorCell<?>, Integer> progress = new ConcurrentHashMap<>();
-
-  PoolWorkers() {}
-
-  /// Called by a router whose children are its workers.
-  public static void areChildrenOf(Context<?> router) {
-    ActorRuntime.of(router).children().arePoolWorkers = true;
-  }
-
-  /// Whether a routee is handling a message; false on another node. The answer may be out of date.
-  public static boolean isHandlingMessage(ActorRef<?> routee) {
-    return AbstractActorRef.here(routee) instanceof ActorRuntime<?> cell && cell.latest() != null;
-  }
 
   /// Called before a worker is asked to stop.
   void stops(ActorCell<?> worker) {

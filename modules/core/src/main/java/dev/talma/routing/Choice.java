@@ -1,11 +1,15 @@
 package dev.talma.routing;
 
 import dev.talma.ActorRef;
+import dev.talma.spi.BehaviourContext;
 import java.util.List;
 
 /// Chooses a routee for each message of one router. A choice has the state that a [Routing] needs
 /// for one router.
 interface Choice<M> {
+
+  /// Called when the router starts.
+  default void init(BehaviourContext<M> router) {}
 
   /// Sets the routees. Called before the first choice and after each change of the routees.
   default void over(List<ActorRef<M>> routees) {}

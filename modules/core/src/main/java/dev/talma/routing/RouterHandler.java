@@ -71,6 +71,7 @@ final class RouterHandler<M> implements Handler<M> {
     all = source.apply(ctx).stream().map(routee -> monitored(routee, ctx)).distinct().toList();
     routees.addAll(all);
     awaited.addAll(all);
+    choice.ifPresent(each -> each.init(BehaviourContext.of(ctx)));
     choice.ifPresent(each -> each.over(routees));
   }
 
