@@ -19,7 +19,9 @@ final class CaughtCrashes {
         || cell.escalation != null
         || cell.isEnding()
         || Conclusion.isFatal(cause)
-        || (cell instanceof LoopCell<?> loop && !loop.prepareResume())) {
+        || (cell instanceof LoopCell<?> loop && !loop.prepareResume())
+        // a loop that keeps failing before it takes a message would never come to its stop signal
+        || (cell.latest() == null && cell.hasOrder() && cell.move() == null)) {
       throw rethrow(cause);
     }
     if (cell.steps() != Steps.NONE) {
@@ -41,8 +43,9 @@ final class CaughtCrashes {
     return has == null ? null : has.awaitsRestart;
   }
 
-  /// Called before a message counts as handled. An outer `catch` may have swallowed the exception of
-  /// [#resume], but the changes of the failed message must not be stored.
+  /// Called before a message counts as handled, and before a step ends. An outer `catch` may have
+  /// swallowed the exception of [#resume], or a `finally` block may ask another actor. But the changes
+  /// of the failed message must not be stored.
   static void requireNoRestart(ActorRuntime<?> cell) {
     Throwable cause = awaitingRestart(cell);
     if (cause != null) {

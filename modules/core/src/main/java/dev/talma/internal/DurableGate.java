@@ -76,6 +76,9 @@ public record DurableGate(DurableActor steps, @Nullable LeaseGate lease) impleme
   /// Ends the present step, waits until it is stored, and makes certain that the actor still owns
   /// its state. The result and the exception are those of [#awaitOpen].
   static boolean awaitOwned(ActorCell<?> self, DurableActor steps, @Nullable PendingAsk ask) {
+    if (self instanceof ActorRuntime<?> runtime) {
+      CaughtCrashes.requireNoRestart(runtime);
+    }
     steps.endStep();
     steps.committer().checkOwner();
     if (!StepWaits.awaitSettled(self, ask)) {

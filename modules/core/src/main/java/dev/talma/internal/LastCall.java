@@ -11,11 +11,18 @@ import java.util.List;
 /// up the time of a shutdown. For example, two readers block on their sockets, and each is killed
 /// after 5 s. The idle writer behind them is then asked to stop, and flushes its buffer.
 ///
-/// A shutdown timeout that the program has set is strict. And if no actor was killed, the program may
-/// rely on the order: a writer must not publish the file of an exporter that was still working.
+/// A shutdown timeout that the program has set is strict. The program may also rely on the order if no
+/// actor was killed, or if the shutdown is waiting for an actor with a long stop timeout: a writer must
+/// not publish the file of an exporter that was still working.
 final class LastCall {
   /// The time for all these actors together.
   private static final long NANOS = 1_000_000_000;
+
+  /// The default stop timeout. With a longer one, the program says that an actor needs its time.
+  private static final Duration USUAL_STOP_TIMEOUT = Duration.ofSeconds(5);
+
+  /// A stop timeout of this length means "no limit", which is the default of a supervisor.
+  private static final Duration UNLIMITED = Duration.ofDays(36_500);
 
   private LastCall() {}
 
@@ -37,7 +44,8 @@ final class LastCall {
   }
 
   /// {@return the actors whose owners are stopping their children, and have not come to them yet} The
-  /// children of an actor that is still working are not among them.
+  /// children of an actor that is still working are not among them. The list is empty while an actor
+  /// with a long stop timeout is stopping.
   private static List<ActorCell<?>> awaitingTheirTurn(ActorCell<?> top) {
     List<ActorCell<?>> waiting = new ArrayList<>();
     Deque<ActorCell<?>> owners = new ArrayDeque<>();
@@ -47,6 +55,9 @@ final class LastCall {
       }
       for (ActorCell<?> child : owner.childList().reversed()) {
         if (child.hasOrder() || child.isEnding()) {
+          if (needsItsTime(child)) {
+            return List.of();
+          }
           owners.add(child);
         } else if (!child.stopTimeout().isZero() && Conveyors.stage(child) < 0) {
           waiting.add(child);
@@ -54,5 +65,18 @@ final class LastCall {
       }
     }
     return waiting;
+  }
+
+  /// A supervisor has no limit of its own, so only the stop timeouts of its children count.
+  private static boolean needsItsTime(ActorCell<?> stopping) {
+    Duration timeout = stopping.stopTimeout();
+    boolean leavesLimitToChildren =
+        timeout.compareTo(UNLIMITED) >= 0
+            && stopping.hasChildren()
+            && stopping.children().isClosed();
+    return timeout.compareTo(USUAL_STOP_TIMEOUT) > 0
+        && !leavesLimitToChildren
+        && !stopping.isScope()
+        && !stopping.isKilled();
   }
 }

@@ -21,16 +21,24 @@ final class PoolWorkers {
     }
   }
 
-  /// Called at the end of a worker's stop timeout.
+  /// Whether the progress of a stopping worker renews its stop timeout.
+  boolean watches(ActorCell<?> worker) {
+    return progress.containsKey(worker);
+  }
+
+  /// Called after each fifth of a worker's stop timeout.
   ///
-  /// @return whether the timeout begins again, because the worker has completed a message in it
+  /// @return whether the timeout begins again, because the worker has completed a message since the
+  ///   last call
   boolean renewsTimeout(ActorCell<?> worker) {
     int now = progressOf(worker);
     Integer before = progress.replace(worker, now);
     return before != null && before != now;
   }
 
+  /// A failed message counts, too, if the worker has resumed after it.
   private static int progressOf(ActorCell<?> worker) {
-    return ((ActorRuntime<?>) worker).progress();
+    ActorResources has = worker.resourcesIfAny();
+    return ((ActorRuntime<?>) worker).progress() + (has == null ? 0 : has.resumedMessages);
   }
 }

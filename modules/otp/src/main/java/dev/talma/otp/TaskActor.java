@@ -67,6 +67,7 @@ final class TaskActor<R> implements Actor<Object> {
       TaskResult<R> _ = settle(new TaskResult.Success<>(value));
     } catch (Throwable crash) {
       if (linked != null) {
+        ctx.runsAsTask();
         ctx.link(linked); // not earlier: a cancelled task must not end the linked actor
       }
       throw crash;

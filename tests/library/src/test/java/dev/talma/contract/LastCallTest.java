@@ -23,6 +23,10 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class LastCallTest {
   private static final Duration AGES = Duration.ofDays(1);
+  private static final Duration USUAL = Duration.ofSeconds(5);
+
+  /// The stop timeout of a supervisor.
+  private static final Duration UNLIMITED = Duration.ofDays(36_500);
 
   /// One system. Its actors stop in the reverse order of their start.
   private static final class Stage {
@@ -43,9 +47,10 @@ class LastCallTest {
       return reader.stopTimeout(stopTimeout);
     }
 
-    /// Starts an actor that is killed at its stop timeout, and one that uses up the remaining time.
+    /// Starts an actor that is killed at its stop timeout, and two that use up the remaining time.
     Stage withBlockedReaders() {
-      system.spawn(blocked(AGES));
+      system.spawn(blocked(USUAL));
+      system.spawn(blocked(USUAL));
       system.spawn(blocked(Duration.ofMillis(10)));
       return this;
     }
@@ -97,10 +102,11 @@ class LastCallTest {
   private static Stage writerBesideItsReadersInOneParent() {
     Stage stage = stage();
     Contract.tell(
-        stage.system.spawn(stage.idle("parent").stopTimeout(AGES)),
+        stage.system.spawn(stage.idle("parent").stopTimeout(UNLIMITED)),
         ctx -> {
           ctx.spawn(stage.idle("writer"));
-          ctx.spawn(stage.blocked(AGES));
+          ctx.spawn(stage.blocked(USUAL));
+          ctx.spawn(stage.blocked(USUAL));
           ctx.spawn(stage.blocked(Duration.ofMillis(10)));
         });
     return stage;

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Restart;
+import dev.talma.otp.Task;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Gate;
 import java.util.List;
@@ -32,29 +33,50 @@ class LinkedCrashTest extends StyledContract {
     gate.open();
   }
 
+  /// Lets `actor` crash at the `join` of a task that fails.
+  private void crashAtATask(ActorRef<Cue> actor) {
+    actor.send(
+        Cue.act(
+            ctx -> {
+              int _ = Task.async(ctx, () -> Integer.parseInt("five")).join();
+            }));
+  }
+
   private ActorRef<Cue> startRestarting() {
     return start("actor", puppet("actor").supervised(Restart.always()));
   }
 
   @Test
   @Tag("W-7")
-  void restartDropsTheExitSignalOfAChildOfTheCrashedRun() {
+  void restartKeepsTheExitSignalOfALinkedChildThatIsNoTask() {
+    ActorRef<Cue> session = startRestarting();
+    ActorRef<Cue> reader = in(session, ctx -> ctx.spawnLinked(puppet("reader")));
+    crashBoth(session, reader);
+    awaitEnd(session);
+    assertEquals(reader.exitReason(), session.exitReason());
+  }
+
+  @Test
+  @Tag("W-7")
+  void restartDropsTheExitSignalOfATaskOfTheCrashedRun() {
     ActorRef<Cue> actor = startRestarting();
-    crashBoth(actor, in(actor, ctx -> ctx.spawnLinked(puppet("child"))));
+    crashAtATask(actor);
+    settled(actor); // the exit signal may be behind this request, but not behind the next one
     settled(actor);
     assertEquals(1, system.counters().restarts());
   }
 
   @Test
   @Tag("W-7")
-  void nextRunDoesNotTrapTheExitOfAFormerChild() {
+  void nextRunDoesNotTrapTheExitOfAFormerTask() {
     Actor<Cue> trapping =
         (mailbox, ctx) -> {
           ctx.trapExits(_ -> Cue.note("exit"));
           puppet("actor").run(mailbox, ctx);
         };
     ActorRef<Cue> actor = start("actor", trapping.supervised(Restart.always()));
-    crashBoth(actor, in(actor, ctx -> ctx.spawnLinked(puppet("child"))));
+    crashAtATask(actor);
+    settled(actor); // the exit signal may be behind this request, but not behind the next one
     settled(actor);
     assertEquals(List.of(), journal.of("actor: exit"));
   }

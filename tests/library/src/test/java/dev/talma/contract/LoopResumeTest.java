@@ -20,6 +20,7 @@ import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Gate;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -99,6 +100,26 @@ class LoopResumeTest extends Contract {
   @Override
   Style style() {
     return Style.LOOP;
+  }
+
+  @Test
+  @Tag("S-17")
+  void loopThatFailsBeforeItTakesAMessageObeysAStop() {
+    Gate connect = system.gate("connect");
+    var refused = new IOException("refused");
+    Actor<Cue> connecting =
+        (_, ctx) -> {
+          connect.pass();
+          ctx.resume(refused);
+          journal.add("resumed");
+        };
+    ActorRef<Cue> actor = system.spawn(connecting);
+    connect.awaitArrival();
+    actor.stop();
+    connect.open();
+    awaitEnd(actor);
+    assertEquals(List.of(), journal.of("resumed"));
+    assertEquals(ExitReason.crashed(refused), actor.exitReason().orElseThrow());
   }
 
   private Actor<Cue> resuming(String name) {

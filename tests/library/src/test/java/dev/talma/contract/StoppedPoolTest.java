@@ -111,6 +111,42 @@ class StoppedPoolTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-2")
+  void workerThatHangsAfterAnEarlyJobDoesNotGetTwoTimeouts() {
+    ActorRef<Cue> pool = system.spawn("pool", pool(1, puppet("worker")));
+    ActorRef<?> worker = stopWithBacklog(pool, 2, pool, "/pool/worker-1");
+    jobs.letOnePass();
+    system.await("the next job", () -> journal.of("done").size() == 1 && jobs.waiting() == 1);
+    system.time().advance(STOP_TIMEOUT.dividedBy(5));
+    system.time().advance(STOP_TIMEOUT);
+    awaitEnd(pool);
+    assertEquals(ExitReason.killed(), worker.exitReason().orElseThrow());
+  }
+
+  @Test
+  @Tag("E-2")
+  void failedJobsCountAsProgressIfTheWorkerResumes() {
+    Actor<Cue> resuming =
+        Actor.handler(
+            Cue.class,
+            () ->
+                (_, ctx) -> {
+                  jobs.pass();
+                  journal.add("done");
+                  ctx.resume(new IllegalStateException("on purpose"));
+                });
+    ActorRef<Cue> pool = system.spawn("pool", pool(1, resuming));
+    ActorRef<?> worker = stopWithBacklog(pool, 4, pool, "/pool/worker-1");
+    for (int i = 0; i < 3; i++) {
+      completeJob();
+    }
+    jobs.open();
+    awaitEnd(pool);
+    assertEquals(4, journal.of("done").size());
+    assertEquals(ExitReason.shutdown(), worker.exitReason().orElseThrow());
+  }
+
+  @Test
   @Tag("E-3")
   void ownStopTimeoutOfAWorkerLimitsItsWholeBacklog() {
     ActorRef<Cue> pool = system.spawn("pool", pool(1, puppet("worker").stopTimeout(STOP_TIMEOUT)));

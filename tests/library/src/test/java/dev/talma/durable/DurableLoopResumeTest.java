@@ -192,6 +192,36 @@ class DurableLoopResumeTest {
     assertEquals(1, system.counters().restarts());
   }
 
+  @ParameterizedTest
+  @CsvSource({"ask", "send", "await"})
+  @Tag("S-18")
+  void callAfterTheResumeDoesNotStoreAHalfChange(String call) {
+    ActorRef<Add> audit =
+        system.spawn(Actor.handler(Add.class, () -> (add, ctx) -> ctx.reply(add, 0)));
+    Actor<Add> auditing =
+        (mailbox, ctx) -> {
+          var wallet = new Wallet();
+          wallet.init(ctx);
+          for (Add add : mailbox) {
+            try {
+              wallet.handle(add, ctx);
+            } catch (NumberFormatException _) {
+              switch (call) {
+                case "ask" -> assertEquals(0, audit.ask(GOOD));
+                case "send" -> audit.send(GOOD);
+                default -> {
+                  boolean _ = audit.awaitTermination(Duration.ZERO);
+                }
+              }
+            }
+          }
+        };
+    ActorRef<Add> ada = durable("wallet", auditing);
+    assertEquals(1, ada.ask(GOOD));
+    assertThrows(TargetStoppedException.class, () -> ada.ask(BAD));
+    assertEquals(2, ada.ask(GOOD));
+  }
+
   @Test
   @Tag("S-18")
   void supervisionNeitherLimitsNorEscalatesTheRestarts() {
