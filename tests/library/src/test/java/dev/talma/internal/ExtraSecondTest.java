@@ -23,13 +23,20 @@ class ExtraSecondTest {
   private static final Actor<Void> BLOCKED = (_, _) -> new CountDownLatch(1).await();
 
   @ParameterizedTest(name = "a kill: {0}, a shutdown timeout: {1}, a long stop timeout: {2}")
-  @CsvSource({"true, false, false, true", "false, false, false, false", "true, true, false, false", "true, false, true, false"})
+  @CsvSource({
+    "true, false, false, true",
+    "false, false, false, false",
+    "true, true, false, false",
+    "true, false, true, false"
+  })
   @Tag("CL-3")
   void idleWriterIsAskedOnlyAfterAKillAndWithTheDefaultTimeout(
-      boolean hasKill, boolean hasTimeout, boolean needsTime, boolean isAsked) throws InterruptedException {
+      boolean hasKill, boolean hasTimeout, boolean needsTime, boolean isAsked)
+      throws InterruptedException {
     var system = ActorSystem.create("app", s -> hasTimeout ? s.withShutdownTimeout(AGES) : s);
     ActorRef<String> writer = system.spawn((mailbox, _) -> mailbox.forEach(_ -> {}));
-    ActorCell<?> reader = AbstractActorRef.local(system.spawn(needsTime ? BLOCKED.stopTimeout(AGES) : BLOCKED));
+    ActorCell<?> reader =
+        AbstractActorRef.local(system.spawn(needsTime ? BLOCKED.stopTimeout(AGES) : BLOCKED));
     if (hasKill) {
       system.spawn(BLOCKED.stopTimeout(Duration.ofMillis(1)));
     }
