@@ -17,7 +17,7 @@ all_modules() {
 packages_of() {
   case ${1%/} in
     tests/chaos) echo verification/chaos verification/faults ;;
-    tests/core) echo contract internal/support remote soak stress verification/blocking verification/patterns ;;
+    tests/core) echo contract internal internal/support remote soak stress verification/blocking verification/patterns ;;
     tests/durable) echo application data durable durable/bank engines moves overload simulation sql ;;
     tests/integration) echo streams verification verification/badday verification/pages ../../com/example ;;
     tests/upgrade) echo regression upgrade ;;
@@ -134,7 +134,8 @@ quoted() {
 # to the subjects that the list does not mean. For example, "tests/core" leaves out the five others.
 translate_projects() {
   projects='' named=''
-  for project in $(echo "$1" | sed -E 's/(dev.talma)?:talma-tests-(core|chaos|durable|workflow|upgrade|integration)/tests\/\2/g; s/,/ /g'); do
+  for project in $(echo "$1" | sed -E 's/(dev.talma)?:talma-tests-(core|chaos|durable|workflow|upgrade|integration)/tests\/\2/g; s/(^|[,!])\.\//\1/g; s/,/ /g'); do
+    case $project in "$library" | "$library/") named="$named $subjects " ;; esac
     if [ -n "$(packages_of "${project#[!t]}")" ]; then
       case $project in
         tests/*) named="$named ${project%/} " project=$library ;;
@@ -150,36 +151,49 @@ translate_projects() {
 
 # Calls function $1 with the other arguments, in whose list of projects the subjects are translated.
 with_projects() {
-  function=$1 left_out='' is_list=false
+  function=$1 left_out='' list='' option=''
   shift
   for argument in "$@"; do
     shift
-    case $is_list:$argument in
-      *:-pl | *:--projects) is_list=true ;;
-      true:* | *:--projects=*)
-        is_list=false
-        translate_projects "${argument#--projects=}"
-        set -- "$@" -pl "${projects:-$(all_modules | paste -s -d , -),.}"
+    case $option:$argument in
+      :-pl | :--projects) option=-pl ;;
+      :-rf | :--resume-from) option=-rf ;;
+      -pl:* | :-pl=* | :--projects=*) list=$list,${argument#-*=} option='' ;; # Maven joins several lists
+      -rf:*)
+        translate_projects "$argument"
+        set -- "$@" -rf "$projects"
+        left_out='' option=''
         ;;
       *) set -- "$@" "$argument" ;;
     esac
   done
+  [ -z "$option" ] || refuse "$option needs the name of a module."
+  if [ -n "$list" ]; then
+    translate_projects "$list"
+    set -- -pl "${projects:-$(all_modules | paste -s -d , -),.}" "$@"
+  fi
   "$function" "$@"
 }
 
 # Runs the quick tier, unless an argument selects other tests. Only the modules of short tests run side
 # by side: the clusters of the long tests miss their leases if they get no core.
 select_tests() {
-  tier=quick names='' previous='' has_projects=false
+  tier=quick names='' previous='' has_projects=false has_tier=false
   for argument in "$@"; do
     shift
     case $argument in
       # These options concern modules or set-ups that the quick tier lacks.
-      --short | -DexcludedGroups=long | -pl | -rf | --resume-from* | -P* | *talma.setups=*) [ $tier != quick ] || tier=short ;;
+      --short | -DexcludedGroups=long | -pl | -rf | --resume-from* | -P* | --activate-profiles* | *talma.setups=*) [ $tier != quick ] || tier=short ;;
       -Dtalma.tier=quick) ;;
       -Dtalma.tier=gate) tier=gate ;;
       --all | --long | *test=* | *groups=* | *excludedGroups=* | *talma.tier=* | *talma.chaos=full | *talma.stress=true | *talma.stress.args=*)
         tier=chosen
+        ;;
+    esac
+    case $argument in
+      -Dtalma.tier=*)
+        grep -qF "<id>tier-${argument#*=}</id>" "$root/pom.xml" || refuse "there is no tier ${argument#*=}. See docs/contributors/testing.md."
+        has_tier=true
         ;;
     esac
     case $previous:$argument in
@@ -199,6 +213,7 @@ select_tests() {
     case $argument in --all | --long | --short | -D?* | -P?* | -o | -q | -am) previous='' ;; -*) previous=$argument ;; *) previous='' ;; esac
   done
   if [ -n "$names" ] && $has_projects; then refuse "select the modules either by their names or with -pl."; fi
+  if [ -n "$names$left_out" ] && $has_tier; then refuse "select either a tier, or modules and subjects."; fi
   if [ -n "$names" ] && [ $tier = quick ]; then tier=short; fi
   repeat="./talma test$(quoted "$@")"
   # Maven takes the first -T.
@@ -218,7 +233,7 @@ soak() {
   esac
   tier=chosen names='' repeat="./talma soak$(quoted "$@")"
   say "to repeat this run: $repeat"
-  run_tests -P '!guards' -Dtalma.forks=1 -Dtalma.fork.timeout=0 -Dtalma.test.timeout=600 \
+  with_projects run_tests -P '!guards' -Dtalma.forks=1 -Dtalma.fork.timeout=0 -Dtalma.test.timeout=600 \
     -Dtalma.seeds=10000 -Dtalma.rounds=6 -Dtalma.kills=20 -Dtalma.chaos=full \
     -Dtalma.stress.args='-m quick -f 1 -iters 5 -time 500 -sc false -strideSize 32 -strideCount 16 -pth false' \
     "$@"

@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import dev.talma.support.Tier;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class Namespace implements AutoCloseable {
 
   /// @param number the last byte of the address
   Namespace(int number) throws IOException {
+    Tier.rejectIfQuick("a process");
     address = "10.0.0." + number;
     holder = new ProcessBuilder("unshare", "--net", "sh", "-c", "echo; exec cat").start();
     String _ = holder.inputReader().readLine(); // now the namespace exists

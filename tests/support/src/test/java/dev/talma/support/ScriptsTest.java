@@ -101,6 +101,7 @@ class ScriptsTest {
         "test -pl tests/durable -am",
         "test --projects=:talma-tests-durable -am",
         "check -pl tests/durable -am",
+        "test -pl tests/durable -pl tests/core -am",
         "soak -pl tests/durable -am",
         "test -pl '!tests/workflow'"
       })
@@ -139,6 +140,12 @@ class ScriptsTest {
     String arguments = argumentsOfMaven(command);
     assertEquals(isQuick, arguments.contains(" -Dtalma.tier=quick "), arguments);
     assertEquals(isShort, arguments.contains(" -DexcludedGroups=long "), arguments);
+  }
+
+  @Test
+  void unknownTierIsRejected() throws Exception {
+    String output = run(2, "./talma test -Dtalma.tier=gaet");
+    assertTrue(output.contains("no tier gaet"), output);
   }
 
   @Test
