@@ -314,6 +314,7 @@ final class Handoffs implements Mover.Actors {
             .tell(
                 step.peer(),
                 new Note.Placement(new PlacementMessage.Sent(step.since(), part, missing)));
+    mover.sent(step, part);
     if (fetched == null && !missing.isEmpty()) { // no node sends by an older view any more
       fetch(step, FETCH_MILLIS);
     }
