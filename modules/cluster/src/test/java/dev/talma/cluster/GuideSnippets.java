@@ -102,7 +102,12 @@ final class GuideSnippets {
   void client(String seed) {
     try (var client =
         Cluster.join(
-            c -> c.withNode("report-job").withClient().withSeeds(seed).withTypes(COUNTER))) {
+            c ->
+                c.withClusterName("visits-dev")
+                    .withNode("report-job")
+                    .withClient()
+                    .withSeeds(seed)
+                    .withTypes(COUNTER))) {
       int visits = client.actor(COUNTER, "visits").ask(new Counter.Get());
     }
   }

@@ -27,6 +27,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +44,8 @@ class ClusterAdviceTest {
   record Visit() implements Request<Visit, Integer> {}
 
   record Line(Deque<String> people) {}
+
+  record Tasks(PriorityQueue<Integer> priorities) {}
 
   record Scores(HashMap<String, Integer> points) {}
 
@@ -162,6 +165,7 @@ class ClusterAdviceTest {
                             c.withNode("node-" + i)
                                 .withBind("127.0.0.1", ports.get(i))
                                 .withSeeds(seeds)
+                                .withSystem(s -> s.withAskTimeout(Duration.ofSeconds(10)))
                                 .withLeaveTimeout(Duration.ofSeconds(1))
                                 .withTypes(FORGETFUL)))
             .toList();
@@ -170,6 +174,9 @@ class ClusterAdviceTest {
       assertTrue(node.awaitMembers(2, LONG));
       Await.until("both vote", LONG, () -> node.view().orElseThrow().voters().size() == 2);
       ((ClusterNode) other).crash();
+      assertSays(
+          assertThrows(AskTimeoutException.class, () -> node.runningNames(FORGETFUL, "", 1)),
+          "does not reach a majority of the nodes that vote");
       Await.until("the lease has ended", LONG, () -> !node.isReady());
       var actor = node.actor(FORGETFUL, "a");
       var timeout = assertThrows(AskTimeoutException.class, () -> actor.ask(new Visit(), SHORT));
@@ -191,5 +198,11 @@ class ClusterAdviceTest {
     assertSays(rejectionOf(Week.class), "Declare it as SortedSet, and use a TreeSet");
     assertSays(rejectionOf(Map.class), "withGenericState(Map.class, String.class, Integer.class)");
     assertSays(rejectionOf(List.class), "withGenericState(List.class, String.class)");
+    assertSays(rejectionOf(Tasks.class), "Declare it as List, and keep it sorted");
+    var nested = FORGETFUL.withGenericState(Map.class, String.class, List.class);
+    assertSays(
+        assertThrows(
+            IllegalArgumentException.class, () -> Cluster.join(c -> c.withTypes(nested)).close()),
+        "Wrap the state in a record");
   }
 }

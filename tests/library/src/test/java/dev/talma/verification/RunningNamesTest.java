@@ -103,6 +103,18 @@ class RunningNamesTest {
 
   @Test
   @Tag("C-66")
+  void nodeRejectsUnregisteredType() {
+    try (var cluster = DevelopmentCluster.start(1, ROOM)) {
+      Cluster node = cluster.node(0);
+      var ofList =
+          assertThrows(IllegalArgumentException.class, () -> node.runningNames(HALL, "", 10));
+      var ofLookup = assertThrows(IllegalArgumentException.class, () -> node.actor(HALL, "a"));
+      assertEquals(ofLookup.getMessage(), ofList.getMessage());
+    }
+  }
+
+  @Test
+  @Tag("C-66")
   void clientListsPagesOfAllMembers() throws InterruptedException {
     try (var cluster = DevelopmentCluster.start(2, ROOM, HALL)) {
       Cluster client = cluster.add(ClusterSettings::withClient);

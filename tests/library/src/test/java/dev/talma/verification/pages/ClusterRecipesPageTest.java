@@ -13,6 +13,7 @@ import dev.talma.AskException;
 import dev.talma.Down;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.otp.CallResult;
@@ -21,6 +22,7 @@ import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
 import dev.talma.otp.Strategy;
 import dev.talma.otp.Supervisor;
+import dev.talma.store.MemoryStore;
 import dev.talma.streams.TopicType;
 import dev.talma.testkit.Await;
 import java.time.Duration;
@@ -30,6 +32,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -60,8 +64,9 @@ class ClusterRecipesPageTest {
           return false; // not open
         },
         (wasOpen, message, ctx) -> {
-          boolean isOpen = wasOpen || message instanceof Room.Open;
-          if (!isOpen || message instanceof Room.End) {
+          boolean isOpen =
+              (wasOpen || message instanceof Room.Open) && !(message instanceof Room.End);
+          if (!isOpen) {
             ctx.stopNow();
           } else if (message instanceof Room.Play play) {
             ctx.reply(play, "your turn");
@@ -109,6 +114,18 @@ class ClusterRecipesPageTest {
     }
   }
 
+  @Test
+  void endedDurableRoomStaysEnded() {
+    try (var system = ActorSystem.create("rooms", s -> s.withStore(new MemoryStore()))) {
+      ActorRef<Room> room = system.actor(ROOM.durable(), "a");
+      room.send(new Room.Open());
+      assertEquals("your turn", room.ask(new Room.Play(), LONG));
+      room.send(new Room.End());
+      Await.until("the room has ended", LONG, () -> lobby(system).isEmpty());
+      assertThrows(AskException.class, () -> room.ask(new Room.Play()));
+    }
+  }
+
   // --- workers
 
   sealed interface Work {
@@ -137,7 +154,8 @@ class ClusterRecipesPageTest {
         .supervised(Restart.always()); // the subscription fails until the node has joined
   }
 
-  private static void startWorker(Cluster node) {
+  private static void startWorker(Cluster node) throws InterruptedException {
+    boolean _ = node.awaitReady(Duration.ofMinutes(1));
     var _ = node.spawn("worker", worker());
   }
 
@@ -161,11 +179,13 @@ class ClusterRecipesPageTest {
   }
 
   @Test
-  void workerOfEachNodeAnswersAfterJoinLeaveAndCrash() {
+  void workerOfEachNodeAnswersAfterJoinLeaveAndCrash() throws InterruptedException {
     try (var cluster =
         DevelopmentCluster.start(
             2, c -> c.withTypes(WORKERS.actors()).withMessages(Work.class, Here.class))) {
-      cluster.nodes().forEach(ClusterRecipesPageTest::startWorker);
+      for (Cluster node : cluster.nodes()) {
+        startWorker(node);
+      }
       assertEquals(2, awaitWorkers(cluster).size());
       startWorker(cluster.add());
       cluster.leave(cluster.node(0));
@@ -200,12 +220,14 @@ class ClusterRecipesPageTest {
             Round.class,
             () ->
                 Actor.<Round, Integer>stateful(
-                    () -> 0,
-                    (rounds, round, ctx) -> {
-                      String _ = GenServer.call(questions.get(), new Next());
-                      ctx.reply(round, rounds + 1);
-                      return rounds + 1;
-                    }))
+                        () -> 0,
+                        (rounds, round, ctx) -> {
+                          ActorRef<Next> server = questions.get(3, TimeUnit.SECONDS);
+                          String _ = GenServer.call(server, new Next());
+                          ctx.reply(round, rounds + 1);
+                          return rounds + 1;
+                        })
+                    .supervised(Supervision.resume()))
         .withState(Integer.class);
   }
 
@@ -235,6 +257,64 @@ class ClusterRecipesPageTest {
       startServer(second, late);
       replies.forEach(reply -> assertEquals(2, reply.join()));
       assertEquals(0, second.counters().crashes());
+    }
+  }
+
+  /// Fails at its second call.
+  static final class FailingQuestions extends GenServer<Next, Integer> {
+    @Override
+    protected InitResult<Integer> init() {
+      return ok(0);
+    }
+
+    @Override
+    protected CallResult<Integer> handleCall(Request<Next, ?> request, Integer calls) {
+      if (calls == 1) {
+        throw new IllegalStateException("one bad call");
+      }
+      return request instanceof Next next ? reply(next, "Why?", calls + 1) : unexpected(request);
+    }
+  }
+
+  @Test
+  void quizKeepsItsStateWhenServerFails() {
+    try (var system = ActorSystem.create("quizzes")) {
+      ChildSpec<Next> spec = ChildSpec.server("questions", FailingQuestions::new);
+      var top =
+          Supervisor.start(system, "top", Supervisor.spec(Strategy.ONE_FOR_ONE).withChild(spec));
+      var questions = CompletableFuture.completedFuture(Supervisor.child(system, top, spec));
+      ActorRef<Round> quiz = system.actor(quizzes(questions), "q");
+      assertEquals(1, quiz.ask(new Round(), LONG));
+      assertThrows(AskException.class, () -> quiz.ask(new Round(), LONG));
+      var round = new AtomicInteger();
+      Await.until(
+          "the server has restarted",
+          LONG,
+          () -> round.addAndGet(quiz.askAsync(new Round(), LONG).exceptionally(_ -> 0).join()) > 0);
+      assertEquals(2, round.get());
+    }
+  }
+
+  @Test
+  void nodeWhoseServerNeverStartsHandsOverItsQuizzes() {
+    var questions = new CompletableFuture<ActorRef<Next>>();
+    var never = new CompletableFuture<ActorRef<Next>>();
+    ActorType<Round> quiz = quizzes(questions);
+    try (var cluster =
+        DevelopmentCluster.start(
+            1, c -> c.withTypes(c.node().equals("node-1") ? quiz : quizzes(never)))) {
+      Cluster first = cluster.node(0);
+      startServer(first, questions);
+      List<String> names = IntStream.range(0, 30).mapToObj(i -> "q" + i).toList();
+      for (String name : names) {
+        assertEquals(1, first.actor(quiz, name).ask(new Round(), LONG));
+        assertEquals(2, first.actor(quiz, name).ask(new Round(), LONG));
+      }
+      Cluster second = cluster.add();
+      names.forEach(name -> first.actor(quiz, name).send(new Round()));
+      Await.until("a quiz waits for the server", LONG, () -> never.getNumberOfDependents() > 0);
+      cluster.leave(second);
+      names.forEach(name -> assertTrue(first.actor(quiz, name).ask(new Round(), LONG) > 2, name));
     }
   }
 }

@@ -53,15 +53,15 @@ public final class RunningNames {
 
   /// See [dev.talma.ActorSystem#runningNames].
   ///
-  /// @param outage says why this node has no lease
+  /// @param outage says why this node has no lease; empty while the lease is valid
   public List<String> list(
-      String type, String after, int limit, Duration timeout, Supplier<String> outage) {
+      String type, String after, int limit, Duration timeout, Supplier<Optional<String>> outage) {
     Gateway.aboutToBlock();
     Deadline deadline = new Deadline(type, timeout);
     try {
       mover.requireOpen();
       while (!mover.routing().isValid()) {
-        deadline.check(outage);
+        deadline.check(() -> outage.get().orElse("This node has not joined a cluster yet"));
         TimeUnit.MILLISECONDS.sleep(CHECK_MILLIS);
       }
       SortedSet<String> all = new TreeSet<>();
@@ -71,7 +71,7 @@ public final class RunningNames {
         for (AgreedMember member : view.members()) {
           if (!member.isClient()) {
             var request = new NameQuery.Request(ids.incrementAndGet(), type, after, limit);
-            all.addAll(ask(member.id(), request, deadline));
+            all.addAll(ask(member.id(), request, deadline, outage));
           }
         }
         View next = view();
@@ -95,7 +95,11 @@ public final class RunningNames {
   }
 
   /// {@return the page of a member; empty if the member is removed meanwhile}
-  private List<String> ask(NodeId member, NameQuery.Request request, Deadline deadline)
+  private List<String> ask(
+      NodeId member,
+      NameQuery.Request request,
+      Deadline deadline,
+      Supplier<Optional<String>> outage)
       throws InterruptedException {
     if (member.equals(desk.outgoing().self())) {
       return here(request);
@@ -114,7 +118,9 @@ public final class RunningNames {
         if (page != null) {
           return page;
         }
-        deadline.check(() -> "The member " + member.name() + " has not answered");
+        deadline.check(
+            () ->
+                outage.get().orElseGet(() -> "The member " + member.name() + " has not answered"));
       }
       return List.of();
     } finally {

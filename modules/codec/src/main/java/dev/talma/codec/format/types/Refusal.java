@@ -6,8 +6,10 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.PriorityBlockingQueue;
 
 /// Creates the exceptions for types that can neither be sent nor stored. Each message says where
 /// the type was found, and what to do.
@@ -109,6 +111,10 @@ public final class Refusal {
     if (Set.class.isAssignableFrom(type)) {
       return "Set, SequencedSet or SortedSet";
     }
+    if (PriorityQueue.class.isAssignableFrom(type)
+        || PriorityBlockingQueue.class.isAssignableFrom(type)) {
+      return "List, and keep it sorted, or as SortedSet if no two elements have the same priority";
+    }
     return Queue.class.isAssignableFrom(type)
         ? "List, which also has addFirst, addLast, removeFirst and removeLast"
         : "List";
@@ -160,6 +166,14 @@ public final class Refusal {
               .formatted(
                   type.getSimpleName(),
                   ", String.class" + ", Integer.class".repeat(Math.max(0, parameters - 1))),
+          where);
+    }
+    if (where.contains(" of the state ")) { // a type argument of withGenericState
+      return of(
+          "names "
+              + type.getSimpleName()
+              + " without type arguments, and withGenericState cannot declare nested type arguments."
+              + " Wrap the state in a record, such as record State(Map<String, List<String>> values)",
           where);
     }
     return of(
