@@ -19,9 +19,7 @@ final class CaughtCrashes {
         || cell.escalation != null
         || cell.isEnding()
         || Conclusion.isFatal(cause)
-        || (cell instanceof LoopCell<?> loop && !loop.prepareResume())
-        // a loop that keeps failing before it takes a message would never come to its stop signal
-        || (cell.latest() == null && cell.hasOrder() && cell.move() == null)) {
+        || (cell instanceof LoopCell<?> loop && !loop.prepareResume())) {
       throw rethrow(cause);
     }
     if (cell.steps() != Steps.NONE) {

@@ -12,8 +12,8 @@ import java.util.List;
 /// after 5 s. The idle writer behind them is then asked to stop, and flushes its buffer.
 ///
 /// A shutdown timeout that the program has set is strict. The program may also rely on the order if no
-/// actor was killed, or if the shutdown is waiting for an actor with a long stop timeout: a writer must
-/// not publish the file of an exporter that was still working.
+/// actor was killed, or if an actor with a long stop timeout remains: a writer must not
+/// publish the file of an exporter that was still working.
 final class LastCall {
   /// The time for all these actors together.
   private static final long NANOS = 1_000_000_000;
@@ -29,23 +29,21 @@ final class LastCall {
   /// Called by the closing thread when the shutdown timeout is over.
   static void give(LocalSystem system) throws InterruptedException {
     CloseOrder close = system.plannedClose();
-    if (close == null || !close.hasKilled || system.companions.isTimeoutSet()) {
+    if (close == null
+        || !close.hasKilled
+        || system.companions.isTimeoutSet()
+        || hasActorThatNeedsItsTime(close.top)) {
       return;
     }
     long end = System.nanoTime() + NANOS;
     close.lateStarts.isOpen = false;
-    List<ActorCell<?>> waiting = awaitingTheirTurn(close.top);
-    waiting.forEach(each -> each.stopAtOnce(ExitReason.shutdown()));
-    for (ActorCell<?> each : waiting) {
-      if (!each.awaitTermination(Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
-        return;
-      }
-    }
+    awaitingTheirTurn(close.top).forEach(each -> each.stopAtOnce(ExitReason.shutdown()));
+    // An actor whose turn has come just before the end gets this time, too.
+    boolean _ = close.top.awaitTermination(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
   }
 
   /// {@return the actors whose owners are stopping their children, and have not come to them yet} The
-  /// children of an actor that is still working are not among them. The list is empty while an actor
-  /// with a long stop timeout is stopping.
+  /// children of an actor that is still working are not among them.
   private static List<ActorCell<?>> awaitingTheirTurn(ActorCell<?> top) {
     List<ActorCell<?>> waiting = new ArrayList<>();
     Deque<ActorCell<?>> owners = new ArrayDeque<>();
@@ -55,9 +53,6 @@ final class LastCall {
       }
       for (ActorCell<?> child : owner.childList().reversed()) {
         if (child.hasOrder() || child.isEnding()) {
-          if (needsItsTime(child)) {
-            return List.of();
-          }
           owners.add(child);
         } else if (!child.stopTimeout().isZero() && Conveyors.stage(child) < 0) {
           waiting.add(child);
@@ -67,16 +62,28 @@ final class LastCall {
     return waiting;
   }
 
-  /// A supervisor has no limit of its own, so only the stop timeouts of its children count.
-  private static boolean needsItsTime(ActorCell<?> stopping) {
-    Duration timeout = stopping.stopTimeout();
+  private static boolean hasActorThatNeedsItsTime(ActorCell<?> top) {
+    Deque<ActorCell<?>> left = new ArrayDeque<>(top.childList());
+    for (ActorCell<?> actor = left.poll(); actor != null; actor = left.poll()) {
+      if (needsItsTime(actor)) {
+        return true;
+      }
+      left.addAll(actor.childList());
+    }
+    return false;
+  }
+
+  /// A supervisor has no limit of its own, so only the stop timeouts of its children count. An actor
+  /// without a limit that is stopping, and has not come to its children yet, is still working.
+  private static boolean needsItsTime(ActorCell<?> actor) {
+    Duration timeout = actor.stopTimeout();
     boolean leavesLimitToChildren =
         timeout.compareTo(UNLIMITED) >= 0
-            && stopping.hasChildren()
-            && stopping.children().isClosed();
+            && actor.hasChildren()
+            && (!actor.hasOrder() || actor.children().isClosed());
     return timeout.compareTo(USUAL_STOP_TIMEOUT) > 0
         && !leavesLimitToChildren
-        && !stopping.isScope()
-        && !stopping.isKilled();
+        && !actor.isScope()
+        && !actor.isKilled();
   }
 }

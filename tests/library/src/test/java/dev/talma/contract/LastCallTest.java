@@ -47,8 +47,9 @@ class LastCallTest {
       return reader.stopTimeout(stopTimeout);
     }
 
-    /// Starts an actor that is killed at its stop timeout, and two that use up the remaining time.
+    /// Starts an actor that is killed at its stop timeout, and three that would need 15 s.
     Stage withBlockedReaders() {
+      system.spawn(blocked(USUAL));
       system.spawn(blocked(USUAL));
       system.spawn(blocked(USUAL));
       system.spawn(blocked(Duration.ofMillis(10)));
@@ -107,6 +108,7 @@ class LastCallTest {
           ctx.spawn(stage.idle("writer"));
           ctx.spawn(stage.blocked(USUAL));
           ctx.spawn(stage.blocked(USUAL));
+          ctx.spawn(stage.blocked(USUAL));
           ctx.spawn(stage.blocked(Duration.ofMillis(10)));
         });
     return stage;
@@ -119,6 +121,13 @@ class LastCallTest {
     Contract.tell(parent, ctx -> ctx.spawn(stage.idle("transaction")));
     parent.send(Cue.act(_ -> work.pass()));
     work.awaitArrival();
+    return stage.withBlockedReaders();
+  }
+
+  private static Stage writerBehindAnExporterThatAwaitsItsTurn() {
+    Stage stage = stage();
+    stage.system.spawn(stage.idle("writer"));
+    stage.system.spawn(stage.blocked(Duration.ofMinutes(1)));
     return stage.withBlockedReaders();
   }
 
@@ -143,6 +152,7 @@ class LastCallTest {
     var together = writerBehindACleanUpThatHangs().cleanUpsOfClose();
     var nested = writerBesideItsReadersInOneParent().cleanUpsOfClose();
     var working = childOfAWorkingParent().cleanUpsOfClose();
+    var exporting = writerBehindAnExporterThatAwaitsItsTurn().cleanUpsOfClose();
     var withoutKill = writerWithoutAKill().cleanUpsOfClose();
     var strict = writerWithAShutdownTimeout().cleanUpsOfClose();
 
@@ -151,6 +161,7 @@ class LastCallTest {
     assertEquals(List.of("writer cleans up"), together.join());
     assertEquals(List.of("writer cleans up"), nested.join());
     assertEquals(List.of(), working.join());
+    assertEquals(List.of(), exporting.join());
     assertEquals(List.of(), withoutKill.join());
     assertEquals(List.of(), strict.join());
   }

@@ -8,6 +8,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Restart;
 import dev.talma.otp.Task;
+import dev.talma.otp.TaskSupervisor;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Gate;
 import java.util.List;
@@ -61,6 +62,21 @@ class LinkedCrashTest extends StyledContract {
   void restartDropsTheExitSignalOfATaskOfTheCrashedRun() {
     ActorRef<Cue> actor = startRestarting();
     crashAtATask(actor);
+    settled(actor); // the exit signal may be behind this request, but not behind the next one
+    settled(actor);
+    assertEquals(1, system.counters().restarts());
+  }
+
+  @Test
+  @Tag("W-7")
+  void restartDropsTheExitSignalOfATaskUnderATaskSupervisor() {
+    TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
+    ActorRef<Cue> actor = startRestarting();
+    actor.send(
+        Cue.act(
+            ctx -> {
+              int _ = tasks.async(ctx, () -> Integer.parseInt("five")).join();
+            }));
     settled(actor); // the exit signal may be behind this request, but not behind the next one
     settled(actor);
     assertEquals(1, system.counters().restarts());

@@ -104,22 +104,21 @@ class LoopResumeTest extends Contract {
 
   @Test
   @Tag("S-17")
-  void loopThatFailsBeforeItTakesAMessageObeysAStop() {
+  void stoppedLoopThatFailsBeforeItTakesAMessageKeepsItsBacklog() {
     Gate connect = system.gate("connect");
-    var refused = new IOException("refused");
-    Actor<Cue> connecting =
-        (_, ctx) -> {
+    Actor<String> connecting =
+        (mailbox, ctx) -> {
           connect.pass();
-          ctx.resume(refused);
-          journal.add("resumed");
+          ctx.resume(new IOException("refused"));
+          mailbox.forEach(journal::add);
         };
-    ActorRef<Cue> actor = system.spawn(connecting);
+    ActorRef<String> actor = system.spawn(connecting);
     connect.awaitArrival();
+    actor.send("backlog");
     actor.stop();
     connect.open();
     awaitEnd(actor);
-    assertEquals(List.of(), journal.of("resumed"));
-    assertEquals(ExitReason.crashed(refused), actor.exitReason().orElseThrow());
+    assertEquals(List.of("backlog"), journal.lines());
   }
 
   private Actor<Cue> resuming(String name) {
