@@ -204,9 +204,12 @@ class TiersTest {
 
   /// {@return the body of a stage of `.ci/run`, with those of the stages that it calls}
   private static String commandsOf(String stage, String script) {
-    String body = all("(?ms)^stage_" + stage + "\\(\\) \\{(.*?)^}", script).findFirst().orElseThrow();
+    String body =
+        all("(?ms)^stage_" + stage + "\\(\\) \\{(.*?)^}", script).findFirst().orElseThrow();
     return body
-        + all("stage_([\\w-]+)", body).map(it -> commandsOf(it, script)).collect(Collectors.joining());
+        + all("stage_([\\w-]+)", body)
+            .map(it -> commandsOf(it, script))
+            .collect(Collectors.joining());
   }
 
   @Test
