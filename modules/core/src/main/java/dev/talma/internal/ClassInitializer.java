@@ -57,6 +57,7 @@ final class ClassInitializer implements Runnable {
       internal.InstanceRelay
       internal.Instruments
       internal.KillEnforcer
+      internal.LastCall
       internal.LastRestarts
       internal.Life
       internal.Life$Order$Kill
