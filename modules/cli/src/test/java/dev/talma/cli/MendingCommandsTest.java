@@ -112,6 +112,8 @@ class MendingCommandsTest {
                         strictOrders.actors(),
                         DEPOT.actors(),
                         sums.actors()));
+    // The system creates its tables in the background, and a query waits for them.
+    assertEquals(List.of(), shop.names(mails, "", 1));
   }
 
   @AfterEach
