@@ -22,31 +22,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests when a starting node confirms a move. The test holds the lease of the node back.
 class ConfirmationTest {
   private final OneNode node = new OneNode();
   private final FakeSession session = new FakeSession(OneNode.peer());
-  private final Link link = node.connect(session, String.class);
+  private Link link;
 
-  @BeforeEach
-  void receiveActorsWithoutLease() {
+  private void receiveActorsWithoutLease(boolean senderIsRelease8, boolean senderLeaves) {
+    link = node.connect(session, !senderIsRelease8);
     node.lease(false);
     List<NodeId> ids = List.of(OneNode.SELF, OneNode.peer());
     List<AgreedMember> members =
-        ids.stream()
-            .map(id -> new AgreedMember(id, new Address("x", 1), 1, Set.of(), 1, false))
-            .toList();
+        List.of(member(OneNode.SELF, false), member(OneNode.peer(), senderLeaves));
     var move = new Move(OneNode.SELF, Optional.of(OneNode.peer()), 2);
     var types = Map.of("room", new Allocation("", ids, Map.of(0, move)));
     var origin = new Origin(1, OneNode.peer());
     node.mover().follow(new View(origin, 2, List.of(), members, Rules.SHARDS, types, Map.of(), 0));
     node.mover().received(link, new PlacementMessage.Sent(2, 1, Set.of()));
     Await.until("the node has decided", () -> node.leaseChecks() >= 3 || confirmations() > 0);
-    assertEquals(0, confirmations());
+  }
+
+  private static AgreedMember member(NodeId id, boolean leaves) {
+    return new AgreedMember(id, new Address("x", 1), 1, Set.of(), 1, leaves);
   }
 
   @AfterEach
@@ -67,6 +69,8 @@ class ConfirmationTest {
   @Test
   @Tag("C-38")
   void nodeConfirmsWhenItsLeaseBegins() {
+    receiveActorsWithoutLease(false, false);
+    assertEquals(0, confirmations());
     node.lease(true);
     Await.until("the node confirms", () -> confirmations() == 1);
   }
@@ -74,7 +78,18 @@ class ConfirmationTest {
   @Test
   @Tag("C-38")
   void nodeThatShutsDownConfirmsWithoutLease() {
+    receiveActorsWithoutLease(false, false);
+    assertEquals(0, confirmations());
     node.mover().leave("the node is shutting down");
     Await.until("the node confirms", () -> confirmations() == 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, 1", "true, false, 0", "false, true, 0"})
+  @Tag("C-38")
+  void nodeConfirmsWithoutLeaseOnlyToANodeOfRelease8ThatLeaves(
+      boolean senderIsRelease8, boolean senderLeaves, int expected) {
+    receiveActorsWithoutLease(senderIsRelease8, senderLeaves);
+    assertEquals(expected, confirmations());
   }
 }
