@@ -85,6 +85,8 @@ final class ClassInitializer implements Runnable {
       internal.Undeliverable$1
       internal.dispatch.Dispatcher
       internal.dispatch.LaneMonitor
+      internal.dispatch.LoopSpin
+      internal.dispatch.LoopSpin$Result
       internal.dispatch.RetryQueue
       internal.dispatch.Worker
       internal.durable.actor.ReminderProblems
@@ -99,6 +101,7 @@ final class ClassInitializer implements Runnable {
       internal.durable.delivery.Outbox
       internal.durable.delivery.RetryDecision$Cause
       internal.durable.io.Committer
+      internal.durable.io.Crowd
       internal.durable.io.DurableLog
       internal.durable.io.MessageNumbers
       internal.durable.io.StoreHealth

@@ -65,15 +65,29 @@ class CarriersTest {
   @Tag("long")
   @Tag("OV-6")
   void otherWorkEndsBeforeEachKindOfBacklog(int carriers) throws IOException {
-    var command = JavaProcess.command(System.getProperty("java.class.path"), BusyNode.class);
+    assertFair(
+        BusyNode.class,
+        carriers,
+        Stream.concat(Stream.of("reports"), Stream.of(BusyNode.Kind.values()).map(Enum::name)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  @Tag("long")
+  @Tag("OV-10")
+  void actorsWorkBesideVirtualThreadsThatCompute(int carriers) throws IOException {
+    assertFair(ComputingNode.class, carriers, Stream.of("handler", "loop", "idle actor"));
+  }
+
+  private static void assertFair(Class<?> program, int carriers, Stream<String> cases)
+      throws IOException {
+    var command = JavaProcess.command(System.getProperty("java.class.path"), program);
     command.add(1, "-Djdk.virtualThreadScheduler.parallelism=" + carriers);
     Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (var output = node.inputReader()) {
       List<String> lines = output.readAllLines();
       assertEquals(
-          Stream.concat(Stream.of("reports"), Stream.of(BusyNode.Kind.values()).map(Enum::name))
-              .map(it -> "> " + it + ": fair")
-              .toList(),
+          cases.map(it -> "> " + it + ": fair").toList(),
           lines.stream().filter(it -> it.startsWith("> ")).toList(),
           () -> String.join("\n", lines));
     } finally {

@@ -12,7 +12,7 @@
 /// | place | for an actor that | taken by |
 /// |---|---|---|
 /// | [Lane#runNext] | the lane's worker has woken last | that worker, while the message is in its cache |
-/// | [Lane#runQueue] | that worker has woken before | that worker; other workers steal from it |
+/// | [Lane#runQueue] | that worker has woken before, or whose sender [lingers][Linger] | that worker; other workers steal from it |
 /// | [Dispatcher#globalQueue] | a thread without a lane has woken | any worker |
 ///
 /// ## Rules
@@ -20,7 +20,9 @@
 /// - A ready actor is in one place only, so only one worker at a time runs it.
 /// - If an actor waits in a queue and a lane is idle, a worker is searching: see
 ///   [Dispatcher#signal()].
-/// - After a [TimeSlice], the waiting virtual threads run, and the worker turns to another actor.
+/// - After a [TimeSlice], the waiting virtual threads run, and the worker turns to another actor. Beside
+///   threads that compute, the [FairShare] makes them wait for longer.
+/// - A loop actor has no worker. It uses a [TimeSlice], too, and may [spin][LoopSpin] before it waits.
 /// - The [LaneMonitor] watches each lane that has a worker. It also repairs what a stack overflow
 ///   or a full heap has left undone.
 ///

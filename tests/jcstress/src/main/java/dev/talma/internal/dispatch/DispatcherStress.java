@@ -215,6 +215,31 @@ public final class DispatcherStress {
 
   @JCStressTest
   @State
+  @Description("The monitor takes the lane of a worker, whose lingering actor wakes another actor.")
+  @Outcome(id = "true", expect = ACCEPTABLE, desc = "Another worker will run the actor.")
+  @Outcome(id = "false", expect = FORBIDDEN, desc = "The actor waits for the blocked worker.")
+  public static class LingeringWorkerAndMonitor {
+    private final Still dispatcher = new Still();
+    private final Worker worker = dispatcher.owner();
+
+    @Actor
+    public void worker() {
+      worker.offerToAll(dispatcher.lane(), READY);
+    }
+
+    @Actor
+    public void monitor() {
+      boolean _ = dispatcher.takeOver(dispatcher.lane(), worker);
+    }
+
+    @Arbiter
+    public void rest(Z_Result r) {
+      r.r1 = dispatcher.isServed() && dispatcher.lane().owner.get() != worker;
+    }
+  }
+
+  @JCStressTest
+  @State
   @Description("A worker gives its lane away before it waits, while a sender makes an actor ready.")
   @Outcome(id = "true", expect = ACCEPTABLE, desc = "Another worker will run the actor.")
   @Outcome(id = "false", expect = FORBIDDEN, desc = "The actor waits for the waiting worker.")

@@ -1,0 +1,115 @@
+package dev.talma.internal.dispatch;
+
+import org.jspecify.annotations.Nullable;
+
+/// Decides which actor a [Worker] runs next, and when the worker lets other virtual threads run.
+///
+/// *Threading*: only the thread of the worker.
+final class RunOrder {
+  /// How often in a row the worker takes the actor in [Lane#runNext] first. After this number of
+  /// actors, the worker takes an actor from a queue.
+  private static final int MAX_NEXT = 32;
+
+  /// The number of actors after which the worker yields to other virtual threads.
+  private static final int YIELD_EVERY = 64;
+
+  /// While actors wait in the global queue, the worker puts its yield off until it has run for this
+  /// time. The senders of these actors have had their turn, and may yield for a reply. If the
+  /// worker yielded before it has run the actors, these askers would find no reply, and would park.
+  private static final long CATCH_UP_NANOS = 500_000;
+
+  /// The number of actors after which the worker looks once at the global queue before its own
+  /// queue. Threads that are not workers put actors into the global queue.
+  private static final int LOOK_AT_GLOBAL_EVERY = 16;
+
+  private final Dispatcher dispatcher;
+  private final TimeSlice slice;
+
+  /// Whether the slice has ended while other work was waiting.
+  private boolean isSliceOver;
+
+  /// Whether this slice belongs to the global queue, until that queue is empty.
+  private boolean servesGlobal;
+
+  private int nextRuns;
+  private int turns;
+
+  /// The time since which the worker has run without a yield.
+  private long runsSince;
+
+  RunOrder(Dispatcher dispatcher) {
+    this.dispatcher = dispatcher;
+    this.slice = new TimeSlice(dispatcher.share);
+  }
+
+  /// {@return the actor to run next; null if no actor is ready}
+  @Nullable Task next(Lane held) {
+    Task task = find(held);
+    if (task != null) {
+      turns++;
+    }
+    return task;
+  }
+
+  private @Nullable Task find(Lane held) {
+    if (servesGlobal) {
+      Task task = dispatcher.globalQueue.poll();
+      if (task != null) {
+        return task;
+      }
+      servesGlobal = false;
+    }
+    if (nextRuns < MAX_NEXT) {
+      Task task = held.takeNext();
+      if (task != null) {
+        nextRuns++;
+        return task;
+      }
+    }
+    nextRuns = 0;
+    return dispatcher.find(held, turns % LOOK_AT_GLOBAL_EVERY == 0);
+  }
+
+  /// Counts a message. {@return whether the running actor may handle another one}
+  boolean continuesAfterMessage(Lane held) {
+    if (!slice.isOverAfterMessage()) {
+      return true;
+    }
+    isSliceOver = dispatcher.hasWorkFor(held) || dispatcher.carriers.queues.haveThreads();
+    return !isSliceOver;
+  }
+
+  /// Called between two actors.
+  void giveOthersATurn() {
+    slice.shareCarrier();
+    if (isSliceOver) {
+      isSliceOver = false;
+      servesGlobal = !servesGlobal;
+      if (mayYield() && slice.yieldTo(dispatcher.carriers.queues)) {
+        runsSince = slice.begin();
+      }
+    } else if (turns >= YIELD_EVERY) {
+      turns = 0;
+      servesGlobal = false;
+      if (mayYield() && slice.yieldBriefly(dispatcher.carriers.queues)) {
+        runsSince = slice.begin();
+      }
+    }
+  }
+
+  private boolean mayYield() {
+    return dispatcher.globalQueue.isEmpty() || System.nanoTime() - runsSince > CATCH_UP_NANOS;
+  }
+
+  /// Called when no actor is ready.
+  void yieldWithoutWork() {
+    turns = 0;
+    Thread.yield();
+    beginSlice();
+  }
+
+  void beginSlice() {
+    runsSince = System.nanoTime();
+    slice.restart(runsSince);
+  }
+}

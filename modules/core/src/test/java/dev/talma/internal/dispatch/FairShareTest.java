@@ -1,0 +1,89 @@
+package dev.talma.internal.dispatch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class FairShareTest {
+  private static final long MILLI = 1_000_000;
+
+  private final FairShare.Totals totals = new FairShare.Totals(1);
+  private long now = -7 * MILLI; // `System.nanoTime()` may be negative
+  private final FairShare share = new FairShare(totals, now);
+
+  /// {@return the milliseconds for which a busy thread keeps its carrier}
+  private int turnOf(FairShare busy) {
+    int millis = 0;
+    for (; busy.keepsCarrier(now); now += MILLI) {
+      millis++;
+    }
+    return millis;
+  }
+
+  /// {@return the turns of the busy thread after each of four waits}
+  private List<Integer> turnsAfterWaits(int millis, int otherThreads) {
+    return Stream.generate(() -> turnAfterWait(millis, otherThreads)).limit(4).toList();
+  }
+
+  private int turnAfterWait(int millis, int otherThreads) {
+    FairShare.Wait wait = share.beginWait(now, otherThreads);
+    now += millis * MILLI;
+    share.endWait(wait, now);
+    return turnOf(share);
+  }
+
+  @Test
+  @Tag("OV-10")
+  void fromItsSecondLongWaitAThreadKeepsItsCarrierForAsLongAsItHasWaited() {
+    assertEquals(List.of(0, 50, 50, 50), turnsAfterWaits(50, 1));
+  }
+
+  @Test
+  @Tag("OV-10")
+  void threadKeepsItsCarrierFor250MillisecondsAtMost() {
+    assertEquals(List.of(0, 250, 250, 250), turnsAfterWaits(10_000, 1));
+  }
+
+  @Test
+  @Tag("OV-10")
+  void waitsBehindShortTurnsEarnNothing() {
+    assertEquals(List.of(0, 0, 0, 0), turnsAfterWaits(2, 1));
+    assertEquals(List.of(0, 0, 0, 0), turnsAfterWaits(200, 100));
+  }
+
+  @Test
+  void rareComputationsEarnNothing() {
+    for (int i = 0; i < 10; i++) {
+      assertEquals(0, turnAfterWait(50, 1));
+      now += 50 * MILLI;
+    }
+  }
+
+  @Test
+  void waitThatAnotherWorkerHasCountedEarnsNothing() {
+    FairShare.Wait second = share.beginWait(now, 1);
+    assertEquals(0, turnAfterWait(50, 1));
+    share.endWait(second, now);
+    assertEquals(0, turnOf(share));
+  }
+
+  @Test
+  void busyThreadsDoNotKeepEachOthersTurnsLong() {
+    List<FairShare> busy = List.of(share, new FairShare(totals, now));
+    FairShare.Wait[] waits = {share.beginWait(now, 2), busy.getLast().beginWait(now, 2)};
+    int[] kept = new int[20];
+    for (int round = 0; round < kept.length; round++) {
+      now += round < 10 ? 60 * MILLI : 0; // a computation
+      for (int i = 0; i < waits.length; i++) {
+        busy.get(i).endWait(waits[i], now);
+        kept[round] += turnOf(busy.get(i));
+        waits[i] = busy.get(i).beginWait(now, 2);
+      }
+    }
+    assertEquals(60, kept[9], "both together get as much as the computation");
+    assertEquals(0, kept[12]);
+  }
+}

@@ -1,0 +1,137 @@
+package dev.talma.internal.dispatch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class LingerTest {
+  private static final long SHORT = Linger.LONG_NANOS;
+  private static final long LONG = Linger.LONG_NANOS + 1;
+
+  private final Scored sender = new Scored(_ -> {});
+  private long time;
+  private int readings;
+
+  private final Linger linger =
+      new Linger() {
+        @Override
+        long now() {
+          readings++;
+          return time;
+        }
+      };
+
+  /// {@return in how many of the messages the sender has counted as lingering}
+  private int send(int messages, long nanosAfterSend) {
+    int lingering = 0;
+    for (int i = 0; i < messages; i++) {
+      time += 1_000_000; // the work before the send does not count
+      lingering += Linger.hasLingered(sender) ? 1 : 0;
+      linger.onWakeUp(sender);
+      time += nanosAfterSend;
+      linger.endTiming();
+    }
+    return lingering;
+  }
+
+  @Test
+  @Tag("OV-11")
+  void senderLingersFromItsSecondMessageOn() {
+    assertEquals(999, send(1_000, LONG));
+  }
+
+  @Test
+  @Tag("OV-11")
+  void oneLongMessageCountsForTheNextEight() {
+    assertEquals(0, send(1, LONG));
+    assertEquals(8, send(1_000, SHORT));
+  }
+
+  @Test
+  void quickSenderIsTimedOnceIn31WakeUps() {
+    assertEquals(0, send(3_100, SHORT));
+    assertEquals(2 * 100, readings);
+  }
+
+  @Test
+  void quickSenderThatBeginsToLingerIsFoundWithin31Messages() {
+    assertEquals(0, send(1, SHORT));
+    assertEquals(100 - 31, send(100, LONG));
+  }
+
+  @Test
+  void messageWithoutAWakeUpIsNotTimed() {
+    linger.endTiming();
+    assertEquals(0, readings);
+  }
+
+  @Test
+  @Tag("OV-11")
+  void onlyTheReceiverOfALingeringSenderIsOfferedToAllWorkers() throws Exception {
+    assertTrue(isReceiverOffered(1, false));
+    assertFalse(isReceiverOffered(0, false));
+    assertFalse(isReceiverOffered(1, true), "no core is idle while other actors wait");
+  }
+
+  /// The dispatcher has one lane and no monitor, so the receiver stays where the sender has put it.
+  private static boolean isReceiverOffered(int score, boolean othersWait) throws Exception {
+    var dispatcher = new Dispatcher(1);
+    var receiver = new Scored(_ -> {});
+    var isOffered = new CompletableFuture<Boolean>();
+    var sender =
+        new Scored(
+            worker -> {
+              if (othersWait) {
+                dispatcher.submit(new Scored(_ -> {}));
+              }
+              worker.schedule(receiver);
+              isOffered.complete(dispatcher.lanes[0].runQueue.contains(receiver));
+            });
+    sender.lingerScore(score);
+    dispatcher.submit(sender);
+    return isOffered.get(15, TimeUnit.SECONDS);
+  }
+
+  private static final class Scored implements Task {
+    private final Consumer<Worker> work;
+    private byte score;
+    private RetryQueue.@Nullable Retry nextRetry;
+
+    Scored(Consumer<Worker> work) {
+      this.work = work;
+    }
+
+    @Override
+    public boolean activate(Worker worker) {
+      work.accept(worker);
+      return false;
+    }
+
+    @Override
+    public int lingerScore() {
+      return score;
+    }
+
+    @Override
+    public void lingerScore(int changed) {
+      score = (byte) changed;
+    }
+
+    @Override
+    public RetryQueue.@Nullable Retry nextRetry() {
+      return nextRetry;
+    }
+
+    @Override
+    public void nextRetry(RetryQueue.@Nullable Retry following) {
+      nextRetry = following;
+    }
+  }
+}

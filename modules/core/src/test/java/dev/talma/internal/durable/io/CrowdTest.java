@@ -1,0 +1,83 @@
+package dev.talma.internal.durable.io;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CrowdTest {
+  private static final long MILLI = 1_000_000;
+
+  private boolean areCoresBusy = true;
+  private final Crowd crowd = new Crowd(() -> areCoresBusy);
+  private long now;
+
+  /// {@return the size of the group that an idle store takes, while actors keep coming}
+  private int nextGroup(long nanosBetweenActors) {
+    for (int ready = 1; ; ready++) {
+      crowd.onArrival(ready, now);
+      long next = now + nanosBetweenActors;
+      while (now < next) {
+        long wait = crowd.timeToWait(ready, now);
+        if (wait <= 0) {
+          return ready;
+        }
+        now = Math.min(now + wait, next);
+      }
+    }
+  }
+
+  @Test
+  @Tag("OV-13")
+  void storeWaitsForAQuarterOfTheCrowd() {
+    crowd.onArrival(200, now);
+    for (int i = 0; i < 50; i++) {
+      assertEquals(50, nextGroup(MILLI / 10));
+    }
+  }
+
+  @Test
+  @Tag("OV-13")
+  void fifteenActorsAreNoCrowd() {
+    crowd.onArrival(15, now);
+    assertEquals(1, nextGroup(MILLI / 10));
+    crowd.onArrival(16, now);
+    assertEquals(4, nextGroup(MILLI / 10));
+  }
+
+  @Test
+  @Tag("OV-13")
+  void storeWaitsThreeMillisecondsForTheNextActor() {
+    crowd.onArrival(200, now);
+    assertEquals(1, nextGroup(10 * MILLI));
+    assertEquals(3 * MILLI, now);
+  }
+
+  @Test
+  @Tag("OV-13")
+  void storeDoesNotWaitWhileACoreIsIdle() {
+    crowd.onArrival(200, now);
+    assertTrue(crowd.timeToWait(1, now) > 0);
+    areCoresBusy = false;
+    assertEquals(0, crowd.timeToWait(1, now));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-1_200, -1, 0, 499, 500, 12_345})
+  @Tag("OV-13")
+  void crowdIsForgottenAfterASecondAlsoIfSingleActorsKeepComing(long beginMillis) {
+    for (int pause : new int[] {10, 1_000}) {
+      now = beginMillis * MILLI;
+      crowd.onArrival(200, now);
+      crowd.onArrival(1, now + 499 * MILLI);
+      assertEquals(50, crowd.awaited());
+      for (int millis = Math.max(500, pause); millis <= 1_000; millis += pause) {
+        crowd.onArrival(1, now + millis * MILLI);
+      }
+      assertEquals(0, crowd.awaited());
+    }
+  }
+}
