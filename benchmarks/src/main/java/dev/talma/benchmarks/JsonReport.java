@@ -12,6 +12,7 @@ final class JsonReport {
   static String of(Machine machine, Effort effort, ForkOptions forks, List<Result> results) {
     return """
         {
+          "commit": %s,
           "date": %s,
           "jdk": %s,
           "processor": %s,
@@ -26,6 +27,7 @@ final class JsonReport {
         }
         """
         .formatted(
+            string(System.getProperty("talma.commit", "unknown")),
             string(machine.date()),
             string(machine.jdk()),
             string(machine.processor()),

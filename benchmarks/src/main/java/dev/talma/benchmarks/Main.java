@@ -25,6 +25,9 @@ public final class Main {
         plot(arguments);
         return;
       }
+      if (arguments.length > 0 && arguments[0].equals("publish")) {
+        System.exit(publish(arguments) ? 0 : 1);
+      }
       var options = Options.parse(arguments);
       switch (options.task()) {
         case HELP -> System.out.print(Options.USAGE);
@@ -43,6 +46,31 @@ public final class Main {
       throw new Options.UsageException("plot needs two files, as in: plot scale.json scale.svg");
     }
     write(Path.of(arguments[2]), Plot.of(Files.readString(Path.of(arguments[1]))).svg());
+  }
+
+  /// {@return false if a job has failed} The pages stay as they are then.
+  private static boolean publish(String... arguments) throws IOException, InterruptedException {
+    if (arguments.length > 2 || (arguments.length == 2 && !Files.exists(Path.of(arguments[1])))) {
+      throw new Options.UsageException("publish takes no options, and at most one existing file");
+    }
+    Path root = Path.of(System.getProperty("talma.root", "."));
+    Path samples =
+        arguments.length == 2 ? Path.of(arguments[1]) : root.resolve("target/published.json");
+    if (arguments.length == 1) {
+      if (!JobRunner.hasBeam()) {
+        throw new Options.UsageException("publish needs erl and erlc on the PATH, for the BEAM");
+      }
+      Files.createDirectories(samples.getParent());
+      if (!measure(Options.toPublish(samples))) {
+        return false;
+      }
+    }
+    String json = Files.readString(samples);
+    for (var page : new Pages(new Report(json)).in(root).entrySet()) {
+      write(page.getKey(), page.getValue());
+    }
+    write(root.resolve(Pages.SAMPLES), json);
+    return true;
   }
 
   private static void list() {

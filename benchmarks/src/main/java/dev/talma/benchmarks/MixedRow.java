@@ -25,7 +25,7 @@ final class MixedRow {
     lines.addAll(call("request", "HTTP request on a virtual thread", TALMA));
     lines.addAll(call("durable", "durable ask", TALMA));
     lines.addAll(call("workflow", "workflow of three steps", TALMA));
-    lines.add(line("rate", "messages of the busy actors", "/s", ALL));
+    lines.add(line("rate", "messages of the busy actors", "1/s", ALL));
     return new Row(
         NAME,
         "short calls beside four busy actors for each core, with messages of 20 µs; needs PostgreSQL",

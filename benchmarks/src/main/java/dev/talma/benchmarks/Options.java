@@ -35,6 +35,7 @@ record Options(
   static final String USAGE =
       """
       usage: ./talma bench [NAME... | cluster | durable | all | list] [options]
+             ./talma bench publish [FILE.json]
              ./talma bench plot FILE.json FILE.svg
 
         NAME...            these rows; by default the main rows, without the next two
@@ -42,6 +43,8 @@ record Options(
         durable            durable actors on SQLite and PostgreSQL, in about ten minutes
         all                all rows
         list               only list the rows
+        publish            measures the rows of docs/manual/performance.md in about half an hour,
+                           and writes their tables; with a file, takes the figures from there
         plot               draws the row 'scale' or 'overload' of a file that --json has written
 
         --full             more and longer measurements, for figures to publish
@@ -62,6 +65,19 @@ record Options(
     UsageException(String message) {
       super(message);
     }
+  }
+
+  /// {@return the options with which the published figures are measured}
+  static Options toPublish(Path json) {
+    Options usual = parse();
+    return new Options(
+        PublishedTables.rows(),
+        usual.effort,
+        usual.sides,
+        usual.forks,
+        Optional.of(json),
+        false,
+        Task.MEASURE);
   }
 
   static Options parse(String... arguments) {

@@ -1,6 +1,7 @@
 package dev.talma.benchmarks;
 
 import java.util.List;
+import java.util.Set;
 
 /// One or more lines of the table that are measured together. The user of the benchmarks chooses
 /// rows by name.
@@ -67,5 +68,11 @@ record Row(String name, String description, Group group, Processes processes, Li
   /// {@return a copy of this row with another number of processes}
   Row with(Processes number) {
     return new Row(name, description, group, number, lines);
+  }
+
+  /// {@return a copy of this row with only the lines of these keys}
+  Row withOnly(Set<String> keys) {
+    var kept = lines.stream().filter(line -> keys.contains(line.key())).toList();
+    return new Row(name, description, group, processes, kept);
   }
 }

@@ -16,7 +16,7 @@ enum Side {
   SINK("Reactor sink"),
   /// Another version of Talma, such as the last release.
   BASELINE("Talma baseline"),
-  EVENTS("Talma events"),
+  EVENTS("Talma handler"),
   LOOP("Talma loop"),
   BEAM("BEAM"),
   /// Writes many changes in each commit, by plain JDBC without actors.

@@ -92,11 +92,16 @@ final class Table {
     return switch (cell(result.cells(), side)) {
       case Cell.Absent() -> "–";
       case Cell.Failed _ -> "failed";
-      case Cell.Measured measured -> {
-        var median = measured.median();
-        yield (median.atLeast() ? "> " : isNoisy(measured) ? "~" : "") + number(median.value());
-      }
+      case Cell.Measured measured -> figure(measured);
     };
+  }
+
+  static String figure(Cell.Measured measured) {
+    var median = measured.median();
+    if (median.value() > 0 && median.value() < 0.05) {
+      return "< 0.1";
+    }
+    return (median.atLeast() ? "> " : isNoisy(measured) ? "~" : "") + number(median.value());
   }
 
   private static boolean isNoisy(Cell cell) {

@@ -42,7 +42,7 @@ final class TableTest {
                 Side.LOOP, measured(1_500),
                 Side.BEAM, measured(1_200))));
     assertEquals(
-        List.of("Pekko", "Talma events", "Talma loop", "BEAM", "events/Pekko", "loop/Pekko"),
+        List.of("Pekko", "Talma handler", "Talma loop", "BEAM", "events/Pekko", "loop/Pekko"),
         columns(0).subList(1, 7));
     assertEquals(
         List.of(
@@ -87,7 +87,7 @@ final class TableTest {
   @Test
   void side_without_any_figure_has_no_column() {
     table.add(new Result(LINE, Map.of(Side.EVENTS, measured(1))));
-    assertEquals(List.of("Talma events", "targets"), columns(0).subList(1, 3));
+    assertEquals(List.of("Talma handler", "targets"), columns(0).subList(1, 3));
   }
 
   @Test
@@ -110,7 +110,7 @@ final class TableTest {
     table.add(new Result(LINE, Map.of(Side.EVENTS, failed)));
     assertTrue(table.hasFailures());
     assertTrue(lines().get(1).contains("failed"), table.toString());
-    assertEquals("  Talma events: it broke (line, line)", lines().getLast());
+    assertEquals("  Talma handler: it broke (line, line)", lines().getLast());
   }
 
   @Test
