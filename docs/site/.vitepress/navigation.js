@@ -155,7 +155,6 @@ const PARTS = {
     Layout: 'docs/contributors/layout.md',
     Testing: 'docs/contributors/testing.md',
     Benchmarks: 'benchmarks/README.md',
-    'Further results': 'benchmarks/results.md',
     Releasing: 'docs/contributors/releasing.md',
     Security: 'SECURITY.md',
     Changes: 'CHANGELOG.md',

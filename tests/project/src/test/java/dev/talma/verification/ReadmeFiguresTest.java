@@ -23,9 +23,9 @@ class ReadmeFiguresTest {
     var expected =
         List.of(
             List.of(figure(pair, "Talma loop"), "Pekko: " + figure(pair, "Pekko")),
-            List.of(figure(pair, "Talma events"), "Pekko: " + figure(pair, "Pekko")),
+            List.of(figure(pair, "Talma handler"), "Pekko: " + figure(pair, "Pekko")),
             List.of(figure(heap, "Talma loop"), "Pekko: " + figure(heap, "Pekko")),
-            List.of(figure(heap, "Talma events"), "Pekko: " + figure(heap, "Pekko")),
+            List.of(figure(heap, "Talma handler"), "Pekko: " + figure(heap, "Pekko")),
             List.of(figure(ask, "Talma"), "Pekko: " + figure(ask, "Pekko")),
             List.of(
                 figure(changes, "Talma"),
