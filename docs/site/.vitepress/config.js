@@ -23,6 +23,7 @@ export default {
     'benchmarks/*/**',
     'examples/template/**',
     'examples/*/!(*.md)/**',
+    'docs/format/**',
     'docs/site/!(source)/**',
   ],
   rewrites: { ...PAGES, 'docs/site/source/:page*': 'source/:page*' },
