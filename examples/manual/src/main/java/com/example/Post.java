@@ -15,6 +15,7 @@ sealed interface Post {
 
   static Actor<Post> actor(Consumer<Integer> screen) {
     return (mailbox, ctx) -> {
+      ctx.onRestore(Integer.class, saved -> saved);
       int likes = ctx.saved(Integer.class).orElse(0);
       var display = ctx.spawn("display", display(screen).supervised(Restart.always()));
       for (Post message : mailbox) {
