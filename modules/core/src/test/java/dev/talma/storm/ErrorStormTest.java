@@ -39,6 +39,12 @@ class ErrorStormTest {
     run(WakeUpInFullHeap.class, "wake-up", true, "-Xmx16m", "-XX:+UseG1GC");
   }
 
+  @Test
+  void busyLoopsSurviveAFullHeap() throws IOException, InterruptedException {
+    String carriers = "-Djdk.virtualThreadScheduler.parallelism=2";
+    run(BacklogInFullHeap.class, "backlog", true, "-Xmx16m", "-XX:+UseG1GC", carriers);
+  }
+
   private static void run(Class<?> program, String name, boolean fillsHeap, String... options)
       throws IOException, InterruptedException {
     Path directory = Files.createDirectories(Path.of("target", "storm"));

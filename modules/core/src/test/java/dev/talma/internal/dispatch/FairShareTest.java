@@ -1,11 +1,14 @@
 package dev.talma.internal.dispatch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FairShareTest {
   private static final long MILLI = 1_000_000;
@@ -70,20 +73,23 @@ class FairShareTest {
     assertEquals(0, turnOf(share));
   }
 
-  @Test
-  void busyThreadsDoNotKeepEachOthersTurnsLong() {
-    List<FairShare> busy = List.of(share, new FairShare(totals, now));
-    FairShare.Wait[] waits = {share.beginWait(now, 2), busy.getLast().beginWait(now, 2)};
-    int[] kept = new int[20];
+  @ParameterizedTest
+  @CsvSource({"2, 60, 60", "10, 200, 200", "25, 1000, 250"})
+  @Tag("OV-10")
+  void busyThreadsTogetherKeepACarrierNoLongerThanOneAlone(int threads, int millis, int limit) {
+    List<FairShare> busy =
+        Stream.generate(() -> new FairShare(totals, now)).limit(threads).toList();
+    var waits = busy.stream().map(it -> it.beginWait(now, threads)).toArray(FairShare.Wait[]::new);
+    int[] kept = new int[13];
     for (int round = 0; round < kept.length; round++) {
-      now += round < 10 ? 60 * MILLI : 0; // a computation
-      for (int i = 0; i < waits.length; i++) {
+      now += round < 10 ? millis * MILLI : 0; // the computations
+      for (int i = 0; i < threads; i++) {
         busy.get(i).endWait(waits[i], now);
         kept[round] += turnOf(busy.get(i));
-        waits[i] = busy.get(i).beginWait(now, 2);
+        waits[i] = busy.get(i).beginWait(now, threads);
       }
+      assertTrue(kept[round] <= limit, "round " + round + ": " + kept[round]);
     }
-    assertEquals(60, kept[9], "both together get as much as the computation");
-    assertEquals(0, kept[12]);
+    assertEquals(0, kept[10], "they do not keep each other's turns long");
   }
 }

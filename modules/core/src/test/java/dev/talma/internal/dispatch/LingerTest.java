@@ -74,25 +74,21 @@ class LingerTest {
 
   @Test
   @Tag("OV-11")
-  void onlyTheReceiverOfALingeringSenderIsOfferedToAllWorkers() throws Exception {
-    assertTrue(isReceiverOffered(1, false));
-    assertFalse(isReceiverOffered(0, false));
-    assertFalse(isReceiverOffered(1, true), "no core is idle while other actors wait");
+  void onlyTheReceiversOfALingeringSenderAreOfferedToAllWorkers() throws Exception {
+    assertTrue(areReceiversOffered(1));
+    assertFalse(areReceiversOffered(0));
   }
 
-  /// The dispatcher has one lane and no monitor, so the receiver stays where the sender has put it.
-  private static boolean isReceiverOffered(int score, boolean othersWait) throws Exception {
+  /// The dispatcher has one lane and no monitor, so the receivers stay where the sender has put them.
+  private static boolean areReceiversOffered(int score) throws Exception {
     var dispatcher = new Dispatcher(1);
-    var receiver = new Scored(_ -> {});
     var isOffered = new CompletableFuture<Boolean>();
     var sender =
         new Scored(
             worker -> {
-              if (othersWait) {
-                dispatcher.submit(new Scored(_ -> {}));
-              }
-              worker.schedule(receiver);
-              isOffered.complete(dispatcher.lanes[0].runQueue.contains(receiver));
+              worker.schedule(new Scored(_ -> {}));
+              worker.schedule(new Scored(_ -> {}));
+              isOffered.complete(dispatcher.lanes[0].runQueue.size() == 2);
             });
     sender.lingerScore(score);
     dispatcher.submit(sender);

@@ -22,12 +22,16 @@ final class Crowd {
   /// The crowd is the larger one of two periods, so it is forgotten within a second.
   private static final long PERIOD = Duration.ofMillis(500).toNanos();
 
+  /// After so many groups in a row that no crowd would have made, the crowd has gone.
+  private static final int SMALL_GROUPS = 4;
+
   private final BooleanSupplier areCoresBusy;
 
   private int inThisPeriod;
   private int inLastPeriod;
   private long period;
   private long lastArrival;
+  private int smallGroups;
 
   Crowd(BooleanSupplier areCoresBusy) {
     this.areCoresBusy = areCoresBusy;
@@ -45,6 +49,16 @@ final class Crowd {
     }
     inThisPeriod = Math.max(inThisPeriod, actors);
     lastArrival = now;
+  }
+
+  /// Called when the store takes a group. The cores may be busy with other work than a crowd.
+  void onGroup(int actors) {
+    smallGroups = actors < SMALLEST / 4 ? smallGroups + 1 : 0;
+    if (smallGroups == SMALL_GROUPS) {
+      smallGroups = 0;
+      inThisPeriod = 0;
+      inLastPeriod = 0;
+    }
   }
 
   /// {@return the number of actors that the store waits for; 0 if there is no crowd}

@@ -23,6 +23,7 @@ class CrowdTest {
       while (now < next) {
         long wait = crowd.timeToWait(ready, now);
         if (wait <= 0) {
+          crowd.onGroup(ready);
           return ready;
         }
         now = Math.min(now + wait, next);
@@ -54,6 +55,16 @@ class CrowdTest {
     crowd.onArrival(200, now);
     assertEquals(1, nextGroup(10 * MILLI));
     assertEquals(3 * MILLI, now);
+  }
+
+  @Test
+  @Tag("OV-13")
+  void singleCallerOnABusyNodeWaitsOnlyFourTimesAfterACrowd() {
+    crowd.onArrival(200, now);
+    for (int i = 0; i < 100; i++) {
+      assertEquals(1, nextGroup(10 * MILLI));
+    }
+    assertEquals(4 * 3 * MILLI, now);
   }
 
   @Test
