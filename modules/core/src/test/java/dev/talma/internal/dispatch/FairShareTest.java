@@ -90,6 +90,7 @@ class FairShareTest {
       }
       assertTrue(kept[round] <= limit, "round " + round + ": " + kept[round]);
     }
+    assertEquals(limit, kept[9]);
     assertEquals(0, kept[10], "they do not keep each other's turns long");
   }
 }

@@ -75,13 +75,25 @@ class LingerTest {
   @Test
   @Tag("OV-11")
   void onlyTheReceiversOfALingeringSenderAreOfferedToAllWorkers() throws Exception {
-    assertTrue(areReceiversOffered(1));
-    assertFalse(areReceiversOffered(0));
+    assertTrue(areReceiversOffered(1, 2));
+    assertFalse(areReceiversOffered(0, 2));
+    assertFalse(areReceiversOffered(1, 1));
   }
 
-  /// The dispatcher has one lane and no monitor, so the receivers stay where the sender has put them.
-  private static boolean areReceiversOffered(int score) throws Exception {
-    var dispatcher = new Dispatcher(1);
+  /// The dispatcher starts one worker and no monitor, so the receivers stay where the sender has put them.
+  private static boolean areReceiversOffered(int score, int lanes) throws Exception {
+    var dispatcher =
+        new Dispatcher(lanes) {
+          private boolean isFirst = true;
+
+          @Override
+          void wake(Worker worker) {
+            if (isFirst) {
+              isFirst = false;
+              super.wake(worker);
+            }
+          }
+        };
     var isOffered = new CompletableFuture<Boolean>();
     var sender =
         new Scored(

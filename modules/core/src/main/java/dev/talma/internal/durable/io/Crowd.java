@@ -22,7 +22,7 @@ final class Crowd {
   /// The crowd is the larger one of two periods, so it is forgotten within a second.
   private static final long PERIOD = Duration.ofMillis(500).toNanos();
 
-  /// After so many groups in a row that no crowd would have made, the crowd has gone.
+  /// After so many groups in a row that are smaller than awaited, the crowd has gone.
   private static final int SMALL_GROUPS = 4;
 
   private final BooleanSupplier areCoresBusy;
@@ -53,7 +53,7 @@ final class Crowd {
 
   /// Called when the store takes a group. The cores may be busy with other work than a crowd.
   void onGroup(int actors) {
-    smallGroups = actors < SMALLEST / 4 ? smallGroups + 1 : 0;
+    smallGroups = actors < awaited() ? smallGroups + 1 : 0;
     if (smallGroups == SMALL_GROUPS) {
       smallGroups = 0;
       inThisPeriod = 0;

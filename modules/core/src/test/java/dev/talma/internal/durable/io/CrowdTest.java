@@ -69,6 +69,18 @@ class CrowdTest {
 
   @Test
   @Tag("OV-13")
+  void crowdIsForgottenAfterFourSmallerGroupsInARow() {
+    crowd.onArrival(200, now);
+    for (int actors : new int[] {49, 8, 1, 50, 49, 8, 1}) {
+      crowd.onGroup(actors);
+      assertEquals(50, crowd.awaited());
+    }
+    crowd.onGroup(49);
+    assertEquals(0, crowd.awaited());
+  }
+
+  @Test
+  @Tag("OV-13")
   void storeDoesNotWaitWhileACoreIsIdle() {
     crowd.onArrival(200, now);
     assertTrue(crowd.timeToWait(1, now) > 0);
