@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.talma.benchmarks.Measurement.Result;
 import dev.talma.benchmarks.PublishedTable.Column;
 import dev.talma.benchmarks.PublishedTable.Entry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +38,18 @@ final class PagesTest {
 
   private static String row(String unit, Cell peer) {
     return TABLE.markdown(report("key", unit, peer)).lines().toList().getLast();
+  }
+
+  @Test
+  void pagesHaveTheFiguresOfThePublishedRun() throws IOException {
+    Path root = Path.of("..");
+    var report = new Report(Files.readString(root.resolve(Pages.SAMPLES)));
+    for (var page : new Pages(report).in(root).entrySet()) {
+      assertEquals(
+          page.getValue(),
+          Files.readString(page.getKey()),
+          "run ./talma bench publish " + Pages.SAMPLES);
+    }
   }
 
   @Test
