@@ -286,7 +286,7 @@ class ArchitectureTest {
   @Test
   void dispatchAndMailboxShowOnlyTheirInterfaces() {
     assertEquals(
-        Set.of("Dispatcher", "RetryQueue", "Task", "TimeSlice", "Worker"),
+        Set.of("Dispatcher", "LoopSpin", "RetryQueue", "Task", "TimeSlice", "Worker"),
         publicTypes("dev.talma.internal.dispatch"));
     assertEquals(
         Set.of("BoundedInbox", "Entry", "Inbox"), publicTypes("dev.talma.internal.mailbox"));

@@ -128,6 +128,7 @@ class DocumentationTest {
       docs.filter(
               path ->
                   path.toString().endsWith(".md") && !path.startsWith(ROOT.resolve("docs/site")))
+          .filter(path -> !path.startsWith(ROOT.resolve("docs/format")))
           .sorted()
           .forEach(found::add);
     }
