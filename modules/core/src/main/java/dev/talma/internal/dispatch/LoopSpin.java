@@ -1,6 +1,8 @@
 package dev.talma.internal.dispatch;
 
+import dev.talma.internal.support.Spinner;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /// Lets a loop actor spin briefly before it waits. Two loops that each have a core then exchange
 /// messages without thread switches, which cost more than the rest of a message.
@@ -28,39 +30,32 @@ public final class LoopSpin {
   private static final int CORES =
       Math.min(Runtime.getRuntime().availableProcessors(), Dispatcher.SHARED.lanes.length);
 
+  private static final LongSupplier WAITING_THREADS = Dispatcher.SHARED.carriers.queues::threads;
+
   /// The result of a call of [#spin].
   public enum Result {
     SUCCESS,
     FAILURE,
-    NO_FREE_CORE
+    NO_SPIN
   }
 
   private LoopSpin() {}
 
-  /// Spins until a condition is true, if a core is free.
-  ///
-  /// @param score the score of the loop; at least 0
+  /// Spins until a condition is true, if the score of the loop allows it and a core is free.
   public static Result spin(short score, BooleanSupplier condition) {
-    long limit = limitNanos(score, CORES, Dispatcher.SHARED.carriers.queues.threads());
+    long limit = limitNanos(score, CORES, WAITING_THREADS);
     if (limit == 0) {
-      return Result.NO_FREE_CORE;
+      return Result.NO_SPIN;
     }
-    long end = System.nanoTime() + limit;
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - end > 0) {
-        return Result.FAILURE;
-      }
-      Thread.onSpinWait();
-    }
-    return Result.SUCCESS;
+    return Spinner.spin(condition, limit) ? Result.SUCCESS : Result.FAILURE;
   }
 
-  /// {@return how long a loop may spin; 0 if no core is free}
+  /// {@return how long a loop may spin; 0 if it may not}
   ///
-  /// @param waiting the virtual threads that wait for a carrier. In a trial, one of them is most
-  ///   likely the partner that the loop has just woken
-  static long limitNanos(short score, int cores, long waiting) {
-    if (cores == 1 || waiting > (score == 0 ? 1 : 0)) {
+  /// @param waiting counts the virtual threads that wait for a carrier. In a trial, one of them is
+  ///   most likely the partner that the loop has just woken
+  static long limitNanos(short score, int cores, LongSupplier waiting) {
+    if (score < 0 || cores == 1 || waiting.getAsLong() > (score == 0 ? 1 : 0)) {
       return 0;
     }
     return score == 0 ? TRIAL_NANOS : SPIN_NANOS;
@@ -68,6 +63,9 @@ public final class LoopSpin {
 
   /// {@return the score of a loop after a call of [#spin]}
   public static short scoreAfter(short score, Result result) {
+    if (score < 0) {
+      return (short) (score + 1);
+    }
     if (result == Result.SUCCESS) {
       return (short) Math.min(score + CREDIT, MAX_SCORE);
     }

@@ -89,6 +89,11 @@ public record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   @Override
+  public boolean areCoresBusy() {
+    return Dispatcher.SHARED.areCoresBusy();
+  }
+
+  @Override
   public References references() {
     return this;
   }

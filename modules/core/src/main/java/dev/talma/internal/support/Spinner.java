@@ -41,7 +41,8 @@ public final class Spinner {
       return false;
     }
     try {
-      boolean isUseful = (misses < MAX_MISSES || misses % RETRY_EVERY == 0) && spin(condition);
+      boolean isUseful =
+          (misses < MAX_MISSES || misses % RETRY_EVERY == 0) && spin(condition, limitNanos);
       misses = isUseful ? 0 : misses + 1;
       return isUseful;
     } finally {
@@ -49,7 +50,8 @@ public final class Spinner {
     }
   }
 
-  private boolean spin(BooleanSupplier condition) {
+  /// Spins without regard to other threads. {@return whether the condition became true in time}
+  public static boolean spin(BooleanSupplier condition, long limitNanos) {
     long begin = System.nanoTime();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - begin > limitNanos) {

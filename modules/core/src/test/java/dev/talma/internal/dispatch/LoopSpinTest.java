@@ -18,13 +18,9 @@ class LoopSpinTest {
   private int spinsIn(int waits, long nanosUntilMessage) {
     int spins = 0;
     for (int i = 0; i < waits; i++) {
-      if (score < 0) {
-        score++;
-        continue;
-      }
-      long limit = LoopSpin.limitNanos(score, cores, waitingThreads);
+      long limit = LoopSpin.limitNanos(score, cores, () -> waitingThreads);
       Result result = nanosUntilMessage <= limit ? Result.SUCCESS : Result.FAILURE;
-      score = LoopSpin.scoreAfter(score, limit == 0 ? Result.NO_FREE_CORE : result);
+      score = LoopSpin.scoreAfter(score, limit == 0 ? Result.NO_SPIN : result);
       spins += limit == 0 ? 0 : 1;
     }
     return spins;

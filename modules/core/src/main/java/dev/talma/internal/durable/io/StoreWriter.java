@@ -60,7 +60,7 @@ public final class StoreWriter {
   private final DurableLog log;
   private final StoreOutage outage;
   private final StoreCalls calls;
-  private final StoreQueue queue = new StoreQueue();
+  private final StoreQueue queue;
   private final List<Lane> lanes = new ArrayList<>();
 
   /// How many lanes have their threads.
@@ -77,6 +77,7 @@ public final class StoreWriter {
     this.store = adapter.store();
     this.host = host;
     this.log = log;
+    this.queue = new StoreQueue(host::areCoresBusy);
     this.storeHealth = new StoreHealth(adapter, host);
     this.outage = new StoreOutage(storeHealth, log);
     this.calls = new StoreCalls(adapter, host, log, outage);

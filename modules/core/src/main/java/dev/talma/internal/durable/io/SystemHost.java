@@ -92,6 +92,9 @@ public interface SystemHost {
   /// Called before a thread blocks that may run an actor.
   void aboutToBlock();
 
+  /// Whether actors or virtual threads wait for a core. Never waits.
+  boolean areCoresBusy();
+
   /// Whether the system has begun to stop its actors.
   boolean isClosing();
 

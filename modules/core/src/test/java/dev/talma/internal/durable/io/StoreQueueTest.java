@@ -21,7 +21,7 @@ class StoreQueueTest {
   @Test
   @Tag("DU-35")
   void tasksOfJournalsAreServedWhileOtherGroupsHang() {
-    StoreQueue queue = new StoreQueue();
+    StoreQueue queue = new StoreQueue(() -> true);
     for (String name : List.of("hangs", "hangs too", "gathers")) {
       ActorId actor = new ActorId("log", name);
       StoreTask load = new StoreTask.Load(actor, WITH_JOURNAL, new CompletableFuture<>());
@@ -33,7 +33,7 @@ class StoreQueueTest {
   @Test
   @Tag("DU-35")
   void singleTaskIsServedWhileALargeGroupHangs() {
-    StoreQueue queue = new StoreQueue();
+    StoreQueue queue = new StoreQueue(() -> true);
     for (int size : List.of(100, 1)) {
       for (int i = 0; i < size; i++) {
         ActorId actor = new ActorId("log", i + " of " + size);
