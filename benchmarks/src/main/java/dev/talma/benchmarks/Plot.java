@@ -1,7 +1,5 @@
 package dev.talma.benchmarks;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,23 +31,22 @@ record Plot(
   /// @param json the text that [JsonReport] has written
   /// @throws Options.UsageException if the report has no figures of these rows
   static Plot of(String json) {
-    var report = ConfigFactory.parseString(json); // the library reads JSON, too
+    var report = new Report(json);
     var scale = new LinkedHashMap<String, TreeMap<Integer, Double>>();
     var overload = new LinkedHashMap<String, TreeMap<Integer, Double>>();
-    for (var line : report.getConfigList("lines")) {
-      var key = line.getString("line");
+    for (var key : report.keys()) {
       var parts = List.of(key.split("-", -1));
       boolean isScale = key.startsWith(ScaleRow.KEY);
       for (var side : List.of(Side.EVENTS, Side.LOOP, Side.PEKKO)) {
-        var median = "sides." + side.key() + ".median";
-        if ((isScale || key.startsWith(OverloadRows.KEY)) && line.hasPath(median)) {
+        var median = report.median(key, side);
+        if ((isScale || key.startsWith(OverloadRows.KEY)) && median.isPresent()) {
           var name =
               isScale
                   ? side.title()
                   : (side == Side.PEKKO ? "Pekko, " : "") + OverloadRows.titleOf(parts.get(1));
           (isScale ? scale : overload)
               .computeIfAbsent(name, _ -> new TreeMap<>())
-              .put(Integer.valueOf(parts.getLast()), line.getDouble(median));
+              .put(Integer.valueOf(parts.getLast()), median.getAsDouble());
         }
       }
     }
@@ -68,14 +65,14 @@ record Plot(
             scale);
   }
 
-  private static String caption(String row, Config report) {
-    return "./talma bench %s · JDK %s · %d cores, %s · %s"
+  private static String caption(String row, Report report) {
+    return "./talma bench %s · JDK %s · %s cores, %s · %s"
         .formatted(
             row,
-            report.getString("jdk"),
-            report.getInt("cores"),
-            report.getString("processor"),
-            report.getString("date"));
+            report.fact("jdk"),
+            report.fact("cores"),
+            report.fact("processor"),
+            report.fact("date"));
   }
 
   /// {@return the text of the SVG file}

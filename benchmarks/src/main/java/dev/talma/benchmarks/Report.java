@@ -2,14 +2,16 @@ package dev.talma.benchmarks;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 
 /// The figures of a file that [JsonReport] has written.
 final class Report {
   private final Config json;
-  private final Map<String, Config> lines = new HashMap<>();
+  private final Map<String, Config> lines = new LinkedHashMap<>();
 
   Report(String text) {
     json = ConfigFactory.parseString(text); // the library reads JSON, too
@@ -19,6 +21,18 @@ final class Report {
   /// {@return a fact about the run, such as `processor`}
   String fact(String name) {
     return json.getString(name);
+  }
+
+  /// {@return the keys of all lines, in the order of the file}
+  Set<String> keys() {
+    return lines.keySet();
+  }
+
+  /// {@return the median of a system; empty if it was not measured, or if it has failed}
+  OptionalDouble median(String key, Side side) {
+    String path = "sides." + side.key() + ".median";
+    Config line = line(key);
+    return line.hasPath(path) ? OptionalDouble.of(line.getDouble(path)) : OptionalDouble.empty();
   }
 
   String unit(String key) {
