@@ -51,6 +51,19 @@ class PostgresEngineTest {
     }
   }
 
+  /// Begins or ends an outage of a database.
+  static void allowConnections(PGSimpleDataSource source, boolean allows) throws SQLException {
+    PGSimpleDataSource admin = TestPostgres.newSchema();
+    String database = source.getDatabaseName();
+    run(admin, "alter database %s allow_connections %b".formatted(database, allows));
+    if (!allows) {
+      run(
+          admin,
+          "select pg_terminate_backend(pid) from pg_stat_activity where datname = '%s'"
+              .formatted(database));
+    }
+  }
+
   private static String refusal(Cluster node) throws InterruptedException {
     assertTrue(node.awaitTermination(LONG));
     return assertThrows(SystemClosedException.class, () -> node.awaitReady(LONG)).getMessage();
@@ -80,20 +93,13 @@ class PostgresEngineTest {
   @Tag("C-55")
   void outageOfDatabasePausesActorsAndRemovesNoMember() throws Exception {
     PGSimpleDataSource source = TestPostgres.newDatabase("");
-    PGSimpleDataSource admin = TestPostgres.newSchema();
-    String database = source.getDatabaseName();
     try (Nodes nodes = on(source, UnaryOperator.identity()).start(2)) {
       Set<String> _ = expect(1, nodes.get(0), IN_MEMORY);
       Lease held = lock(nodes.get(1));
-      run(admin, "alter database " + database + " allow_connections false");
-      run(
-          admin,
-          "select pg_terminate_backend(pid) from pg_stat_activity where datname = '"
-              + database
-              + "'");
+      allowConnections(source, false);
       Await.until("no node is ready", LONG, () -> nodes.all().stream().noneMatch(Cluster::isReady));
       assertFalse(held.isHeld());
-      run(admin, "alter database " + database + " allow_connections true");
+      allowConnections(source, true);
       assertEquals(names(nodes.all()), expect(2, nodes.get(0), IN_MEMORY));
       assertTrue(lock(nodes.get(0)).token() > held.token());
     }
