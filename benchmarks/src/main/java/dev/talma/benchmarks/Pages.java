@@ -76,8 +76,8 @@ final class Pages {
         + besidePekko("the same between handlers", "ping-pong-1-pair", EVENTS)
         + besidePekko("memory of an idle loop", "heap", LOOP)
         + besidePekko("the same for a handler", "heap", EVENTS)
-        + besidePekko("ask between two nodes", "cluster-messages-ask", EVENTS)
-        + "| stored changes of 1,000 actors in PostgreSQL | %s | Pekko: %s, with event sourcing %s |\n"
+        + besidePekko("ask to a handler on another node", "cluster-messages-ask", EVENTS)
+        + "| stored changes of 1,000 handlers in PostgreSQL | %s | Pekko: %s, with event sourcing %s |\n"
             .formatted(
                 figure(changes, EVENTS), figure(changes, PEKKO), figure(changes, PEKKO_EVENTS))
         + besideDbos("workflows of three steps, 200 callers", "workflows-many")

@@ -29,6 +29,7 @@ final class PublishedTables {
   static final List<PublishedTable> ALL =
       List.of(
           messages(),
+          classic(),
           asks(),
           blocking(),
           newJvm(),
@@ -68,6 +69,16 @@ final class PublishedTables {
         entry("`GenServer`, call", "gen-server-call"),
         entry("`GenServer`, cast", "gen-server-cast"),
         entry("`GenServer`, start + 1 call", "gen-server-start"));
+  }
+
+  private static PublishedTable classic() {
+    return table(
+        "classic",
+        WITH_THE_BEAM,
+        entry("fork-join, for each new actor", "fork-join-create"),
+        entry("fork-join, for each message", "fork-join-throughput"),
+        entry("big, for each ping and its pong", "big"),
+        entry("skynet, for each leaf", "skynet-1M-leaves"));
   }
 
   private static PublishedTable asks() {

@@ -14,7 +14,8 @@ import java.util.stream.LongStream;
 ///
 /// In each round, prints the samples `CALL-idle`, `CALL-median` and `CALL-slow` in milliseconds for each
 /// call, and `rate`, the busy actors' messages per second. One platform thread makes the calls, with a
-/// pause of about 1 ms. The busy actors stop after 3 s, so a starved call takes about that long.
+/// pause of about 1 ms. The busy actors stop after 3 s, so a starved call takes about that long. Its
+/// sample begins with `atleast`.
 public final class MixedProbe {
   static final int ACTORS = 4 * Runtime.getRuntime().availableProcessors();
   static final Duration TIMER = Duration.ofMillis(2);
@@ -86,6 +87,7 @@ public final class MixedProbe {
         busyUntil = begin + 2 * ROUND.toNanos();
         service.beginWork();
         long[] busy = times(call.getValue(), ROUND);
+        boolean isStarved = System.nanoTime() - busyUntil > 0;
         busyUntil = System.nanoTime();
         if (call.getKey().equals("ask")
             || call.getKey().equals("timer")) { // all systems have these
@@ -93,10 +95,19 @@ public final class MixedProbe {
           pieces += PIECES.sum();
         }
         print(round, call.getKey() + "-idle", idle[idle.length / 2] / 1e6);
-        print(round, call.getKey() + "-median", busy[busy.length / 2] / 1e6);
-        print(round, call.getKey() + "-slow", busy[busy.length * 99 / 100] / 1e6);
+        printBusy(round, call.getKey() + "-median", busy, busy.length / 2, isStarved);
+        printBusy(round, call.getKey() + "-slow", busy, busy.length * 99 / 100, isStarved);
       }
       print(round, "rate", pieces * 1e9 / nanos);
+    }
+  }
+
+  /// @param isStarved whether the slowest call has ended only after the busy actors had stopped
+  private static void printBusy(
+      int round, String metric, long[] sorted, int index, boolean isStarved) {
+    if (round >= 0) {
+      String kind = isStarved && index == sorted.length - 1 ? "atleast" : "sample";
+      System.out.println(kind + " " + metric + " " + sorted[index] / 1e6);
     }
   }
 
