@@ -25,21 +25,19 @@ final class StreamSnippets {
       ActorType.of("device", Device.class, StreamSnippets::device);
 
   static Actor<Device> device() {
-    return Actor.stateful(
-        () -> 20.0,
-        (celsius, message, ctx) -> {
-          var readings = Subscribers.of(ctx, Device.Watch.class);
-          return switch (message) {
-            case Device.Watch watch -> {
-              readings.add(watch, new Reading(celsius));
-              yield celsius;
-            }
-            case Device.Heat(double degrees) -> {
-              readings.send(new Reading(celsius + degrees));
-              yield celsius + degrees;
-            }
-          };
-        });
+    return (mailbox, ctx) -> {
+      double celsius = 20;
+      var readings = Subscribers.of(ctx, Device.Watch.class);
+      for (var msg : mailbox) {
+        switch (msg) {
+          case Device.Watch watch -> readings.add(watch, new Reading(celsius));
+          case Device.Heat(double degrees) -> {
+            celsius += degrees;
+            readings.send(new Reading(celsius));
+          }
+        }
+      }
+    };
   }
 
   static Flow.Publisher<Reading> stream(ActorSystem system) {

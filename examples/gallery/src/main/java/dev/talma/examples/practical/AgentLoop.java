@@ -19,8 +19,22 @@ import java.util.UUID;
 /// The loop of an agent as a workflow: a model behind a rate limit, tool calls in parallel, and the
 /// approval of a person. The first run is killed while it waits for that approval. The next run
 /// repeats no call of the model, and none of a tool.
+///
+/// In a cluster: each workflow is a named actor, and can move if all nodes share a store.
 final class AgentLoop {
-  private static final Limit MODEL = Limit.of("model").withRate(1, Duration.ofSeconds(1));
+  static final Limit MODEL = Limit.of("model").withRate(1, Duration.ofSeconds(1));
+
+  /// A model can call tools forever, and each turn costs money.
+  static final int MAX_TURNS = 20;
+
+  interface Model {
+    String complete(List<String> talk) throws IOException, InterruptedException;
+  }
+
+  interface Tools {
+    /// Calls a tool. With the idempotency key, a repeated call books nothing twice.
+    String call(String key, String tool) throws IOException, InterruptedException;
+  }
 
   record Approved(String by) {}
 
@@ -31,9 +45,16 @@ final class AgentLoop {
 
   private AgentLoop() {}
 
-  private static String agent(StandInModel model, String task, Workflow flow) {
+  static WorkflowType<String, String> type(Model model, Tools tools) {
+    return WorkflowType.resilient(
+            "agent", String.class, String.class, (task, flow) -> agent(model, tools, task, flow))
+        .withMessages(Approved.class)
+        .withProgress(Stage.class);
+  }
+
+  private static String agent(Model model, Tools tools, String task, Workflow flow) {
     List<String> talk = new ArrayList<>(List.of(task));
-    while (true) {
+    for (int turn = 0; turn < MAX_TURNS; turn++) {
       flow.progress(Stage.THINKING);
       String reply =
           flow.step("model", String.class, _ -> model.complete(talk), StepOptions.limit(MODEL));
@@ -47,9 +68,15 @@ final class AgentLoop {
         }
       }
       var calls =
-          reply.lines().map(tool -> flow.async(tool, String.class, _ -> call(tool))).toList();
+          reply
+              .lines()
+              .filter(line -> !line.isBlank() && line.length() <= 255) // a valid name of a step
+              .distinct()
+              .map(tool -> flow.async(tool, String.class, key -> tools.call(key, tool)))
+              .toList();
       talk.addAll(flow.all(calls));
     }
+    return "no answer after " + MAX_TURNS + " turns";
   }
 
   private static String call(String tool) {
@@ -76,11 +103,7 @@ final class AgentLoop {
             ? Path.of(args[0])
             : Path.of(System.getProperty("java.io.tmpdir"), "talma-agent.db");
     try (var model = new StandInModel()) {
-      var type =
-          WorkflowType.resilient(
-                  "agent", String.class, String.class, (task, flow) -> agent(model, task, flow))
-              .withMessages(Approved.class)
-              .withProgress(Stage.class);
+      var type = type(model::complete, (_, tool) -> call(tool));
       try (var system =
           ActorSystem.create(
               "travel",

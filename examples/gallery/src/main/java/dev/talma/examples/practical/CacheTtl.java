@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
@@ -20,11 +21,21 @@ import java.util.stream.Stream;
 
 /// A cache that loads missing values, and forgets each value after a short time. If several callers
 /// ask for the same missing value, the cache loads the value only once, and replies to all callers.
+///
+/// In a cluster: not as a named actor, because `Loaded` is not serializable. Spawn a cache on each
+/// node.
 final class CacheTtl {
-  private static final Duration TIME_TO_LIVE = Duration.ofMillis(300);
+  static final Duration TIME_TO_LIVE = Duration.ofMillis(300);
+
+  /// Later callers join a running load, so a load that hangs would block its key forever.
+  static final Duration LOAD_TIMEOUT = Duration.ofSeconds(10);
 
   sealed interface Cache {
-    record Get(String key) implements Cache, Request<Cache, String> {}
+    record Get(String key) implements Cache, Request<Cache, String> {
+      public Get {
+        Objects.requireNonNull(key, "key");
+      }
+    }
 
     record Loaded(String key, List<ReplyTo<String>> askers, TaskResult<String> result)
         implements Cache {}
@@ -42,27 +53,32 @@ final class CacheTtl {
       Map<String, String> values = new HashMap<>();
       Map<String, List<ReplyTo<String>>> loading = new HashMap<>();
       for (var msg : mailbox) {
-        switch (msg) {
-          case Cache.Get get when values.containsKey(get.key()) ->
-              ctx.reply(get, values.get(get.key()));
-          case Cache.Get get -> {
-            var askers = loading.computeIfAbsent(get.key(), key -> load(key, loader, ctx));
-            askers.add(ctx.deferReply(get));
+        try {
+          switch (msg) {
+            case Cache.Get get when values.containsKey(get.key()) ->
+                ctx.reply(get, values.get(get.key()));
+            case Cache.Get get -> {
+              var askers = loading.computeIfAbsent(get.key(), key -> load(key, loader, ctx));
+              askers.add(ctx.deferReply(get));
+            }
+            case Cache.Loaded(String key, var askers, TaskResult.Success<String>(String value)) -> {
+              loading.remove(key);
+              values.put(key, value);
+              ctx.timers()
+                  .start(key, new Cache.Expired(key), TIME_TO_LIVE); // one timer for each key
+              askers.forEach(asker -> asker.reply(value));
+            }
+            case Cache.Loaded(String key, var askers, TaskResult.Failure<String> failure) -> {
+              loading.remove(key);
+              askers.forEach(asker -> asker.fail(failure.cause()));
+            }
+            case Cache.Expired(String key) -> {
+              values.remove(key);
+              onExpired.accept(key);
+            }
           }
-          case Cache.Loaded(String key, var askers, TaskResult.Success<String>(String value)) -> {
-            loading.remove(key);
-            values.put(key, value);
-            ctx.timers().start(key, new Cache.Expired(key), TIME_TO_LIVE); // one timer for each key
-            askers.forEach(asker -> asker.reply(value));
-          }
-          case Cache.Loaded(String key, var askers, TaskResult.Failure<String> failure) -> {
-            loading.remove(key);
-            askers.forEach(asker -> asker.fail(failure.cause()));
-          }
-          case Cache.Expired(String key) -> {
-            values.remove(key);
-            onExpired.accept(key);
-          }
+        } catch (RuntimeException e) {
+          ctx.resume(e); // keeps the values and the running loads
         }
       }
     };
@@ -72,7 +88,8 @@ final class CacheTtl {
   /// an empty list, to which the cache adds the callers that ask for the value in the meantime.
   private static List<ReplyTo<String>> load(String key, Loader loader, Context<Cache> ctx) {
     List<ReplyTo<String>> askers = new ArrayList<>();
-    ctx.async(() -> loader.load(key), result -> new Cache.Loaded(key, askers, result));
+    ctx.async(
+        () -> loader.load(key), LOAD_TIMEOUT, result -> new Cache.Loaded(key, askers, result));
     return askers;
   }
 

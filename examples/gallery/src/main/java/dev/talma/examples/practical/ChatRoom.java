@@ -9,6 +9,7 @@ import dev.talma.Supervision;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -18,9 +19,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 /// A chat for web browsers. Each room is an actor, and each member is an actor, too. Without
 /// options, the example lets two members talk and then ends. With `--serve`, the example serves the
 /// chat at http://localhost:8080 until Ctrl-C.
+///
+/// In a cluster: a room can be a named actor. A member stays on the node that has its socket.
 final class ChatRoom {
 
   sealed interface Room {
+    /// A connected member repeats this message, because a room forgets its members if its node is
+    /// killed, or if it gets no message for ten minutes.
     record Join(String name, ActorRef<String> member) implements Room {}
 
     record Say(String name, String text) implements Room {}
@@ -33,7 +38,9 @@ final class ChatRoom {
   /// The type of the rooms. The first message to the name of a room starts the room. A room keeps its
   /// members if a message throws, and if the room moves to another node.
   static final ActorType<Room> ROOM =
-      ActorType.of("room", Room.class, ChatRoom::room).withState(Members.class);
+      ActorType.of("room", Room.class, ChatRoom::room)
+          .withState(Members.class)
+          .withIdleTimeout(Duration.ofMinutes(10));
 
   static Actor<Room> room() {
     return Actor.stateful(Room.class, ChatRoom::open, ChatRoom::next)
@@ -57,6 +64,9 @@ final class ChatRoom {
   }
 
   private static Members next(Members before, Room message, Context<Room> ctx) {
+    if (message instanceof Room.Join join && before.all().contains(join)) {
+      return before;
+    }
     List<Room.Join> members = new ArrayList<>(before.all());
     String line =
         switch (message) {
@@ -102,7 +112,7 @@ final class ChatRoom {
   }
 
   /// A member that connects over the network, as a browser does.
-  private static final class Client implements WebSocket.Listener {
+  static final class Client implements WebSocket.Listener {
     final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     final WebSocket socket;
 

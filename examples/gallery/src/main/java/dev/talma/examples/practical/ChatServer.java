@@ -4,13 +4,19 @@ import com.sun.net.httpserver.HttpServer;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.TalmaException;
 import dev.talma.examples.practical.ChatRoom.Room;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.java_websocket.WebSocket;
+import org.java_websocket.drafts.Draft_6455;
+import org.java_websocket.exceptions.WebsocketNotConnectedException;
+import org.java_websocket.framing.Framedata;
 import org.java_websocket.handshake.ClientHandshake;
 import org.java_websocket.server.WebSocketServer;
 import org.jspecify.annotations.Nullable;
@@ -18,37 +24,64 @@ import org.jspecify.annotations.Nullable;
 /// The WebSocket side of the chat: turns connections and texts of browsers into messages to actors.
 /// A browser connects to `/ROOM/NAME`.
 final class ChatServer extends WebSocketServer implements AutoCloseable {
+  static final int MAX_TEXT_BYTES = 64 * 1024;
+  private static final int PING_SECONDS = 20;
+
   private final ActorSystem system;
   private final CompletableFuture<Integer> port = new CompletableFuture<>();
 
   /// The data that the server keeps for each connection.
-  private record Visitor(String name, ActorRef<String> member, ActorRef<Room> room) {}
+  private record Visitor(String name, ActorRef<String> member, String room) {}
 
   ChatServer(ActorSystem system, int port) {
-    super(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    super(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+        List.of(new Draft_6455(List.of(), MAX_TEXT_BYTES)));
     this.system = system;
     setReuseAddr(true);
+    setConnectionLostTimeout(PING_SECONDS);
     start();
   }
 
-  /// An actor that sends texts to one browser. If the connection is slow, only this actor waits.
+  /// An actor that sends texts to one browser. The socket queues the texts. A browser that stops
+  /// reading answers no ping, so the server closes its connection, which frees the queue.
   private static Actor<String> member(WebSocket socket) {
-    return (mailbox, _) -> mailbox.forEach(socket::send);
+    return (mailbox, _) -> {
+      try {
+        mailbox.forEach(socket::send);
+      } catch (WebsocketNotConnectedException _) {
+        // the browser has left while texts were waiting, which is no crash
+      }
+    };
   }
 
   @Override
   public void onOpen(WebSocket socket, ClientHandshake handshake) {
     String[] path = URI.create(handshake.getResourceDescriptor()).getPath().split("/", 3);
     ActorRef<Room> room = system.actor(ChatRoom.ROOM, path[1]);
-    var visitor = new Visitor(path[2], system.spawn(member(socket)), room);
+    var visitor = new Visitor(path[2], system.spawn(member(socket)), path[1]);
     socket.setAttachment(visitor);
     room.send(new Room.Join(visitor.name(), visitor.member()));
   }
 
   @Override
+  public void onWebsocketPong(WebSocket socket, Framedata pong) {
+    tellRoom(socket, visitor -> new Room.Join(visitor.name(), visitor.member()));
+  }
+
+  @Override
   public void onMessage(WebSocket socket, String text) {
-    Visitor visitor = socket.getAttachment();
-    visitor.room().send(new Room.Say(visitor.name(), text));
+    tellRoom(socket, visitor -> new Room.Say(visitor.name(), text));
+  }
+
+  private void tellRoom(WebSocket socket, Function<Visitor, Room> message) {
+    try {
+      if (socket.getAttachment() instanceof Visitor visitor) {
+        system.actor(ChatRoom.ROOM, visitor.room()).send(message.apply(visitor));
+      }
+    } catch (TalmaException e) { // for example, the system is shutting down
+      onError(socket, e);
+    }
   }
 
   @Override

@@ -17,6 +17,8 @@ import java.util.Optional;
 
 /// A checkout that calls a flaky HTTP service. The first run is killed halfway, and the next run
 /// finishes the order: the card is charged once.
+///
+/// In a cluster: each workflow is a named actor, and can move if all nodes share a store.
 final class Checkout {
   record Order(String customer, long cents) {}
 

@@ -7,6 +7,7 @@ import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
+import dev.talma.Supervision;
 import dev.talma.durable.Event;
 import dev.talma.store.Projection;
 import dev.talma.store.Stores;
@@ -22,6 +23,8 @@ import org.sqlite.SQLiteDataSource;
 
 /// A warehouse program with two parts. Durable actors check commands, and emit events. A projection
 /// applies the events to a table, from which plain SQL answers the queries.
+///
+/// In a cluster: an item can be a named actor, if all nodes share a store.
 final class Cqrs {
   /// Moves an item into the warehouse or, if the count is negative, out of the warehouse.
   record Move(int count) implements Request<Move, Done> {}
@@ -37,16 +40,19 @@ final class Cqrs {
 
   static Actor<Move> item(String name) {
     return Actor.stateful(
-        () -> 0,
-        (stock, move, ctx) -> {
-          if (stock + move.count() < 0) {
-            ctx.fail(move, new IllegalStateException("not enough " + name));
-            return stock;
-          }
-          ctx.emit(new Moved(move.count()));
-          ctx.reply(move);
-          return stock + move.count();
-        });
+            Move.class,
+            _ -> 0,
+            (stock, move, ctx) -> {
+              int next = Math.addExact(stock, move.count());
+              if (next < 0) {
+                ctx.fail(move, new IllegalStateException("not enough " + name));
+                return stock;
+              }
+              ctx.emit(new Moved(move.count()));
+              ctx.reply(move);
+              return next;
+            })
+        .supervised(Supervision.resume());
   }
 
   static void addSale(Event<Moved> event, Connection connection) throws SQLException {
@@ -72,12 +78,13 @@ final class Cqrs {
                 s -> s.withStore(Stores.sqlite(file)).withTypes(ITEM, sales.actors()));
         var connection = database.getConnection();
         var sql = connection.createStatement()) {
-      sql.execute("create table sales (item text, count integer)");
+      sql.execute("create table if not exists sales (item text, count integer)");
       ActorRef<Move> tea = system.actor(ITEM, "tea");
-      tea.ask(new Move(10));
-      tea.ask(new Move(-3));
+      // With an id, a caller can repeat a command after a timeout, and the stock changes once.
+      tea.askOnce("delivery-1", new Move(10));
+      tea.askOnce("order-1", new Move(-3));
       try {
-        tea.ask(new Move(-8));
+        tea.askOnce("order-2", new Move(-8));
       } catch (RequestFailedException e) {
         IO.println("refused: " + e.getCause());
       }

@@ -5,11 +5,14 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 
 /// A counter that keeps its count when the program ends, even after `kill -9`. Compared to a
 /// counter in memory, the program only adds `durable()` and a store in the settings of the system.
+///
+/// In a cluster: the counter can be a named actor, if all nodes share a store.
 final class DurableCounter {
   sealed interface Counter {
     record Increment() implements Counter, Request<Counter, Integer> {}
@@ -22,14 +25,17 @@ final class DurableCounter {
 
   static Actor<Counter> counter() {
     return Actor.stateful(
-        () -> 0,
-        (count, message, ctx) ->
-            switch (message) {
-              case Counter.Increment increment -> {
-                ctx.reply(increment, count + 1); // this reply is sent when the new state is on disk
-                yield count + 1;
-              }
-            });
+            Counter.class,
+            _ -> 0,
+            (count, message, ctx) ->
+                switch (message) {
+                  case Counter.Increment increment -> {
+                    ctx.reply(
+                        increment, count + 1); // this reply is sent when the new state is on disk
+                    yield count + 1;
+                  }
+                })
+        .supervised(Supervision.resume());
   }
 
   private DurableCounter() {}

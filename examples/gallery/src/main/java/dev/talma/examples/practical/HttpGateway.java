@@ -13,8 +13,9 @@ import dev.talma.MailboxFullException;
 import dev.talma.NoProcessException;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -29,32 +30,38 @@ import java.util.concurrent.Executors;
 
 /// An HTTP server that turns each HTTP request into an ask to an actor. Each HTTP request has a
 /// virtual thread, which waits for the reply. Each kind of failed ask has its own HTTP status code.
+///
+/// In a cluster: the prices can be a named actor. For the status 404, each node then has to call
+/// `Converters.registerException(NoSuchElementException.class, NoSuchElementException::new)`.
 final class HttpGateway {
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final System.Logger LOG = System.getLogger(HttpGateway.class.getName());
+  static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /// Asks for the price of an item.
   record GetPrice(String item) implements Request<GetPrice, Integer> {}
 
   static Actor<GetPrice> prices() {
     Map<String, Integer> prices = Map.of("tea", 4, "honey", 7);
-    return (mailbox, ctx) -> {
-      for (var get : mailbox) {
-        Integer price = prices.get(get.item());
-        if (price != null) {
-          ctx.reply(get, price);
-        } else if (get.item().equals("gold")) {
-          // the actor never replies, so the ask times out
-          ctx.deferReply(get);
-        } else if (get.item().equals("bug")) {
-          throw new IllegalStateException("a bug");
-        } else {
-          ctx.fail(get, new NoSuchElementException("no " + get.item()));
-        }
-      }
-    };
+    return Actor.handler(
+            GetPrice.class,
+            () ->
+                (get, ctx) -> {
+                  Integer price = prices.get(get.item());
+                  if (price != null) {
+                    ctx.reply(get, price);
+                  } else if (get.item().equals("gold")) {
+                    // the actor never replies, so the ask times out
+                    ctx.deferReply(get);
+                  } else if (get.item().equals("bug")) {
+                    throw new IllegalStateException("a bug");
+                  } else {
+                    ctx.fail(get, new NoSuchElementException("no " + get.item()));
+                  }
+                })
+        .supervised(Supervision.resume()); // the back-off of a restart would delay good requests
   }
 
-  private static void answer(HttpExchange exchange, ActorRef<GetPrice> prices) throws IOException {
+  static void answer(HttpExchange exchange, ActorRef<GetPrice> prices) throws IOException {
     String item = exchange.getRequestURI().getPath().substring("/prices/".length());
     int status = 200;
     String text;
@@ -62,9 +69,14 @@ final class HttpGateway {
       text = prices.ask(new GetPrice(item), TIMEOUT) + " euros";
     } catch (AskException e) {
       status = status(e);
+      LOG.log(status < 500 ? Level.DEBUG : Level.WARNING, "No price: {0}", e.getMessage());
       text = "no price"; // the reason is only for the log, and not for the client
     }
     try (exchange) {
+      if (exchange.getRequestMethod().equals("HEAD")) {
+        exchange.sendResponseHeaders(status, -1);
+        return;
+      }
       byte[] body = text.getBytes(UTF_8);
       exchange.sendResponseHeaders(status, body.length);
       exchange.getResponseBody().write(body);
@@ -86,7 +98,7 @@ final class HttpGateway {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor();
         var http = HttpClient.newHttpClient();
         var system = ActorSystem.create("shop")) {
-      ActorRef<GetPrice> prices = system.spawn("prices", prices().supervised(Restart.always()));
+      ActorRef<GetPrice> prices = system.spawn("prices", prices());
       server.createContext("/prices/", exchange -> answer(exchange, prices));
       server.setExecutor(threads);
       server.start();

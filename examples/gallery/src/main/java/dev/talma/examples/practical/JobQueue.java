@@ -4,25 +4,32 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.AskTimeoutException;
 import dev.talma.Context;
 import dev.talma.Done;
+import dev.talma.ReplyTo;
 import dev.talma.Request;
+import dev.talma.RequestFailedException;
 import dev.talma.store.Stores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// A queue of jobs that are completed even if the process is killed in the meantime. If a job
 /// fails, it is tried again after a pause that doubles each time. The queue gives the job up after
 /// three attempts, or after about seven minutes if an external service is down.
 /// Each job is a durable actor, so no job waits for another.
+///
+/// In a cluster: the jobs and the report can be named actors, if all nodes share a store.
 final class JobQueue {
   private static final int ATTEMPTS = 3;
   private static final int ATTEMPTS_IN_OUTAGE = 12;
   private static final Duration PAUSE = Duration.ofMillis(100);
+  static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(1);
 
   sealed interface Job {
     /// Submits a job. The reply confirms that the job is on disk. If a caller submits the same job
@@ -40,9 +47,10 @@ final class JobQueue {
     DEAD
   }
 
-  /// Does the work of a job. An `IOException` means that an external service is down.
+  /// Does the work of a job. An `IOException` or a timeout means that an external service is down.
+  /// The work can run again after it has taken effect, so use the job's name as an idempotency key.
   interface Work {
-    void run(String job, int attempt) throws IOException;
+    void run(String job, int attempt) throws IOException, InterruptedException;
   }
 
   static final ActorType<Job> JOB = jobs(JobQueue::work);
@@ -75,10 +83,12 @@ final class JobQueue {
     String job = ctx.self().name();
     Status status = Status.DONE;
     try {
-      work.run(job, attempt);
-    } catch (IOException | RuntimeException e) {
+      runWithTimeout(work, new Attempt(job, attempt), ctx);
+    } catch (RequestFailedException | AskTimeoutException failure) {
+      Throwable e = Objects.requireNonNullElse(failure.getCause(), failure);
+      boolean isOutage = !(e instanceof RuntimeException) || e instanceof AskTimeoutException;
       IO.println(job + ": attempt " + attempt + " failed: " + e.getMessage());
-      if (attempt < (e instanceof IOException ? ATTEMPTS_IN_OUTAGE : ATTEMPTS)) {
+      if (attempt < (isOutage ? ATTEMPTS_IN_OUTAGE : ATTEMPTS)) {
         ctx.remind("run", PAUSE.multipliedBy(1L << attempt), new Job.Run(attempt + 1));
         return Status.OPEN;
       }
@@ -87,6 +97,27 @@ final class JobQueue {
     IO.println(job + " is " + status);
     ctx.system().actor(REPORT, "today").send(new Report.Ended(job + " is " + status));
     return status;
+  }
+
+  private record Attempt(String job, int number) implements Request<Attempt, Done> {}
+
+  /// Runs the work in a child, which the end of the scope interrupts. Unlike `ctx.async`, a blocking
+  /// ask keeps the reminder in the store until the attempt has ended. The scope waits for the
+  /// child, so two attempts never overlap.
+  private static void runWithTimeout(Work work, Attempt attempt, Context<Job> ctx) {
+    Actor<Attempt> worker =
+        (mailbox, child) -> {
+          ReplyTo<Done> reply = child.deferReply(mailbox.take());
+          try {
+            work.run(attempt.job(), attempt.number());
+            reply.reply(Done.DONE);
+          } catch (IOException | InterruptedException | RuntimeException e) {
+            reply.fail(e);
+          }
+        };
+    try (var scope = ctx.scope()) {
+      Done _ = scope.spawn(worker.stopTimeout(Duration.ZERO)).ask(attempt, ATTEMPT_TIMEOUT);
+    }
   }
 
   private static void work(String job, int attempt) throws IOException {
@@ -106,9 +137,13 @@ final class JobQueue {
     record Read() implements Report, Request<Report, Results> {}
   }
 
+  /// The latest results. Each change stores the whole state, so the list must not grow forever.
   record Results(List<String> all) {
+    static final int MAX_SIZE = 3_000;
+
     Results with(String result) {
-      return new Results(Stream.concat(all.stream(), Stream.of(result)).toList());
+      int excess = Math.max(0, all.size() + 1 - MAX_SIZE);
+      return new Results(Stream.concat(all.stream().skip(excess), Stream.of(result)).toList());
     }
   }
 

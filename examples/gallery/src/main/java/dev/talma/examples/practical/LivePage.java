@@ -8,6 +8,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Supervision;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
@@ -21,12 +22,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Executors;
 
-/// A web page that always shows the present temperature of a device. The server sends the readings
+/// A web page that always shows the current temperature of a device. The server sends the readings
 /// of the device to the browser as Server-Sent Events. Without options, the example reads the
 /// events itself, and then ends. With `--serve`, the example serves the page at
 /// http://localhost:8080 until Ctrl-C.
+///
+/// In a cluster: a device can be a named actor. It moves with its temperature, and streams follow
+/// it.
 final class LivePage {
 
   /// An event of a device.
@@ -38,22 +41,26 @@ final class LivePage {
     record Heat(double degrees) implements Device {}
   }
 
-  static final ActorType<Device> DEVICE = ActorType.of("device", Device.class, () -> device());
+  static final ActorType<Device> DEVICE =
+      ActorType.of("device", Device.class, () -> device().supervised(Supervision.resume()))
+          .withState(Double.class);
 
   static Actor<Device> device() {
-    return (mailbox, ctx) -> {
-      double celsius = 20;
-      var readings = Subscribers.of(ctx, Device.Watch.class);
-      for (var msg : mailbox) {
-        switch (msg) {
-          case Device.Watch watch -> readings.add(watch, new Reading(celsius));
-          case Device.Heat(double degrees) -> {
-            celsius += degrees;
-            readings.send(new Reading(celsius));
-          }
-        }
-      }
-    };
+    return Actor.stateful(
+        () -> 20.0,
+        (celsius, message, ctx) -> {
+          var readings = Subscribers.of(ctx, Device.Watch.class);
+          return switch (message) {
+            case Device.Watch watch -> {
+              readings.add(watch, new Reading(celsius));
+              yield celsius;
+            }
+            case Device.Heat(double degrees) -> {
+              readings.send(new Reading(celsius + degrees));
+              yield celsius + degrees;
+            }
+          };
+        });
   }
 
   private static final String PAGE =
@@ -69,12 +76,13 @@ final class LivePage {
       """;
 
   /// Sends the readings to one browser, until the browser closes the connection.
-  private static void stream(HttpExchange exchange, ActorStream<Reading> readings)
-      throws IOException {
+  static void stream(HttpExchange exchange, ActorStream<Reading> readings) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
     exchange.getResponseHeaders().set("X-Accel-Buffering", "no"); // or nginx holds the events back
-    exchange.sendResponseHeaders(200, 0);
     try (exchange) {
+      if (!sendHeaders(exchange)) {
+        return;
+      }
       var body = exchange.getResponseBody();
       readings.forEach(
           Duration.ofSeconds(15),
@@ -89,18 +97,25 @@ final class LivePage {
 
   private static void answer(HttpExchange exchange, String html) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/html; charset=utf-8");
-    exchange.sendResponseHeaders(200, 0);
     try (exchange) {
-      exchange.getResponseBody().write(html.getBytes(UTF_8));
+      if (sendHeaders(exchange)) {
+        exchange.getResponseBody().write(html.getBytes(UTF_8));
+      }
     }
+  }
+
+  /// {@return whether the response has a body}
+  private static boolean sendHeaders(HttpExchange exchange) throws IOException {
+    boolean hasBody = !exchange.getRequestMethod().equals("HEAD");
+    exchange.sendResponseHeaders(200, hasBody ? 0 : -1);
+    return hasBody;
   }
 
   static void main(String[] args) throws Exception {
     boolean serve = List.of(args).contains("--serve");
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), serve ? 8080 : 0);
     var server = HttpServer.create(address, 0);
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
-        var system = ActorSystem.create("home")) {
+    try (var system = ActorSystem.create("home")) {
       ActorStream<Reading> readings = ActorStream.of(system, DEVICE, "kitchen", Device.Watch::new);
       server.createContext("/", exchange -> answer(exchange, PAGE));
       server.createContext("/readings", exchange -> stream(exchange, readings));
@@ -116,7 +131,8 @@ final class LivePage {
             system.actor(DEVICE, "kitchen").kill();
             answer(exchange, "");
           });
-      server.setExecutor(threads);
+      // Closing an ExecutorService would wait for a browser that has stopped reading.
+      server.setExecutor(Thread::startVirtualThread);
       server.start();
       if (serve) {
         IO.println("The page is at http://localhost:8080. Ctrl-C ends it.");

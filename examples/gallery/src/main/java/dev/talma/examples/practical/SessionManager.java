@@ -17,6 +17,8 @@ import java.util.UUID;
 /// Sessions of a web site that survive a restart of the server. Each user is a durable actor with
 /// the sessions of the user's devices. A session ends when its device is idle for too long, even if
 /// the server is down at that time.
+///
+/// In a cluster: a user can be a named actor, if all nodes share a store.
 final class SessionManager {
 
   sealed interface User {
@@ -56,7 +58,8 @@ final class SessionManager {
   static final ActorType<User> USER =
       ActorType.of("user", User.class, () -> user().supervised(Supervision.resume()))
           .withState(Sessions.class)
-          .durable();
+          .durable()
+          .withConstantInitialState(); // a visit with an unknown user name stores nothing
 
   static Actor<User> user() {
     return Actor.stateful(

@@ -12,6 +12,8 @@ import java.util.concurrent.CountDownLatch;
 
 /// A shop that is slow, for three reasons. The page of the observer shows them. The program runs
 /// until Ctrl-C, or for the given number of seconds.
+///
+/// In a cluster: not as named actors, because a move would drop the backlogs of the children.
 final class SlowShop {
   private static final Duration SOON = Duration.ofMillis(10);
 

@@ -44,7 +44,11 @@ final class StandInModel implements AutoCloseable {
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.getAddress().getPort()))
             .POST(HttpRequest.BodyPublishers.ofString(String.join("\n", talk)))
             .build();
-    String answer = client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    var response = client.send(request, HttpResponse.BodyHandlers.ofString());
+    if (response.statusCode() != 200) { // an error page must not be stored as the model's reply
+      throw new IOException("the model has answered " + response.statusCode());
+    }
+    String answer = response.body();
     IO.println("  model: " + answer.replace("\n", ", "));
     return answer;
   }

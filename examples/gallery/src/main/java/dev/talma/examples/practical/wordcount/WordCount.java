@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The main class of the program: reads the command line, starts the actors, and prints the result.
+///
+/// In a cluster: not as named actors, because the actors share the files and memory of one process.
 public final class WordCount {
   private static final int FINE = 0;
   private static final int UNREADABLE = 1;
