@@ -1,36 +1,15 @@
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
-import dev.talma.Context;
 import dev.talma.Handler;
-import dev.talma.ReplyTo;
 import dev.talma.Request;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 sealed interface Library {
   record Borrow(String title) implements Library, Request<Library, String> {}
 
   record Return(String title) implements Library {}
-}
-
-final class WaitingList implements Handler<Library> {
-  private final Queue<ReplyTo<String>> waiting = new ArrayDeque<>();
-
-  @Override
-  public void handle(Library message, Context<Library> ctx) {
-    switch (message) {
-      case Library.Borrow borrow -> waiting.add(ctx.deferReply(borrow));
-      case Library.Return(String title) -> {
-        waiting.removeIf(asker -> !asker.isOpen()); // these asks have timed out
-        if (!waiting.isEmpty()) {
-          waiting.remove().reply("Enjoy " + title);
-        }
-      }
-    }
-  }
 }
 
 Actor<Library> frontDesk(ActorRef<Library> branch) {
@@ -64,7 +43,6 @@ Actor<Reader> adapting(ActorRef<Library> library) {
   return (mailbox, ctx) -> {
     ActorRef<String> replies = ctx.adapt(String.class, text -> new Reader.Got(text));
     library.send(new Library.Borrow("Emma"), replies); // the reply goes to this reference
-    library.send(new Library.Return("Emma"));
     IO.println(mailbox.take());
   };
 }
@@ -85,8 +63,7 @@ void main() {
     String reply = library.ask(new Library.Borrow("Emma"), Duration.ofSeconds(30));
     IO.println(reply);
 
-    ActorRef<Library> queue = system.spawn(Actor.handler(Library.class, WaitingList::new));
-    system.spawn(adapting(queue)).onExit().join();
+    system.spawn(adapting(library)).onExit().join();
 
     var answered = new CompletableFuture<Reader>();
     Handler<Reader> reader = reader(library);
