@@ -3,7 +3,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Request;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.Retry;
@@ -111,7 +111,7 @@ void main() throws InterruptedException {
               Event.class,
               name ->
                   Actor.stateful(Event.class, _ -> new Charger(name, 0, false), this::handle)
-                      .supervised(Restart.always()))
+                      .supervised(Supervision.resume()))
           .withState(Charger.class)
           .durable();
   try (var system =

@@ -2,16 +2,17 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.Done;
 import dev.talma.Handler;
 import dev.talma.Request;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 
 sealed interface Wallet {
   record Credit(long cents) implements Wallet {}
 
-  record Pay(long cents, String to) implements Wallet {}
+  record Pay(long cents, String to) implements Wallet, Request<Wallet, Done> {}
 
   record Balance() implements Wallet, Request<Wallet, Long> {}
 }
@@ -20,7 +21,7 @@ final ActorType<Wallet> wallets =
     ActorType.of(
             "wallet",
             Wallet.class,
-            () -> Actor.handler(Wallet.class, WalletHandler::new).supervised(Restart.always()))
+            () -> Actor.handler(Wallet.class, WalletHandler::new).supervised(Supervision.resume()))
         .withState(Long.class)
         .durable();
 
@@ -36,15 +37,18 @@ final class WalletHandler implements Handler<Wallet> {
   public void handle(Wallet message, Context<Wallet> ctx) {
     switch (message) {
       case Wallet.Credit(long cents) -> balance += cents;
-      case Wallet.Pay(long cents, String to) -> {
-        balance -= cents;
-        ctx.system().actor(wallets, to).send(new Wallet.Credit(cents)); // a stored message
+      case Wallet.Pay pay -> {
+        balance -= pay.cents();
+        ctx.system().actor(wallets, pay.to()).send(new Wallet.Credit(pay.cents()));
+        ctx.reply(pay);
       }
       case Wallet.Balance request -> ctx.reply(request, balance);
     }
     ctx.save(balance);
   }
 }
+
+record PayWithFee(long cents, String to) implements Request<PayWithFee, Done> {}
 
 record FeeFor(long cents) implements Request<FeeFor, Long> {}
 
@@ -54,34 +58,41 @@ final ActorType<FeeFor> tariffs =
         FeeFor.class,
         () -> Actor.handler(() -> (fee, ctx) -> ctx.reply(fee, fee.cents() / 100)));
 
-final class WalletWithFees implements Handler<Wallet.Pay> {
+final class WalletWithFees implements Handler<PayWithFee> {
   private long balance;
 
   @Override
-  public void init(Context<Wallet.Pay> ctx) {
+  public void init(Context<PayWithFee> ctx) {
     balance = ctx.saved(Long.class).orElse(1_000L);
   }
 
   @Override
-  public void handle(Wallet.Pay pay, Context<Wallet.Pay> ctx) {
+  public void handle(PayWithFee pay, Context<PayWithFee> ctx) {
     long fee = ctx.system().actor(tariffs, "eu").ask(new FeeFor(pay.cents())); // first the ask
     balance -= pay.cents() + fee; // then the changes, which share one commit
     ctx.save(balance);
     ctx.system().actor(wallets, pay.to()).send(new Wallet.Credit(pay.cents()));
+    ctx.reply(pay);
   }
 }
 
 void main() throws InterruptedException {
   var withFees =
-      ActorType.of("wallet-with-fees", Wallet.Pay.class, () -> Actor.handler(WalletWithFees::new))
+      ActorType.of(
+              "wallet-with-fees",
+              PayWithFee.class,
+              () ->
+                  Actor.handler(PayWithFee.class, WalletWithFees::new)
+                      .keepsAskTimeouts()
+                      .supervised(Supervision.resume()))
           .withState(Long.class)
           .durable();
   var store = Stores.sqlite(Path.of("transfers.db"));
   try (var system =
       ActorSystem.create("bank", s -> s.withStore(store).withTypes(wallets, withFees))) {
     system.actor(wallets, "ada").send(new Wallet.Credit(100));
-    system.actor(wallets, "ada").send(new Wallet.Pay(30, "bob"));
-    system.actor(withFees, "eve").send(new Wallet.Pay(200, "bob"));
+    system.actor(wallets, "ada").ask(new Wallet.Pay(30, "bob"));
+    system.actor(withFees, "eve").ask(new PayWithFee(200, "bob"));
     while (system.actor(wallets, "bob").ask(new Wallet.Balance()) < 230) {
       Thread.sleep(20);
     }

@@ -2,7 +2,7 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 
@@ -18,7 +18,7 @@ Actor<Deposit> wallet() {
 }
 
 final ActorType<Deposit> wallets =
-    ActorType.of("wallet", Deposit.class, () -> wallet().supervised(Restart.always()))
+    ActorType.of("wallet", Deposit.class, () -> wallet().supervised(Supervision.resume()))
         .withState(Long.class)
         .durable();
 

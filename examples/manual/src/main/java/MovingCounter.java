@@ -1,6 +1,7 @@
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 
@@ -16,7 +17,9 @@ Actor<Visit> counter() {
 }
 
 void main() {
-  var type = ActorType.of("counter", Visit.class, this::counter).withState(Integer.class);
+  var type =
+      ActorType.of("counter", Visit.class, () -> counter().supervised(Supervision.resume()))
+          .withState(Integer.class);
   try (var cluster = DevelopmentCluster.start(3, type)) {
     for (Cluster node : cluster.nodes()) { // all nodes reach the same actor
       IO.println("Visits: " + node.actor(type, "home").ask(new Visit()));

@@ -5,7 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +44,7 @@ long deposit(ActorRef<Deposit> wallet, String id, long cents) throws Interrupted
 
 void main() throws InterruptedException {
   var wallets =
-      ActorType.of("wallet", Deposit.class, () -> wallet().supervised(Restart.always()))
+      ActorType.of("wallet", Deposit.class, () -> wallet().supervised(Supervision.resume()))
           .withState(Long.class)
           .durable();
   var store = Stores.sqlite(Path.of("repeats.db"));

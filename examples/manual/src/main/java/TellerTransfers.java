@@ -5,7 +5,6 @@ import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.Handler;
 import dev.talma.Request;
-import dev.talma.Restart;
 import dev.talma.Supervision;
 import dev.talma.store.MemoryStore;
 import java.time.Duration;
@@ -22,7 +21,7 @@ Actor<Add> account() {
 }
 
 final ActorType<Add> accounts =
-    ActorType.of("account", Add.class, () -> account().supervised(Restart.always()))
+    ActorType.of("account", Add.class, () -> account().supervised(Supervision.resume()))
         .withState(Long.class)
         .durable();
 

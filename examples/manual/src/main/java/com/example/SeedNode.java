@@ -3,6 +3,7 @@ package com.example;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import java.time.Duration;
 
@@ -10,22 +11,18 @@ final class SeedNode {
   record Visit() implements Request<Visit, Integer> {}
 
   static Actor<Visit> counter() {
-    return (mailbox, ctx) -> {
-      int count = ctx.saved(Integer.class).orElse(0); // the count from the former node
-      for (Visit visit : mailbox) {
-        try {
-          count = Math.addExact(count, 1);
-          ctx.save(count);
-          ctx.reply(visit, count);
-        } catch (Exception e) {
-          ctx.resume(e); // drops the bad message, and keeps the count
-        }
-      }
-    };
+    return Actor.stateful(
+        () -> 0,
+        (count, visit, ctx) -> {
+          ctx.reply(visit, count + 1);
+          return count + 1;
+        });
   }
 
   static void main(String[] args) throws InterruptedException {
-    var type = ActorType.of("counter", Visit.class, SeedNode::counter).withState(Integer.class);
+    var type =
+        ActorType.of("counter", Visit.class, () -> counter().supervised(Supervision.resume()))
+            .withState(Integer.class);
     Cluster node =
         Cluster.join(
             c ->

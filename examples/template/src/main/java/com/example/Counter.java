@@ -3,7 +3,7 @@ package com.example;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 import java.time.Duration;
 
 /// Counts the visits of a page. After a day without a visit, the count begins again.
@@ -13,7 +13,7 @@ sealed interface Counter {
   record Reset() implements Counter {} // comes a day after the last visit
 
   ActorType<Counter> TYPE =
-      ActorType.of("counter", Counter.class, () -> counter().supervised(Restart.always()))
+      ActorType.of("counter", Counter.class, () -> counter().supervised(Supervision.resume()))
           .withState(Integer.class)
           .durable(); // keeps the count and the reminder on disk
 

@@ -4,7 +4,7 @@ import dev.talma.Actor
 import dev.talma.ActorType
 import dev.talma.Context
 import dev.talma.Request
-import dev.talma.Restart
+import dev.talma.Supervision
 import java.time.Duration
 
 /** Counts the visits of a page. After a day without a visit, the count begins again. */
@@ -18,7 +18,7 @@ data class Visits(val count: Int = 0)
 
 val COUNTER: ActorType<Counter> =
     ActorType.of("counter", Counter::class.java) { ->
-        Actor.stateful({ Visits() }, ::count).supervised(Restart.always())
+        Actor.stateful({ Visits() }, ::count).supervised(Supervision.resume())
     }
         .withState(Visits::class.java)
         .durable() // keeps the count and the reminder on disk

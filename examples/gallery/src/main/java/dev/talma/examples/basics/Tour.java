@@ -5,6 +5,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.Supervision;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.examples.basics.Quickstart.Counter;
 import dev.talma.store.Stores;
@@ -20,24 +21,21 @@ final class Tour {
       List.of("supervision", "cluster", "durable", "workflow");
 
   static Actor<Counter> counter() {
-    return (mailbox, ctx) -> {
-      int count = ctx.saved(Integer.class).orElse(0);
-      for (var msg : mailbox) {
-        try {
-          switch (msg) {
-            case Counter.Increment(int amount) -> count = Math.addExact(count, amount);
-            case Counter.Get get -> ctx.reply(get, count);
-          }
-          ctx.save(count);
-        } catch (Exception e) {
-          ctx.resume(e); // drops the bad message, and keeps the count
-        }
-      }
-    };
+    return Actor.stateful(
+        () -> 0, // the initial state
+        (count, msg, ctx) ->
+            switch (msg) {
+              case Counter.Increment(int amount) -> Math.addExact(count, amount); // the next state
+              case Counter.Get get -> {
+                ctx.reply(get, count);
+                yield count;
+              }
+            });
   }
 
   static final ActorType<Counter> COUNTER =
-      ActorType.of("counter", Counter.class, () -> counter()).withState(Integer.class);
+      ActorType.of("counter", Counter.class, () -> counter().supervised(Supervision.resume()))
+          .withState(Integer.class);
 
   private Tour() {}
 

@@ -26,8 +26,10 @@ import java.util.stream.Stream;
 
 /// The actors that users copy.
 enum ActorProgram {
-  README_LOOP,
-  DURABLE_README_LOOP,
+  README_COUNTER,
+  DURABLE_README_COUNTER,
+  SAVING_LOOP,
+  DURABLE_SAVING_LOOP,
   DYNAMIC_SUPERVISOR,
   POOL,
   TUTORIAL,
@@ -43,18 +45,21 @@ enum ActorProgram {
   /// middle of a request if the test can hold the actor up.
   boolean meets(ActorDay.Trouble trouble) {
     boolean isSpawned = this == SUPERVISED_SERVER || this == DYNAMIC_SUPERVISOR || this == POOL;
+    boolean countsInMemory = this == README_COUNTER || this == SAVING_LOOP;
     return switch (trouble) {
-      case OUTAGE -> !isSpawned && this != README_LOOP;
+      case OUTAGE -> !isSpawned && !countsInMemory;
       case JOIN_AND_LEAVE -> !isSpawned;
-      case CALLERS_LEAVE -> this != README_LOOP && this != POOL;
+      case CALLERS_LEAVE -> !countsInMemory && this != POOL;
       default -> true;
     };
   }
 
   TaughtActor open(ActorDay.Trouble trouble) {
     return switch (this) {
-      case README_LOOP -> new TaughtCounter(/* isDurable= */ false);
-      case DURABLE_README_LOOP -> new TaughtCounter(/* isDurable= */ true);
+      case README_COUNTER -> new TaughtCounter(TaughtCounter.README);
+      case DURABLE_README_COUNTER -> new TaughtCounter(TaughtCounter.README.durable());
+      case SAVING_LOOP -> new TaughtCounter(SavingLoop.COUNTER);
+      case DURABLE_SAVING_LOOP -> new TaughtCounter(SavingLoop.COUNTER.durable());
       case DYNAMIC_SUPERVISOR -> new TaughtSessions();
       case POOL -> new TaughtPool();
       case TUTORIAL -> new Stock(trouble == ActorDay.Trouble.BAD_REQUESTS);

@@ -9,25 +9,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// The README's loop that saves its count.
+/// The README's counter, or the same counter as a [SavingLoop].
 final class TaughtCounter extends TaughtActor {
-  private static final String BASICS = "dev.talma.examples.basics.";
+  static final Class<?> TOUR = load("dev.talma.examples.basics.Tour");
+  static final ActorType<?> README = (ActorType<?>) field(TOUR, "COUNTER");
 
   private final ActorType<?> type;
 
-  TaughtCounter(boolean isDurable) {
-    var taught = (ActorType<?>) field(load(BASICS + "Tour"), "COUNTER");
-    type = isDurable ? taught.durable() : taught;
+  TaughtCounter(ActorType<?> type) {
+    this.type = type;
   }
 
-  private static Object get() {
-    return create(BASICS + "Quickstart$Counter$Get");
+  private Object get() {
+    return create(type.protocol().getName() + "$Get");
   }
 
   @SuppressWarnings("unchecked") // the message comes from the same program
   private ActorRef<?> increment(ActorSystem system, int number, int amount) {
     var counter = (ActorRef<Object>) system.actor(type, name(number));
-    counter.send(create(BASICS + "Quickstart$Counter$Increment", amount));
+    counter.send(create(type.protocol().getName() + "$Increment", amount));
     return counter;
   }
 
