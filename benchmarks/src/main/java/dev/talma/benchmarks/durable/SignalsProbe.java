@@ -10,13 +10,15 @@ import dev.talma.ActorSystem;
 import dev.talma.postgres.TcpProxy;
 import dev.talma.store.Stores;
 import dev.talma.workflow.WorkflowType;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -28,7 +30,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// In each round, prints the samples `events-rate`, `dbos-rate` and `dbos-50-rate` (per second).
 public final class SignalsProbe {
   private static final int WORKFLOWS = 600;
-  private static final int WARMUPS = 2;
+  private static final Duration WARMUP = Duration.ofMinutes(1);
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final WorkflowType<String, String> WAITS =
@@ -67,6 +69,14 @@ public final class SignalsProbe {
   /// @param start starts the workflow of a name, and returns the call that signals it and awaits it
   /// @param rest returns when the started workflows wait
   private record Side(String key, Function<String, Supplier<String>> start, Runnable rest) {
+    void warmUp(PostgresDatabase database, Duration time) throws SQLException {
+      long end = System.nanoTime() + time.toNanos();
+      for (int round = -1; System.nanoTime() - end < 0; round--) {
+        measure(round);
+        database.analyze(); // without statistics, plans for empty tables can stay
+      }
+    }
+
     void measure(int round) {
       List<String> names = IntStream.range(0, WORKFLOWS).mapToObj(i -> round + "/" + i).toList();
       List<Supplier<String>> waiting = byCallers(names, start);
@@ -83,33 +93,54 @@ public final class SignalsProbe {
 
   private SignalsProbe() {}
 
+  /// `Gatherers.mapConcurrent` would keep fewer callers busy, because it waits for its oldest call.
   private static <T, R> List<R> byCallers(List<T> items, Function<T, R> call) {
-    return items.stream().gather(Gatherers.mapConcurrent(NewWorkflows.CALLERS, call)).toList();
+    try (var callers =
+        Executors.newFixedThreadPool(NewWorkflows.CALLERS, Thread.ofVirtual().factory())) {
+      List<CompletableFuture<R>> calls =
+          items.stream()
+              .map(item -> CompletableFuture.supplyAsync(() -> call.apply(item), callers))
+              .toList();
+      return calls.stream().map(CompletableFuture::join).toList();
+    }
   }
 
   /// Runs the measurement.
   ///
   /// @param args the number of rounds
-  public static void main(String... args) throws Exception {
+  public static void main(String... args) {
+    int exitCode = 0;
+    try {
+      run(Integer.parseInt(args[0]));
+    } catch (IOException | SQLException | RuntimeException e) {
+      e.printStackTrace();
+      exitCode = 1;
+    }
+    System.out.flush();
+    Runtime.getRuntime().halt(exitCode); // the threads of the engines would keep the JVM alive
+  }
+
+  private static void run(int rounds) throws IOException, SQLException {
     try (var database = new PostgresDatabase()) {
       var source = new PGSimpleDataSource();
       source.setUrl(database.url());
       try (var link = new TcpProxy(source.getPortNumbers()[0], Duration.ofMillis(5))) {
         String url = database.url().replace(":" + source.getPortNumbers()[0], ":" + link.port());
         source.setUrl(url);
-        var sides =
-            List.of(
-                dbos("dbos", url, 10, database), dbos("dbos-50", url, 50, database), talma(source));
-        for (int round = -WARMUPS; round < Integer.parseInt(args[0]); round++) {
-          for (Side side : sides) {
+        Side dbos = dbos("dbos", url, 10, database);
+        Side larger = dbos("dbos-50", url, 50, database);
+        Side talma = talma(source);
+        // The JIT compiler gets the same time for each library. Both set-ups of DBOS share code.
+        dbos.warmUp(database, WARMUP.dividedBy(2));
+        larger.warmUp(database, WARMUP.dividedBy(2));
+        talma.warmUp(database, WARMUP);
+        for (int round = 0; round < rounds; round++) {
+          for (Side side : List.of(dbos, larger, talma)) {
             side.measure(round);
           }
-          database.analyze(); // without statistics, plans for empty tables can stay
         }
       }
     }
-    System.out.flush();
-    Runtime.getRuntime().halt(0); // the engines still run
   }
 
   private static Side talma(DataSource source) {
