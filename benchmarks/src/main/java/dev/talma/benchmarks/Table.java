@@ -64,7 +64,7 @@ final class Table {
         if (shown.contains(baseline) && hasAny(List.of(side, baseline))) {
           columns.add(
               new Column(
-                  side.key() + "/" + baseline.title(),
+                  (side == Side.LOOP ? "loop/" : "handler/") + baseline.title(),
                   false,
                   result -> ratio(result.cells(), side, baseline)));
         }

@@ -42,7 +42,7 @@ final class TableTest {
                 Side.LOOP, measured(1_500),
                 Side.BEAM, measured(1_200))));
     assertEquals(
-        List.of("Pekko", "Talma handler", "Talma loop", "BEAM", "events/Pekko", "loop/Pekko"),
+        List.of("Pekko", "Talma handler", "Talma loop", "BEAM", "handler/Pekko", "loop/Pekko"),
         columns(0).subList(1, 7));
     assertEquals(
         List.of(
