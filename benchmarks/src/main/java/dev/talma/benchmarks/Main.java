@@ -54,23 +54,40 @@ public final class Main {
       throw new Options.UsageException("publish takes no options, and at most one existing file");
     }
     Path root = Path.of(System.getProperty("talma.root", "."));
-    Path samples =
-        arguments.length == 2 ? Path.of(arguments[1]) : root.resolve("target/published.json");
-    if (arguments.length == 1) {
-      if (!JobRunner.hasBeam()) {
-        throw new Options.UsageException("publish needs erl and erlc on the PATH, for the BEAM");
+    if (arguments.length == 2) {
+      writePages(root, Path.of(arguments[1]));
+      return true;
+    }
+    if (!JobRunner.hasBeam()) {
+      throw new Options.UsageException("publish needs erl and erlc on the PATH, for the BEAM");
+    }
+    Path samples = Files.createDirectories(root.resolve("target")).resolve("published.json");
+    boolean isPublished = false;
+    try {
+      if (measure(Options.toPublish(samples))) {
+        writePages(root, samples);
+        isPublished = true;
       }
-      Files.createDirectories(samples.getParent());
-      if (!measure(Options.toPublish(samples))) {
-        return false;
+    } finally {
+      if (!isPublished) {
+        System.err.printf(
+            """
+            bench: the run is not published. The samples of each finished row are in %1$s
+            When that file has all figures, publish it with: ./talma bench publish %1$s
+            """,
+            samples);
       }
     }
+    return isPublished;
+  }
+
+  private static void writePages(Path root, Path samples) throws IOException {
     String json = Files.readString(samples);
-    for (var page : new Pages(new Report(json)).in(root).entrySet()) {
-      write(page.getKey(), page.getValue());
+    for (var file : new Pages(new Report(json)).in(root).entrySet()) {
+      Files.createDirectories(file.getKey().getParent());
+      write(file.getKey(), file.getValue());
     }
     write(root.resolve(Pages.SAMPLES), json);
-    return true;
   }
 
   private static void list() {

@@ -44,7 +44,7 @@ record Options(
         all                all rows
         list               only list the rows
         publish            measures the rows of docs/manual/performance.md in about 40 minutes,
-                           and writes their tables; with a file, takes the figures from there
+                           and writes its tables and plots; with a file, takes the figures from there
         plot               draws the row 'scale' or 'overload' of a file that --json has written
 
         --full             more and longer measurements, for figures to publish

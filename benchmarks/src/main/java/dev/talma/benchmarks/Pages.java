@@ -3,14 +3,16 @@ package dev.talma.benchmarks;
 import static dev.talma.benchmarks.Side.DBOS;
 import static dev.talma.benchmarks.Side.DBOS_50;
 import static dev.talma.benchmarks.Side.EVENTS;
-import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
 import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// Puts the figures of a report into the page about performance and into the README. Each table there
@@ -25,7 +27,7 @@ final class Pages {
     this.report = report;
   }
 
-  /// {@return the new text of each page}
+  /// {@return the new text of each page and each plot}
   Map<Path, String> in(Path root) throws IOException {
     Path page = root.resolve("docs/manual/performance.md");
     Path readme = root.resolve("README.md");
@@ -33,7 +35,12 @@ final class Pages {
     for (PublishedTable table : PublishedTables.ALL) {
       text = withTable(text, table.name(), table.markdown(report));
     }
-    return Map.of(page, text, readme, withTable(Files.readString(readme), "headline", headline()));
+    var files = new TreeMap<Path, String>();
+    files.put(page, text);
+    files.put(readme, withTable(Files.readString(readme), "headline", headline()));
+    Path plots = page.resolveSibling("plots");
+    PublishedPlots.of(report).forEach((name, svg) -> files.put(plots.resolve(name), svg));
+    return files;
   }
 
   /// {@return the page with a new table after the comment of that name}
@@ -69,31 +76,29 @@ final class Pages {
             report.fact("effort"));
   }
 
+  /// {@return the README's table} The figures of one node are in the plot above that table.
   private String headline() {
-    String changes = "durable-postgres-changes";
     return "| | Talma | other library |\n|---|---|---|\n"
-        + besidePekko("round trip between two loops", "ping-pong-1-pair", LOOP)
-        + besidePekko("the same between handlers", "ping-pong-1-pair", EVENTS)
-        + besidePekko("memory of an idle loop", "heap", LOOP)
-        + besidePekko("the same for a handler", "heap", EVENTS)
-        + besidePekko("ask to a handler on another node", "cluster-messages-ask", EVENTS)
-        + "| stored changes of 1,000 handlers in PostgreSQL | %s | Pekko: %s, with event sourcing %s |\n"
-            .formatted(
-                figure(changes, EVENTS), figure(changes, PEKKO), figure(changes, PEKKO_EVENTS))
-        + besideDbos("workflows of three steps, 200 callers", "workflows-many")
-        + besideDbos("the same, one caller", "workflows-one");
+        + beside("ask to a handler on another node", "cluster-messages-ask", PEKKO)
+        + beside(
+            "stored changes of 1,000 handlers in PostgreSQL",
+            "durable-postgres-changes",
+            PEKKO,
+            PEKKO_EVENTS)
+        + beside("workflows of three steps, 200 callers", "workflows-many", DBOS, DBOS_50)
+        + beside("the same, one caller", "workflows-one", DBOS, DBOS_50);
   }
 
-  private String besidePekko(String title, String key, Side style) {
-    return "| " + title + " | " + figure(key, style) + " | Pekko: " + figure(key, PEKKO) + " |\n";
+  /// @param setups the set-ups of one library; the first one gives its name, and the best one its figure
+  private String beside(String title, String key, Side... setups) {
+    Side peer = report.leader(key, List.of(setups));
+    Set<Side> best = report.best(key, List.of(EVENTS, peer));
+    return "| %s | %s | %s: %s |\n"
+        .formatted(title, figure(key, EVENTS, best), setups[0].title(), figure(key, peer, best));
   }
 
-  private String besideDbos(String title, String key) {
-    Side best = report.beats(key, DBOS_50, DBOS) ? DBOS_50 : DBOS;
-    return "| " + title + " | " + figure(key, EVENTS) + " | DBOS: " + figure(key, best) + " |\n";
-  }
-
-  private String figure(String key, Side side) {
-    return (report.figure(key, side) + " " + report.unit(key)).replace(" 1/s", "/s");
+  private String figure(String key, Side side, Set<Side> best) {
+    String figure = (report.figure(key, side) + " " + report.unit(key)).replace(" 1/s", "/s");
+    return best.contains(side) ? "**" + figure + "**" : figure;
   }
 }

@@ -9,18 +9,44 @@ import java.util.stream.Stream;
 ///
 /// @param name the name in the comment that marks the table's place on the page
 record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
-  /// The systems that a user could choose instead of Talma. Plain JDBC is only a baseline.
-  private static final Set<Side> PEERS =
-      Set.of(Side.PEKKO, Side.PEKKO_EVENTS, Side.DBOS, Side.DBOS_50, Side.SINK, Side.BEAM);
+  /// Plain JDBC shows what the database can do. It does not do a library's work, so it cannot win.
+  private static final Set<Side> BASELINES = Set.of(Side.GROUPS, Side.SINGLE);
 
   record Column(Side side, String title) {}
 
   /// A row of the table.
   ///
-  /// @param keys the [lines][Line#key()] whose figures stand together in each cell
-  record Entry(String title, List<String> keys) {}
+  /// @param key the [line][Line#key()] that has the figures
+  /// @param sides the systems whose figures the row may show
+  record Entry(String title, String key, Set<Side> sides) {
+    Entry(String title, String key) {
+      this(title, key, Set.of(Side.values()));
+    }
+  }
 
-  /// {@return the table in Markdown} A figure of Talma is bold if a peer beats it.
+  Entry entry(String key) {
+    return entries.stream().filter(entry -> entry.key.equals(key)).findFirst().orElseThrow();
+  }
+
+  /// {@return the columns that have a figure in a row}
+  List<Column> measured(Report report, Entry entry) {
+    return columns.stream()
+        .filter(column -> entry.sides.contains(column.side))
+        .filter(column -> report.find(entry.key, column.side).isPresent())
+        .toList();
+  }
+
+  /// {@return the systems that win a row}
+  Set<Side> best(Report report, Entry entry) {
+    return report.best(
+        entry.key,
+        measured(report, entry).stream()
+            .map(Column::side)
+            .filter(side -> !BASELINES.contains(side))
+            .toList());
+  }
+
+  /// {@return the table in Markdown} The best figure of each row is bold.
   String markdown(Report report) {
     var text = new StringBuilder();
     text.append(row("", "", columns.stream().map(Column::title)));
@@ -29,8 +55,8 @@ record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
       text.append(
           row(
               entry.title,
-              report.unit(entry.keys.getFirst()),
-              columns.stream().map(column -> cell(report, entry, column.side))));
+              report.unit(entry.key),
+              columns.stream().map(column -> cell(report, entry, column))));
     }
     return text.toString();
   }
@@ -41,20 +67,11 @@ record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
         .collect(Collectors.joining("|", "|", "|\n"));
   }
 
-  private static String cell(Report report, Entry entry, Side side) {
-    if (report.find(entry.keys.getFirst(), side).isEmpty()) {
+  private String cell(Report report, Entry entry, Column column) {
+    if (!measured(report, entry).contains(column)) {
       return "–";
     }
-    return entry.keys.stream()
-        .map(
-            key ->
-                isBeaten(report, key, side)
-                    ? "**" + report.figure(key, side) + "**"
-                    : report.figure(key, side))
-        .collect(Collectors.joining(", "));
-  }
-
-  private static boolean isBeaten(Report report, String key, Side side) {
-    return side.isTalma() && PEERS.stream().anyMatch(peer -> report.beats(key, peer, side));
+    String figure = report.figure(entry.key, column.side);
+    return best(report, entry).contains(column.side) ? "**" + figure + "**" : figure;
   }
 }

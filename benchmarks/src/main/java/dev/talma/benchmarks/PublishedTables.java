@@ -1,5 +1,6 @@
 package dev.talma.benchmarks;
 
+import static dev.talma.benchmarks.PublishedPlots.FIRST_MINUTES;
 import static dev.talma.benchmarks.Side.BEAM;
 import static dev.talma.benchmarks.Side.DBOS;
 import static dev.talma.benchmarks.Side.DBOS_50;
@@ -38,25 +39,24 @@ final class PublishedTables {
           failover(),
           durable(),
           workflows(),
-          firstMinutes(),
           viewers());
 
   private PublishedTables() {}
 
-  /// {@return the rows of the [Catalogue], each with only its published lines}
+  /// {@return the rows of the [Catalogue], each with only the lines of the tables and the plots}
   static List<Row> rows() {
     Set<String> keys =
         ALL.stream()
             .flatMap(table -> table.entries().stream())
-            .flatMap(entry -> entry.keys().stream())
+            .map(Entry::key)
             .collect(Collectors.toSet());
     return Catalogue.rows().stream()
-        .map(row -> row.withOnly(keys))
+        .map(row -> row.withOnly(key -> keys.contains(key) || key.startsWith(FIRST_MINUTES)))
         .filter(row -> !row.lines().isEmpty())
         .toList();
   }
 
-  private static PublishedTable messages() {
+  static PublishedTable messages() {
     return table(
         "messages",
         WITH_THE_BEAM,
@@ -87,7 +87,8 @@ final class PublishedTables {
         WITH_THE_BEAM,
         entry("from a platform thread", "ask-thread"),
         entry("from an actor (Pekko: `context.ask`; BEAM: with a monitor)", "ask-watching"),
-        entry("from an actor (Pekko: from a thread; BEAM: no monitor)", "ask-actor"),
+        // The other figures of this line are those of the two rows above.
+        new Entry("from an actor, without a monitor", "ask-actor", Set.of(BEAM)),
         entry("200 virtual threads ask named actors", "200-virtual-threads-ask-named-actors"),
         entry("25 actors ask their partners (Pekko: plain messages)", "25-actors-ask-partners"),
         entry("1,000 actors ask at random (Pekko: plain messages)", "1-000-actors-ask-at-random"));
@@ -97,9 +98,12 @@ final class PublishedTables {
     return table(
         "blocking",
         WITH_THE_BEAM,
-        entry("10,000 sleep", "blocked-sleep-all", "blocked-sleep-quick"),
-        entry("10,000 wait for a `ReentrantLock`", "blocked-lock-all", "blocked-lock-quick"),
-        entry("10,000 wait for `synchronized`", "blocked-monitor-all", "blocked-monitor-quick"));
+        entry("sleep: all are done", "blocked-sleep-all"),
+        entry("sleep: the quick actor answers", "blocked-sleep-quick"),
+        entry("`ReentrantLock`: all are done", "blocked-lock-all"),
+        entry("`ReentrantLock`: the quick actor answers", "blocked-lock-quick"),
+        entry("`synchronized`: all are done", "blocked-monitor-all"),
+        entry("`synchronized`: the quick actor answers", "blocked-monitor-quick"));
   }
 
   private static PublishedTable newJvm() {
@@ -114,11 +118,16 @@ final class PublishedTables {
     return table(
         "mixed",
         WITH_THE_BEAM,
-        entry("ask to an idle actor", "mixed-ask-median", "mixed-ask-slow"),
-        entry("lateness of a timer", "mixed-timer-median", "mixed-timer-slow"),
-        entry("HTTP request on a virtual thread", "mixed-request-median", "mixed-request-slow"),
-        entry("durable ask", "mixed-durable-median", "mixed-durable-slow"),
-        entry("workflow of three steps", "mixed-workflow-median", "mixed-workflow-slow"),
+        entry("ask to an idle actor, median", "mixed-ask-median"),
+        entry("the same, 99th percentile", "mixed-ask-slow"),
+        entry("lateness of a timer, median", "mixed-timer-median"),
+        entry("the same, 99th percentile", "mixed-timer-slow"),
+        entry("HTTP request on a virtual thread, median", "mixed-request-median"),
+        entry("the same, 99th percentile", "mixed-request-slow"),
+        entry("durable ask, median", "mixed-durable-median"),
+        entry("the same, 99th percentile", "mixed-durable-slow"),
+        entry("workflow of three steps, median", "mixed-workflow-median"),
+        entry("the same, 99th percentile", "mixed-workflow-slow"),
         entry("that workflow on an idle node, median", "mixed-workflow-idle"),
         entry("messages of the busy actors", "mixed-rate"));
   }
@@ -136,17 +145,15 @@ final class PublishedTables {
     return table(
         "failover",
         List.of(TALMA),
-        failover("PostgreSQL, two nodes", "postgres"),
-        failover("seeds, with fast failover", "seeds-fast"),
-        failover("seeds", "seeds"));
+        entry("PostgreSQL, two nodes: killed", "cluster-failover-postgres-killed"),
+        entry("PostgreSQL, two nodes: frozen", "cluster-failover-postgres-silent"),
+        entry("seeds, with fast failover: killed", "cluster-failover-seeds-fast-killed"),
+        entry("seeds, with fast failover: frozen", "cluster-failover-seeds-fast-silent"),
+        entry("seeds: killed", "cluster-failover-seeds-killed"),
+        entry("seeds: frozen", "cluster-failover-seeds-silent"));
   }
 
-  private static Entry failover(String title, String engine) {
-    String key = "cluster-failover-" + engine;
-    return entry(title, key + "-killed", key + "-silent");
-  }
-
-  private static PublishedTable durable() {
+  static PublishedTable durable() {
     return table(
         "durable",
         List.of(
@@ -156,13 +163,11 @@ final class PublishedTables {
             new Column(GROUPS, "JDBC, groups"),
             new Column(SINGLE, "JDBC, single")),
         entry("PostgreSQL: changes", "durable-postgres-changes"),
-        entry(
-            "reply, median and 99th percentile",
-            "durable-postgres-median",
-            "durable-postgres-slow"));
+        entry("reply, median", "durable-postgres-median"),
+        entry("reply, 99th percentile", "durable-postgres-slow"));
   }
 
-  private static PublishedTable workflows() {
+  static PublishedTable workflows() {
     return table(
         "workflows",
         List.of(
@@ -175,27 +180,20 @@ final class PublishedTables {
         entry("write-ahead log for each of their workflows", "workflows-many-log"),
         entry("one caller", "workflows-one"),
         entry("orders, 64 callers", "shop-local-order"),
-        entry("an order of one caller, median", "shop-local-order-one"));
-  }
-
-  private static PublishedTable firstMinutes() {
-    String key = "workflows-first-minutes-until-";
-    return table(
-        "first-minutes",
-        List.of(TALMA),
-        entry("seconds 0 to 15", key + 15),
-        entry("seconds 15 to 30", key + 30),
-        entry("seconds 45 to 60", key + 60),
-        entry("seconds 105 to 120", key + 120));
+        entry("an order of one caller, median", "shop-local-order-one"),
+        entry("signals, 200 callers, database 5 ms away", "workflows-signals"));
   }
 
   private static PublishedTable viewers() {
     return table(
         "viewers",
         List.of(column(SINK), TALMA),
-        entry("until the last viewer has an event", "viewers-time-1000", "viewers-time-10000"),
-        entry("heap for each viewer", "viewers-heap-1000", "viewers-heap-10000"),
-        entry("CPU time for each viewer and event", "viewers-cpu-1000", "viewers-cpu-10000"));
+        entry("until the last viewer has an event, 1,000 viewers", "viewers-time-1000"),
+        entry("the same, 10,000 viewers", "viewers-time-10000"),
+        entry("heap for each viewer, 1,000 viewers", "viewers-heap-1000"),
+        entry("the same, 10,000 viewers", "viewers-heap-10000"),
+        entry("CPU time for each viewer and event, 1,000 viewers", "viewers-cpu-1000"),
+        entry("the same, 10,000 viewers", "viewers-cpu-10000"));
   }
 
   private static PublishedTable table(String name, List<Column> columns, Entry... entries) {
@@ -206,7 +204,7 @@ final class PublishedTables {
     return new Column(side, side.title());
   }
 
-  private static Entry entry(String title, String... keys) {
-    return new Entry(title, List.of(keys));
+  private static Entry entry(String title, String key) {
+    return new Entry(title, key);
   }
 }

@@ -2,11 +2,15 @@ package dev.talma.benchmarks;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The figures of a file that [JsonReport] has written.
 final class Report {
@@ -23,9 +27,24 @@ final class Report {
     return json.getString(name);
   }
 
+  /// {@return one line with the command and the machine of the run}
+  String caption(String command) {
+    return "./talma bench %s · JDK %s · %s cores, %s · %s"
+        .formatted(command, fact("jdk"), fact("cores"), fact("processor"), fact("date"));
+  }
+
   /// {@return the keys of all lines, in the order of the file}
   Set<String> keys() {
     return lines.keySet();
+  }
+
+  /// {@return the keys that begin with a prefix, at least one}
+  List<String> keysWithPrefix(String prefix) {
+    List<String> keys = keys().stream().filter(key -> key.startsWith(prefix)).toList();
+    if (keys.isEmpty()) {
+      throw missing(prefix + "*");
+    }
+    return keys;
   }
 
   /// {@return the median of a system; empty if it was not measured, or if it has failed}
@@ -58,29 +77,66 @@ final class Report {
             cell.getDoubleList("samples").stream().map(it -> new Sample(it, atLeast)).toList()));
   }
 
-  String figure(String key, Side side) {
-    return Table.figure(
-        find(key, side)
-            .orElseThrow(() -> new Options.UsageException(key + " lacks " + side.title())));
+  /// {@return the median sample of a system that must have been measured}
+  Sample sample(String key, Side side) {
+    return require(key, side).median();
   }
 
-  /// Whether both systems have a figure, and that of the first one is better.
-  boolean beats(String key, Side one, Side other) {
-    Optional<Sample> first = find(key, one).map(Cell.Measured::median);
-    Optional<Sample> second = find(key, other).map(Cell.Measured::median);
-    if (first.isEmpty() || second.isEmpty() || first.get().atLeast()) {
-      return false;
+  String figure(String key, Side side) {
+    return Table.figure(require(key, side));
+  }
+
+  /// Whether higher figures are better.
+  boolean isRate(String key) {
+    return unit(key).endsWith("/s");
+  }
+
+  /// {@return the system with the best median}
+  Side leader(String key, List<Side> sides) {
+    Comparator<Side> byMedian = Comparator.comparingDouble(side -> sample(key, side).value());
+    return isRate(key) ? Collections.max(sides, byMedian) : Collections.min(sides, byMedian);
+  }
+
+  /// {@return the systems with the best figure} Figures that are printed as the same number tie.
+  ///
+  /// Nobody wins without a rival, or if a lower bound leaves the order open: 20 ms beats `> 30`, but
+  /// may or may not beat `> 10`.
+  Set<Side> best(String key, List<Side> sides) {
+    if (sides.size() < 2) {
+      return Set.of();
     }
-    double difference = first.get().value() - second.get().value();
-    return unit(key).endsWith("/s") ? difference > 0 : difference < 0;
+    Side leader = leader(key, sides);
+    boolean isOpen =
+        isRate(key)
+            ? sides.stream().anyMatch(side -> side != leader && sample(key, side).atLeast())
+            : sample(key, leader).atLeast();
+    if (isOpen) {
+      return Set.of();
+    }
+    return sides.stream()
+        .filter(side -> number(key, side).equals(number(key, leader)))
+        .collect(Collectors.toSet());
+  }
+
+  private String number(String key, Side side) {
+    return figure(key, side).replace("~", "");
+  }
+
+  private Cell.Measured require(String key, Side side) {
+    return find(key, side)
+        .orElseThrow(() -> new Options.UsageException(key + " lacks " + side.title()));
   }
 
   private Config line(String key) {
     Config line = lines.get(key);
     if (line == null) {
-      throw new Options.UsageException(
-          "the file has no figures for " + key + "; make it with ./talma bench publish");
+      throw missing(key);
     }
     return line;
+  }
+
+  private static Options.UsageException missing(String key) {
+    return new Options.UsageException(
+        "the file has no figures for " + key + "; make it with ./talma bench publish");
   }
 }

@@ -1,7 +1,7 @@
 package dev.talma.benchmarks;
 
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /// One or more lines of the table that are measured together. The user of the benchmarks chooses
 /// rows by name.
@@ -70,9 +70,9 @@ record Row(String name, String description, Group group, Processes processes, Li
     return new Row(name, description, group, number, lines);
   }
 
-  /// {@return a copy of this row with only the lines of these keys}
-  Row withOnly(Set<String> keys) {
-    var kept = lines.stream().filter(line -> keys.contains(line.key())).toList();
+  /// {@return a copy of this row with only the lines whose keys match}
+  Row withOnly(Predicate<String> keys) {
+    var kept = lines.stream().filter(line -> keys.test(line.key())).toList();
     return new Row(name, description, group, processes, kept);
   }
 }

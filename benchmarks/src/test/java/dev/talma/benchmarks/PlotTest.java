@@ -7,6 +7,8 @@ import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.xml.sax.InputSource;
 
@@ -36,6 +38,31 @@ final class PlotTest {
             .parse(new InputSource(new StringReader(Plot.of(json).svg())));
     assertEquals(2, svg.getElementsByTagName("polyline").getLength());
     assertEquals(2, svg.getElementsByTagName("circle").getLength());
+  }
+
+  private static String bars(String unit, String query) throws XPathExpressionException {
+    var json =
+        report(
+            Line.of("heap", "heap", unit),
+            Map.of(Side.EVENTS, measured(80), Side.PEKKO, measured(320)));
+    var svg =
+        new BarPlot("title", PublishedTables.messages(), List.of("heap")).svg(new Report(json));
+    return XPathFactory.newDefaultInstance()
+        .newXPath()
+        .evaluate(query, new InputSource(new StringReader(svg)));
+  }
+
+  @Test
+  void barsAreProportionalToTheirFigures() throws Exception {
+    String ratio = "//*[@fill='var(--orange)']/@width div //*[@fill='var(--blue)']/@width";
+    assertEquals(4, Double.parseDouble(bars("ns", ratio)), 0.1);
+  }
+
+  @Test
+  void panelSaysWhichDirectionIsBetterAndMarksTheBestFigure() throws Exception {
+    String query = "concat(//text()[contains(., 'better')], ': ', //*[@class='strong'][last()])";
+    assertEquals("ns, lower is better: 80", bars("ns", query));
+    assertEquals("per second, higher is better: 320", bars("1/s", query));
   }
 
   @Test
