@@ -8,29 +8,22 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Holds the figures of the README equal to those of the page about performance. Each row of DBOS has
+/// Holds the figures of the README equal to those of the page about performance. Another library has
 /// the faster one of its two settings.
 class ReadmeFiguresTest {
   private final List<List<List<String>>> measured = tables("docs/manual/performance.md");
 
   @Test
   void readmeHasTheFiguresOfThePerformancePage() {
-    String pair = "ping-pong, 1 pair";
-    String heap = "heap per idle actor";
     String changes = "PostgreSQL: changes";
     String flows = "200 callers";
     String ask = "ask, one after the other, median";
     var expected =
         List.of(
-            List.of(figure(pair, "Talma loop"), "Pekko: " + figure(pair, "Pekko")),
-            List.of(figure(pair, "Talma handler"), "Pekko: " + figure(pair, "Pekko")),
-            List.of(figure(heap, "Talma loop"), "Pekko: " + figure(heap, "Pekko")),
-            List.of(figure(heap, "Talma handler"), "Pekko: " + figure(heap, "Pekko")),
             List.of(figure(ask, "Talma"), "Pekko: " + figure(ask, "Pekko")),
             List.of(
                 figure(changes, "Talma"),
-                "Pekko: %s, with event sourcing %s"
-                    .formatted(figure(changes, "Pekko, states"), figure(changes, "Pekko, events"))),
+                "Pekko: " + best(changes, "Pekko, states", "Pekko, events")),
             List.of(figure(flows, "Talma"), "DBOS: " + bestOfDbos(flows)),
             List.of(figure("one caller", "Talma"), "DBOS: " + bestOfDbos("one caller")));
 
@@ -44,7 +37,11 @@ class ReadmeFiguresTest {
   }
 
   private String bestOfDbos(String name) {
-    return Stream.of("DBOS, 10 connections", "DBOS, 50 connections")
+    return best(name, "DBOS, 10 connections", "DBOS, 50 connections");
+  }
+
+  private String best(String name, String... columns) {
+    return Stream.of(columns)
         .map(column -> figure(name, column))
         .max(Comparator.comparingDouble(rate -> Double.parseDouble(rate.replaceAll("[^0-9.]", ""))))
         .orElseThrow();
