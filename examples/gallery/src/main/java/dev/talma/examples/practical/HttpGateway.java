@@ -15,7 +15,6 @@ import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.Supervision;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -34,7 +33,6 @@ import java.util.concurrent.Executors;
 /// In a cluster: the prices can be a named actor. For the status 404, each node then has to call
 /// `Converters.registerException(NoSuchElementException.class, NoSuchElementException::new)`.
 final class HttpGateway {
-  private static final System.Logger LOG = System.getLogger(HttpGateway.class.getName());
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /// Asks for the price of an item.
@@ -69,7 +67,9 @@ final class HttpGateway {
       text = prices.ask(new GetPrice(item), TIMEOUT) + " euros";
     } catch (AskException e) {
       status = status(e);
-      LOG.log(status < 500 ? Level.DEBUG : Level.WARNING, "No price: {0}", e.getMessage());
+      if (status >= 500) {
+        System.err.println("gateway: " + e.getMessage());
+      }
       text = "no price"; // the reason is only for the log, and not for the client
     }
     try (exchange) {
