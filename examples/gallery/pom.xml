@@ -18,6 +18,8 @@
   <properties>
     <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The tests start nodes with their own class path. ./talma run uses the module path. -->
+    <surefire.useModulePath>false</surefire.useModulePath>
   </properties>
 
   <dependencies>

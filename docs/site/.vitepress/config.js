@@ -22,7 +22,7 @@ export default {
     '!(docs|benchmarks|examples|*.md)/**',
     'benchmarks/*/**',
     'examples/template/**',
-    'examples/*/!(*.md)/**',
+    'examples/*/!(*.md|src)/**',
     'docs/format/**',
     'docs/site/!(source)/**',
   ],

@@ -68,6 +68,7 @@ function guidesOfExamples() {
   return readdirSync(join(ROOT, 'examples'), { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && entry.name !== 'template')
     .flatMap((entry) => markdownIn(join('examples', entry.name)))
+    .concat(markdownBelow('examples/gallery/src/main/java'))
 }
 
 function markdownIn(folder) {

@@ -11,6 +11,7 @@ module dev.talma.examples {
   requires jdk.httpserver;
   requires org.java_websocket;
   requires org.postgresql.jdbc;
+  requires org.slf4j;
   requires org.xerial.sqlitejdbc;
   requires static org.jspecify;
 
@@ -22,5 +23,7 @@ module dev.talma.examples {
   opens dev.talma.examples.patterns to
       dev.talma.codec;
   opens dev.talma.examples.practical to
+      dev.talma.codec;
+  opens dev.talma.examples.practical.devices to
       dev.talma.codec;
 }

@@ -56,6 +56,10 @@ final class Main {
           new Example(
               "live-page", "practical.LivePage", "[--serve]: the events of an actor in a browser"),
           new Example(
+              "devices",
+              "practical.devices.Devices",
+              "[URL [PORT]]: devices connect over TCP to any of three nodes"),
+          new Example(
               "word-count",
               "practical.wordcount.WordCount",
               "PATH...: wc -lw by a team of workers"),

@@ -140,6 +140,9 @@ class DocumentationTest {
           .sorted()
           .forEach(found::add);
     }
+    try (Stream<Path> gallery = Files.walk(ROOT.resolve("examples/gallery/src"))) {
+      gallery.filter(path -> path.endsWith("README.md")).sorted().forEach(found::add);
+    }
     return found.stream();
   }
 
