@@ -1,61 +1,62 @@
 package dev.talma.examples.patterns;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.AskResults;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /// Asks several airlines at the same time and gathers their prices. At the deadline, the customer
 /// gets the prices that have arrived so far.
+///
+/// In a cluster: yes, the agency can be a named actor, because a move waits for its open searches.
 final class Aggregator {
   private static final Duration DEADLINE = Duration.ofMillis(500);
 
   /// The messages of an airline.
   record GetPrice(String city) implements Request<GetPrice, Integer> {}
 
-  /// The messages of the travel agency. The reply contains the answer of each airline.
-  record Search(String city) implements Request<Search, Map<String, String>> {}
+  /// The messages of the travel agency.
+  sealed interface Agency {
+    /// The reply contains the answer of each airline.
+    record Search(String city) implements Agency, Request<Agency, Map<String, String>> {}
 
-  /// The messages to the actor that searches prices for one customer.
-  record Answer(String airline, String text) {}
-
-  /// Starts a child for each search, so the agency is free for the next customer at once.
-  static Actor<Search> agency(List<ActorRef<GetPrice>> airlines) {
-    return (mailbox, ctx) -> {
-      for (var search : mailbox) {
-        ctx.spawn(gather(airlines, search.city(), ctx.deferReply(search)));
-      }
-    };
+    record Answered() implements Agency {}
   }
 
-  static Actor<Answer> gather(
-      List<ActorRef<GetPrice>> airlines, String city, ReplyTo<Map<String, String>> customer) {
-    return (mailbox, ctx) -> {
-      for (var airline : airlines) { // scatter
-        ctx.ask(
-            airline,
-            new GetPrice(city),
-            DEADLINE,
-            price -> new Answer(airline.name(), price + " euros"),
-            failure -> new Answer(airline.name(), failure.getClass().getSimpleName()));
-      }
-      Map<String, String> answers = new TreeMap<>();
-      for (var answer : mailbox) { // gather
-        answers.put(answer.airline(), answer.text());
-        if (answers.size()
-            // this condition is true at the deadline at the latest, because each ask has ended by
-            // then
-            == airlines.size()) {
-          customer.reply(answers);
-          return;
-        }
-      }
-    };
+  /// `askAll` does not wait, so the agency is free for the next customer at once.
+  ///
+  /// @param deadline shorter than the timeout of the customers, or a partial result comes too late
+  static Actor<Agency> agency(Map<String, ActorRef<GetPrice>> airlines, Duration deadline) {
+    return Actor.handler(
+        () ->
+            (message, ctx) -> {
+              if (message instanceof Agency.Search search) {
+                ReplyTo<Map<String, String>> customer = ctx.deferReply(search);
+                ctx.askAll(
+                    airlines.keySet(),
+                    name -> requireNonNull(airlines.get(name)),
+                    new GetPrice(search.city()),
+                    deadline,
+                    all -> {
+                      customer.reply(answers(all));
+                      return new Agency.Answered();
+                    });
+              }
+            });
+  }
+
+  private static Map<String, String> answers(AskResults<String, Integer> all) {
+    Map<String, String> answers = new TreeMap<>();
+    all.replies().forEach((airline, price) -> answers.put(airline, price + " euros"));
+    all.failures().forEach((airline, e) -> answers.put(airline, e.getClass().getSimpleName()));
+    return answers;
   }
 
   static void main() {
@@ -70,9 +71,10 @@ final class Aggregator {
           system.spawn("closed", Actor.handler(() -> (get, ctx) -> ctx.reply(get, 0)));
       closed.stop();
 
-      ActorRef<Search> agency = system.spawn("agency", agency(List.of(cheap, fine, slow, closed)));
+      var airlines = Map.of("cheap", cheap, "fine", fine, "slow", slow, "closed", closed);
+      ActorRef<Agency> agency = system.spawn("agency", agency(airlines, DEADLINE));
       agency
-          .ask(new Search("Lisbon"))
+          .ask(new Agency.Search("Lisbon"))
           .forEach((airline, answer) -> IO.println(airline + ": " + answer));
     }
   }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.Context;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
@@ -19,23 +20,29 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
 /// A circuit breaker between callers and an HTTP server that sometimes hangs. After three failures
-/// in a row, the breaker refuses all calls immediately, so that callers do not wait for the server.
+/// in a row, the breaker rejects all calls immediately, so that callers do not wait for the server.
 /// After a pause, the breaker passes one call on to test the server.
+///
+/// In a cluster: no, spawn one breaker on each node, because each node has its own connections.
 final class CircuitBreaker {
-  private static final int FAILURES = 3;
-  private static final Duration TIMEOUT = Duration.ofMillis(500);
-  private static final Duration PAUSE = Duration.ofMillis(300);
+  static final int FAILURES = 3;
+  static final Duration PAUSE = Duration.ofMillis(300);
+  private static final Duration HEADERS_TIMEOUT = Duration.ofMillis(500);
+
+  /// Limits the whole call. The timeout of an `HttpRequest` does not cover a body that stalls.
+  static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
   enum State {
     /// The breaker passes all calls on to the server.
     CLOSED,
-    /// The breaker refuses all calls.
+    /// The breaker rejects all calls.
     OPEN,
     /// The breaker passes the next call on to the server. The result of this call decides whether
     /// the breaker closes or opens.
@@ -45,41 +52,44 @@ final class CircuitBreaker {
   sealed interface Breaker {
     record Get() implements Breaker, Request<Breaker, String> {}
 
-    record Finished(ReplyTo<String> caller, TaskResult<String> result) implements Breaker {}
+    /// The end of a call. `round` says how often the circuit had opened when the call began.
+    record Finished(int round, boolean succeeded) implements Breaker {}
 
     record PauseOver() implements Breaker {}
   }
 
   static Actor<Breaker> breaker(HttpClient http, URI server, Consumer<State> onChange) {
+    HttpRequest request = HttpRequest.newBuilder(server).timeout(HEADERS_TIMEOUT).build();
+    return breaker(() -> fetch(http, request), onChange);
+  }
+
+  static Actor<Breaker> breaker(Callable<String> call, Consumer<State> onChange) {
     return (mailbox, ctx) -> {
-      HttpRequest call = HttpRequest.newBuilder(server).timeout(TIMEOUT).build();
       State state = State.CLOSED;
       boolean testing = false; // whether a test call is running while the circuit is half open
       int failures = 0; // in a row
+      int round = 0;
       for (var msg : mailbox) {
         State before = state;
         switch (msg) {
           case Breaker.Get get -> {
-            ReplyTo<String> caller = ctx.deferReply(get);
             if (state == State.OPEN || testing) {
-              caller.fail(new IOException("the circuit is open"));
+              ctx.fail(get, new IOException("the circuit is open"));
             } else {
               testing = state == State.HALF_OPEN;
-              ctx.async( // the breaker does not wait, so calls run side by side
-                  () -> http.send(call, BodyHandlers.ofString()).body(),
-                  result -> new Breaker.Finished(caller, result));
+              start(call, ctx.deferReply(get), round, ctx);
             }
           }
-          case Breaker.Finished(var caller, TaskResult.Success<String>(String body)) -> {
-            caller.reply(body);
-            failures = 0;
+          case Breaker.Finished finished -> {
+            if (finished.round() != round) {
+              continue; // a call from before the circuit opened must not count as the test call
+            }
             testing = false;
-            state = State.CLOSED;
-          }
-          case Breaker.Finished(var caller, TaskResult.Failure<String> failure) -> {
-            caller.fail(failure.cause());
-            testing = false;
-            if (++failures >= FAILURES) {
+            if (finished.succeeded()) {
+              failures = 0;
+              state = State.CLOSED;
+            } else if (++failures >= FAILURES) {
+              round++;
               state = State.OPEN;
               ctx.timers().start("pause", new Breaker.PauseOver(), PAUSE);
             }
@@ -87,10 +97,36 @@ final class CircuitBreaker {
           case Breaker.PauseOver() -> state = State.HALF_OPEN;
         }
         if (state != before) {
-          onChange.accept(state);
+          try {
+            onChange.accept(state);
+          } catch (RuntimeException e) {
+            ctx.resume(e); // a broken listener must not end the breaker
+          }
         }
       }
     };
+  }
+
+  /// Does not wait, so calls run side by side.
+  private static void start(
+      Callable<String> call, ReplyTo<String> caller, int round, Context<Breaker> ctx) {
+    ctx.async(
+        call,
+        CALL_TIMEOUT,
+        result -> {
+          caller.complete(result);
+          return new Breaker.Finished(round, result instanceof TaskResult.Success);
+        });
+  }
+
+  /// Throws if the server is broken or overloaded. A status such as 404 comes from a healthy server.
+  static String fetch(HttpClient http, HttpRequest request)
+      throws IOException, InterruptedException {
+    var response = http.send(request, BodyHandlers.ofString());
+    if (response.statusCode() >= 500 || response.statusCode() == 429) {
+      throw new IOException("status " + response.statusCode());
+    }
+    return response.body();
   }
 
   static void main() throws Exception {
