@@ -8,6 +8,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.examples.cluster.ExampleTypes;
 import dev.talma.examples.cluster.Nodes;
@@ -23,6 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// which node the counter is. When a node joins or leaves, counters move to other nodes with their
 /// counts. Clients increment the counters during these moves, and each increment is counted exactly
 /// once.
+///
+/// In a cluster: yes, each counter is a named actor, and moves with its count.
 public final class DistributedCounter {
 
   /// The protocol.
@@ -40,25 +43,26 @@ public final class DistributedCounter {
   /// A counter that keeps its count when the counter moves to another node. With `durable()` and a
   /// store, the count also survives the crash of a node.
   public static final ActorType<Counter> COUNTER =
-      ActorType.of("counter", Counter.class, DistributedCounter::counter)
+      ActorType.of("counter", Counter.class, () -> counter().supervised(Supervision.resume()))
           .withState(Integer.class)
+          .withConstantInitialState() // so a durable counter stores nothing for a Get
           .withRole(ExampleTypes.ROLE);
 
   static Actor<Counter> counter() {
-    return (mailbox, ctx) -> {
-      String node = ctx.system().name();
-      int count = ctx.saved(Integer.class).orElse(0);
-      for (var msg : mailbox) {
-        switch (msg) {
-          case Counter.Increment increment -> {
-            count += increment.amount();
-            ctx.save(count); // moves to the next node with this actor
-            ctx.reply(increment, new Reading(count, node));
-          }
-          case Counter.Get get -> ctx.reply(get, new Reading(count, node));
-        }
-      }
-    };
+    return Actor.stateful(
+        () -> 0,
+        (count, message, ctx) ->
+            switch (message) {
+              case Counter.Increment increment -> {
+                int next = Math.addExact(count, increment.amount());
+                ctx.reply(increment, new Reading(next, ctx.system().name()));
+                yield next;
+              }
+              case Counter.Get get -> {
+                ctx.reply(get, new Reading(count, ctx.system().name()));
+                yield count;
+              }
+            });
   }
 
   private static final int COUNTERS = 60;

@@ -8,6 +8,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.examples.cluster.Nodes;
@@ -19,9 +20,13 @@ import java.util.List;
 /// journal. When the leader is killed, another node becomes the leader and goes on. Each leader has
 /// a higher token than the leaders before it, so the journal can refuse late messages of a former
 /// leader.
+///
+/// In a cluster: yes, the journal is a named actor. To survive a kill, it also needs `durable()`.
 public final class LeaderElection {
   /// The role of the nodes that can be the leader.
   public static final String CANDIDATE = "candidate";
+
+  static final int MAX_ENTRIES = 10_000;
 
   /// An entry of the journal.
   public record Entry(long token, String leader) {}
@@ -31,32 +36,42 @@ public final class LeaderElection {
     /// Writes an entry. The reply is false if the journal has an entry of a later leader.
     record Write(Entry entry) implements Journal, Request<Journal, Boolean> {}
 
-    /// Asks for all entries.
+    /// Asks for the entries. The journal keeps the last 10,000.
     record Read() implements Journal, Request<Journal, List<Entry>> {}
+  }
+
+  /// The state of the journal. Without it, a journal that has moved would accept a former leader.
+  record Log(List<Entry> entries) {
+    boolean append(Entry entry) {
+      long highest = entries.isEmpty() ? 0 : entries.getLast().token();
+      if (entry.token() < highest) {
+        return false;
+      }
+      entries.add(entry);
+      if (entries.size() > MAX_ENTRIES) {
+        entries.removeFirst();
+      }
+      return true;
+    }
   }
 
   /// The type of the journal. The example has only one journal, named `work`.
   public static final ActorType<Journal> JOURNAL =
-      ActorType.of("journal", Journal.class, LeaderElection::journal).withRole("journal");
+      ActorType.of(
+              "leader-journal", Journal.class, () -> journal().supervised(Supervision.resume()))
+          .withState(Log.class)
+          .withRole("journal");
 
   static Actor<Journal> journal() {
-    return (mailbox, ctx) -> {
-      List<Entry> entries = new ArrayList<>();
-      long highest = 0;
-      for (var msg : mailbox) {
-        switch (msg) {
-          case Journal.Write write -> {
-            boolean accepted = write.entry().token() >= highest;
-            if (accepted) {
-              highest = write.entry().token();
-              entries.add(write.entry());
-            }
-            ctx.reply(write, accepted);
+    return Actor.stateful(
+        () -> new Log(new ArrayList<>()),
+        (log, message, ctx) -> {
+          switch (message) {
+            case Journal.Write write -> ctx.reply(write, log.append(write.entry()));
+            case Journal.Read read -> ctx.reply(read, List.copyOf(log.entries()));
           }
-          case Journal.Read read -> ctx.reply(read, List.copyOf(entries));
-        }
-      }
-    };
+          return log;
+        });
   }
 
   /// Makes a node a candidate. Each node with the role [#CANDIDATE] calls this method when it
@@ -70,6 +85,8 @@ public final class LeaderElection {
           while (journal.ask(new Journal.Write(entry))) {
             Thread.sleep(50); // interrupted when this node is no longer the leader
           }
+          // after an exception, the node remains a candidate; a return would withdraw it
+          throw new IllegalStateException("the journal has an entry of a later leader");
         });
   }
 

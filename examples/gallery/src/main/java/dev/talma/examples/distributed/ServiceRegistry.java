@@ -1,5 +1,7 @@
 package dev.talma.examples.distributed;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
@@ -19,15 +21,23 @@ import java.util.concurrent.TimeUnit;
 
 /// Each service regularly sends a heartbeat to a registry. When the heartbeats of a service stop,
 /// the registry informs its subscribers. Services, registry and subscribers may be on any node.
+///
+/// In a cluster: yes. After a move, heartbeats refill the registry, and watchers subscribe again.
 public final class ServiceRegistry {
   private static final Duration BEAT = Duration.ofMillis(100);
-  private static final Duration MISSING = Duration.ofSeconds(1);
+  static final Duration MISSING = Duration.ofSeconds(1);
 
   /// The protocol of the registry.
   public sealed interface Registry {
     /// A service regularly sends this message. The first heartbeat registers the service, so a new
     /// registry soon knows all services.
-    record Heartbeat(String service, String node) implements Registry {}
+    record Heartbeat(String service, String node) implements Registry {
+      /// Rejects null at the sender, because a crash would empty the registry.
+      public Heartbeat {
+        requireNonNull(service, "service");
+        requireNonNull(node, "node");
+      }
+    }
 
     /// A timer of the registry sends this message when the registry has got no heartbeat of a
     /// service for 1 s.
@@ -37,9 +47,15 @@ public final class ServiceRegistry {
     record GetServices() implements Registry, Request<Registry, Map<String, String>> {}
 
     /// Subscribes to the registry: from now on, the subscriber gets a notice about each change.
-    /// The reply has the present services. A subscriber may repeat this request.
+    /// The reply has the current services. A subscriber whose mailbox is full misses notices, and
+    /// can repeat this request to catch up.
     record Subscribe(ActorRef<Notice> subscriber)
-        implements Registry, Request<Registry, Map<String, String>> {}
+        implements Registry, Request<Registry, Map<String, String>> {
+      /// Rejects null at the sender.
+      public Subscribe {
+        requireNonNull(subscriber, "subscriber");
+      }
+    }
 
     /// A subscriber has ended, or its node is lost.
     record Gone(ActorRef<Notice> subscriber) implements Registry {}
@@ -97,12 +113,12 @@ public final class ServiceRegistry {
                 // the new timer replaces the former timer for this service
                 .start(service, new Registry.Missing(service, node), MISSING);
             if (!node.equals(nodes.put(service, node))) {
-              subscribers.forEach(each -> each.send(new Notice(service, node, true)));
+              publish(subscribers, new Notice(service, node, true));
             }
           }
           case Registry.Missing(String service, String node) -> {
             nodes.remove(service);
-            subscribers.forEach(each -> each.send(new Notice(service, node, false)));
+            publish(subscribers, new Notice(service, node, false));
           }
           case Registry.GetServices get -> ctx.reply(get, Map.copyOf(nodes));
           case Registry.Subscribe subscribe -> {
@@ -116,6 +132,12 @@ public final class ServiceRegistry {
         }
       }
     };
+  }
+
+  private static void publish(Set<ActorRef<Notice>> subscribers, Notice notice) {
+    for (var subscriber : subscribers) {
+      boolean _ = subscriber.trySend(notice); // a slow subscriber must not block the registry
+    }
   }
 
   static void main(String[] args) throws Exception {

@@ -1,13 +1,16 @@
 package dev.talma.examples.distributed;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.examples.cluster.ExampleTypes;
 import dev.talma.examples.cluster.Nodes;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +19,15 @@ import java.util.stream.IntStream;
 /// A cache that is spread over the nodes. Each key belongs to a shard, and each shard is an actor.
 /// When a node joins, some shards move to this node with their values. When a node is killed, the
 /// cache loses the values on this node, and loads them again when they are needed.
+///
+/// In a cluster: yes, each shard is a named actor, and moves with its values.
 public final class ShardedCache {
   private static final int SHARDS = 32;
   private static final int KEYS = 1_000;
+
+  /// The characters of all keys and values in one shard. Beyond that, the oldest entries are evicted,
+  /// so that a shard neither fills the heap nor becomes too large to move.
+  static final int MAX_SIZE = 1_000_000;
 
   /// The protocol of a shard.
   public sealed interface Shard {
@@ -26,7 +35,14 @@ public final class ShardedCache {
     record Get(String key) implements Shard, Request<Shard, Optional<String>> {}
 
     /// Keeps a value.
-    record Put(String key, String value) implements Shard, Request<Shard, Stats> {}
+    record Put(String key, String value) implements Shard, Request<Shard, Stats> {
+      /// Rejects a bad entry at the caller. A map that contains null cannot move to another node.
+      public Put {
+        if (sizeOf(requireNonNull(key, "key"), requireNonNull(value, "value")) > MAX_SIZE) {
+          throw new IllegalArgumentException("the entry has more than " + MAX_SIZE + " characters");
+        }
+      }
+    }
 
     /// Asks for the statistics.
     record GetStats() implements Shard, Request<Shard, Stats> {}
@@ -36,38 +52,69 @@ public final class ShardedCache {
   public record Stats(String node, int entries, long hits, long misses) {}
 
   /// The state of a shard, which moves to another node together with the shard.
-  public record Contents(Map<String, String> values, long hits, long misses) {}
+  public record Contents(Map<String, String> values, long hits, long misses, long size) {
+    /// Computes the size, also for the state of an older node that sends none.
+    public Contents(Map<String, String> values, long hits, long misses) {
+      this(
+          values,
+          hits,
+          misses,
+          values.entrySet().stream().mapToLong(e -> sizeOf(e.getKey(), e.getValue())).sum());
+    }
+
+    /// Changes the map in place, because only the shard uses it.
+    Contents put(String key, String value) {
+      String former = values.remove(key);
+      long total = size + sizeOf(key, value) - (former == null ? 0 : sizeOf(key, former));
+      values.put(key, value);
+      var oldestFirst = values.entrySet().iterator();
+      while (total > MAX_SIZE) {
+        var oldest = oldestFirst.next();
+        total -= sizeOf(oldest.getKey(), oldest.getValue());
+        oldestFirst.remove();
+      }
+      return new Contents(values, hits, misses, total);
+    }
+
+    Contents afterRead(boolean hit) {
+      return new Contents(values, hits + (hit ? 1 : 0), misses + (hit ? 0 : 1), size);
+    }
+
+    Stats stats(String node) {
+      return new Stats(node, values.size(), hits, misses);
+    }
+  }
+
+  private static long sizeOf(String key, String value) {
+    return (long) key.length() + value.length();
+  }
 
   /// The type of the shards, which have the names `shard-0`, `shard-1` and so on.
   public static final ActorType<Shard> SHARD =
-      ActorType.of("cache", Shard.class, ShardedCache::shard)
+      ActorType.of("cache", Shard.class, () -> shard().supervised(Supervision.resume()))
           .withState(Contents.class)
           .withRole(ExampleTypes.ROLE);
 
   static Actor<Shard> shard() {
-    return (mailbox, ctx) -> {
-      var before = ctx.saved(Contents.class).orElse(new Contents(Map.of(), 0, 0));
-      Map<String, String> values = new HashMap<>(before.values());
-      long hits = before.hits();
-      long misses = before.misses();
-      String node = ctx.system().name();
-      for (var msg : mailbox) {
-        switch (msg) {
-          case Shard.Get get -> {
-            var value = Optional.ofNullable(values.get(get.key()));
-            hits += value.isPresent() ? 1 : 0;
-            misses += value.isPresent() ? 0 : 1;
-            ctx.reply(get, value);
-          }
-          case Shard.Put put -> {
-            values.put(put.key(), put.value());
-            ctx.reply(put, new Stats(node, values.size(), hits, misses));
-          }
-          case Shard.GetStats get -> ctx.reply(get, new Stats(node, values.size(), hits, misses));
-        }
-      }
-      ctx.save(new Contents(values, hits, misses)); // move to the next node with this actor
-    };
+    return Actor.stateful(
+        () -> new Contents(new LinkedHashMap<>(), 0, 0),
+        (contents, message, ctx) ->
+            switch (message) {
+              case Shard.Get get -> {
+                var value = Optional.ofNullable(contents.values().get(get.key()));
+                ctx.reply(get, value);
+                yield contents.afterRead(value.isPresent());
+              }
+              case Shard.Put put -> {
+                Contents next = contents.put(put.key(), put.value());
+                ctx.reply(put, next.stats(ctx.system().name()));
+                yield next;
+              }
+              case Shard.GetStats get -> {
+                ctx.reply(get, contents.stats(ctx.system().name()));
+                yield contents;
+              }
+            });
   }
 
   static void main(String[] args) throws Exception {
