@@ -1,7 +1,9 @@
 package dev.talma.examples.otp;
 
+import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.otp.CallResult;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
@@ -9,6 +11,8 @@ import dev.talma.otp.InitResult;
 
 /// A counter that is a `GenServer`. Each callback takes a message and the state, and returns the
 /// next state.
+///
+/// In a cluster: yes, the counter can be a named actor, whose type has `withState(Integer.class)`.
 final class GenServerCounter {
 
   static final class Counter extends GenServer<Counter.Message, Integer> {
@@ -29,7 +33,10 @@ final class GenServerCounter {
     protected CallResult<Integer> handleCall(Request<Message, ?> request, Integer count) {
       return switch (request) {
         case Message.Get get -> reply(get, count, count);
-        case Message.Add add -> reply(add, count + add.n(), count + add.n());
+        case Message.Add add -> {
+          int sum = Math.addExact(count, add.n());
+          yield reply(add, sum, sum);
+        }
         default -> unexpected(request);
       };
     }
@@ -43,9 +50,14 @@ final class GenServerCounter {
     }
   }
 
+  /// The server resumes after an exception, so a bad request fails alone, and the count stays.
+  static Actor<Counter.Message> counter() {
+    return GenServer.actor(Counter::new).supervised(Supervision.resume());
+  }
+
   static void main() {
     try (var system = ActorSystem.create("demo")) {
-      var counter = GenServer.start(system, "counter", Counter::new);
+      var counter = system.spawn("counter", counter());
       int five = GenServer.call(counter, new Counter.Message.Add(5));
       IO.println(five);
       GenServer.cast(counter, new Counter.Message.Reset());

@@ -1,8 +1,10 @@
 package dev.talma.examples.otp;
 
+import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Request;
+import dev.talma.Supervision;
 import dev.talma.otp.CallResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
@@ -13,6 +15,8 @@ import java.util.concurrent.Executors;
 
 /// A store of values by keys, for many clients at the same time. The server handles one message at
 /// a time. So the server can read, change and write a value in one step, without a lock.
+///
+/// In a cluster: no, a node rejects the generic protocol `Store<R>`. See `sharded-cache` instead.
 final class KeyValueStore {
   private static final int CLIENTS = 8;
   private static final int ROUNDS = 1_000;
@@ -45,7 +49,8 @@ final class KeyValueStore {
         case Store.Put put ->
             reply(put, Optional.ofNullable(values.put(put.key(), put.value())), values);
         case Store.Add add -> {
-          int sum = Integer.parseInt(values.getOrDefault(add.key(), "0")) + add.count();
+          int sum =
+              Math.addExact(Integer.parseInt(values.getOrDefault(add.key(), "0")), add.count());
           values.put(add.key(), Integer.toString(sum));
           yield reply(add, sum, values);
         }
@@ -53,9 +58,15 @@ final class KeyValueStore {
     }
   }
 
+  /// The server resumes after an exception. So an `Add` to a value that is not a number fails alone,
+  /// and all values stay.
+  static Actor<Store<?>> store() {
+    return GenServer.actor(Server::new).supervised(Supervision.resume());
+  }
+
   static void main() {
     try (var system = ActorSystem.create("store")) {
-      ActorRef<Store<?>> store = GenServer.start(system, "store", Server::new);
+      ActorRef<Store<?>> store = system.spawn("store", store());
       try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int i = 0; i < CLIENTS; i++) {
           clients.execute(

@@ -1,43 +1,62 @@
 package dev.talma.examples.otp;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.Overflow;
 import dev.talma.Request;
 import dev.talma.otp.DuplicateRegistry;
 import dev.talma.otp.Registry;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 
 /// Readers subscribe to topics, and an editor publishes. When a reader stops or crashes, the
 /// registry removes its subscriptions.
+///
+/// In a cluster: no, a `Registry` belongs to one node. Use a `TopicType` to reach all nodes.
 final class PubSub {
+  /// How many news items a reader keeps, and how many can wait in its mailbox.
+  static final int MAX_NEWS = 1_000;
 
   sealed interface Mail {
-    record News(String text) implements Mail {}
+    record News(String text) implements Mail {
+      public News {
+        requireNonNull(text, "text"); // fails the editor instead of all readers
+      }
+    }
 
-    /// Asks a reader for all its news.
+    /// Asks a reader for its latest news.
     record Got() implements Mail, Request<Mail, List<String>> {}
   }
 
   /// A reader understands all messages of type `Mail`, but subscribes only to messages of type
-  /// `News`.
+  /// `News`. A reader that is too slow misses the oldest news, and does not delay the editor.
   static Actor<Mail> reader(DuplicateRegistry<String, Mail.News> topics, String... interests) {
-    return (mailbox, ctx) -> {
-      for (String topic : interests) {
-        topics.subscribe(topic, ctx.self());
-      }
-      List<String> got = new ArrayList<>();
-      for (var mail : mailbox) {
-        switch (mail) {
-          case Mail.News(String text) when text.contains("scandal") ->
-              throw new IllegalStateException("cannot bear: " + text);
-          case Mail.News(String text) -> got.add(text);
-          case Mail.Got all -> ctx.reply(all, List.copyOf(got));
-        }
-      }
-    };
+    Actor<Mail> reader =
+        (mailbox, ctx) -> {
+          for (String topic : interests) {
+            topics.subscribe(topic, ctx.self());
+          }
+          Deque<String> got = new ArrayDeque<>();
+          for (var mail : mailbox) {
+            switch (mail) {
+              case Mail.News(String text) when text.contains("scandal") ->
+                  throw new IllegalStateException("cannot bear: " + text);
+              case Mail.News(String text) -> {
+                got.add(text);
+                if (got.size() > MAX_NEWS) {
+                  got.removeFirst();
+                }
+              }
+              case Mail.Got all -> ctx.reply(all, List.copyOf(got));
+            }
+          }
+        };
+    return reader.bounded(MAX_NEWS, Overflow.DROP_OLDEST);
   }
 
   static void main(String[] args) throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.talma.examples.otp;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.Backoff;
 import dev.talma.ExitReason;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.otp.CastResult;
@@ -12,6 +13,7 @@ import dev.talma.otp.InitResult;
 import dev.talma.otp.RestartType;
 import dev.talma.otp.Strategy;
 import dev.talma.otp.Supervisor;
+import dev.talma.otp.SupervisorSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 
 /// A shop as a tree of supervisors. The example makes the parts of the shop crash, one after the
 /// other. After each crash, the example prints the tree again, which shows the restarted parts.
+///
+/// In a cluster: no, start one tree on each node, because the children of a supervisor do not move.
 final class SupervisionTree {
 
   /// A part of the shop, which counts how often it was started.
@@ -51,14 +55,17 @@ final class SupervisionTree {
     return ChildSpec.server(id, Part::new);
   }
 
-  static final ChildSpec<Supervisor.Message> DB =
-      ChildSpec.supervisor(
-          "db",
-          Supervisor.spec(Strategy.REST_FOR_ONE) // each child needs the children before it
-              .withIntensity(2, Duration.ofSeconds(5))
-              .withChild(part("pool"))
-              .withChild(part("cache"))
-              .withChild(part("index")));
+  static final ChildSpec<Supervisor.Message> DB = db(part("pool"));
+
+  static ChildSpec<Supervisor.Message> db(ChildSpec<String> pool) {
+    return ChildSpec.supervisor(
+        "db",
+        Supervisor.spec(Strategy.REST_FOR_ONE) // each child needs the children before it
+            .withIntensity(2, Duration.ofSeconds(5))
+            .withChild(pool)
+            .withChild(part("cache"))
+            .withChild(part("index")));
+  }
 
   static final ChildSpec<Supervisor.Message> TILL =
       ChildSpec.supervisor(
@@ -71,20 +78,24 @@ final class SupervisionTree {
       ChildSpec.supervisor(
           "sessions", DynamicSupervisor.spec().withIntensity(9, Duration.ofSeconds(5)));
 
+  /// Nothing restarts the top of a tree, so the top never gives up, but waits longer after each
+  /// failure. Otherwise, a short outage of the database would close the shop permanently.
+  static SupervisorSpec shop(ChildSpec<Supervisor.Message> db) {
+    return Supervisor.spec(Strategy.ONE_FOR_ONE)
+        .withIntensity(Integer.MAX_VALUE, Duration.ofSeconds(5))
+        .withBackoff(Backoff.standard())
+        .withChild(db)
+        .withChild(TILL)
+        .withChild(SESSIONS);
+  }
+
   private final ActorSystem system;
   private final ActorRef<Supervisor.Message> shop;
   private final Map<String, Integer> drawn = new TreeMap<>();
 
   private SupervisionTree(ActorSystem system) {
     this.system = system;
-    this.shop =
-        Supervisor.start(
-            system,
-            "shop",
-            Supervisor.spec(Strategy.ONE_FOR_ONE)
-                .withChild(DB)
-                .withChild(TILL)
-                .withChild(SESSIONS));
+    this.shop = Supervisor.start(system, "shop", shop(DB));
   }
 
   static void main(String[] args) throws InterruptedException {
