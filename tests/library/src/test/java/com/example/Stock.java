@@ -3,7 +3,7 @@ package com.example;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 
 /// The actor of the tutorial: the number of pieces of one item.
 sealed interface Stock {
@@ -12,7 +12,7 @@ sealed interface Stock {
   record Take() implements Stock, Request<Stock, Integer> {}
 
   ActorType<Stock> TYPE =
-      ActorType.of("stock", Stock.class, () -> actor().supervised(Restart.always()))
+      ActorType.of("stock", Stock.class, () -> actor().supervised(Supervision.resume()))
           .withState(Integer.class)
           .durable();
 

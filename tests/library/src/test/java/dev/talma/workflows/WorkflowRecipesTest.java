@@ -7,7 +7,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
-import dev.talma.Restart;
+import dev.talma.Supervision;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -75,7 +75,7 @@ class WorkflowRecipesTest extends PaymentTestBase {
               SyncEvent.class,
               () ->
                   Actor.stateful(SyncEvent.class, _ -> new Sync(0, false, false), this::debounce)
-                      .supervised(Restart.always()))
+                      .supervised(Supervision.resume()))
           .withState(Sync.class)
           .withIdleTimeout(Duration.ofMinutes(2))
           .durable();
@@ -108,7 +108,7 @@ class WorkflowRecipesTest extends PaymentTestBase {
               DeskEvent.class,
               () ->
                   Actor.stateful(DeskEvent.class, _ -> 0L, this::react)
-                      .supervised(Restart.always()))
+                      .supervised(Supervision.resume()))
           .withState(Long.class)
           .durable();
 
