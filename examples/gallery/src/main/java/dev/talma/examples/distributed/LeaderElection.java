@@ -21,7 +21,8 @@ import java.util.List;
 /// a higher token than the leaders before it, so the journal can refuse late messages of a former
 /// leader.
 ///
-/// In a cluster: yes, the journal is a named actor. To survive a kill, it also needs `durable()`.
+/// In a cluster: the journal is a named actor on the only node with its role. If several nodes
+/// have that role, add `withState(Log.class)`, and `durable()` to survive a kill.
 public final class LeaderElection {
   /// The role of the nodes that can be the leader.
   public static final String CANDIDATE = "candidate";
@@ -40,7 +41,7 @@ public final class LeaderElection {
     record Read() implements Journal, Request<Journal, List<Entry>> {}
   }
 
-  /// The state of the journal. Without it, a journal that has moved would accept a former leader.
+  /// The state of the journal. A journal that has lost it would accept a former leader.
   record Log(List<Entry> entries) {
     boolean append(Entry entry) {
       long highest = entries.isEmpty() ? 0 : entries.getLast().token();
@@ -57,9 +58,7 @@ public final class LeaderElection {
 
   /// The type of the journal. The example has only one journal, named `work`.
   public static final ActorType<Journal> JOURNAL =
-      ActorType.of(
-              "leader-journal", Journal.class, () -> journal().supervised(Supervision.resume()))
-          .withState(Log.class)
+      ActorType.of("journal", Journal.class, () -> journal().supervised(Supervision.resume()))
           .withRole("journal");
 
   static Actor<Journal> journal() {

@@ -10,7 +10,7 @@ import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.examples.cluster.ExampleTypes;
 import dev.talma.examples.cluster.Nodes;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +25,6 @@ public final class ShardedCache {
   private static final int SHARDS = 32;
   private static final int KEYS = 1_000;
 
-  /// The characters of all keys and values in one shard. Beyond that, the oldest entries are evicted,
-  /// so that a shard neither fills the heap nor becomes too large to move.
-  static final int MAX_SIZE = 1_000_000;
-
   /// The protocol of a shard.
   public sealed interface Shard {
     /// Asks for a value.
@@ -38,9 +34,8 @@ public final class ShardedCache {
     record Put(String key, String value) implements Shard, Request<Shard, Stats> {
       /// Rejects a bad entry at the caller. A map that contains null cannot move to another node.
       public Put {
-        if (sizeOf(requireNonNull(key, "key"), requireNonNull(value, "value")) > MAX_SIZE) {
-          throw new IllegalArgumentException("the entry has more than " + MAX_SIZE + " characters");
-        }
+        requireNonNull(key, "key");
+        requireNonNull(value, "value");
       }
     }
 
@@ -52,41 +47,14 @@ public final class ShardedCache {
   public record Stats(String node, int entries, long hits, long misses) {}
 
   /// The state of a shard, which moves to another node together with the shard.
-  public record Contents(Map<String, String> values, long hits, long misses, long size) {
-    /// Computes the size, also for the state of an older node that sends none.
-    public Contents(Map<String, String> values, long hits, long misses) {
-      this(
-          values,
-          hits,
-          misses,
-          values.entrySet().stream().mapToLong(e -> sizeOf(e.getKey(), e.getValue())).sum());
-    }
-
-    /// Changes the map in place, because only the shard uses it.
-    Contents put(String key, String value) {
-      String former = values.remove(key);
-      long total = size + sizeOf(key, value) - (former == null ? 0 : sizeOf(key, former));
-      values.put(key, value);
-      var oldestFirst = values.entrySet().iterator();
-      while (total > MAX_SIZE) {
-        var oldest = oldestFirst.next();
-        total -= sizeOf(oldest.getKey(), oldest.getValue());
-        oldestFirst.remove();
-      }
-      return new Contents(values, hits, misses, total);
-    }
-
+  public record Contents(Map<String, String> values, long hits, long misses) {
     Contents afterRead(boolean hit) {
-      return new Contents(values, hits + (hit ? 1 : 0), misses + (hit ? 0 : 1), size);
+      return new Contents(values, hits + (hit ? 1 : 0), misses + (hit ? 0 : 1));
     }
 
     Stats stats(String node) {
       return new Stats(node, values.size(), hits, misses);
     }
-  }
-
-  private static long sizeOf(String key, String value) {
-    return (long) key.length() + value.length();
   }
 
   /// The type of the shards, which have the names `shard-0`, `shard-1` and so on.
@@ -97,7 +65,7 @@ public final class ShardedCache {
 
   static Actor<Shard> shard() {
     return Actor.stateful(
-        () -> new Contents(new LinkedHashMap<>(), 0, 0),
+        () -> new Contents(new HashMap<>(), 0, 0),
         (contents, message, ctx) ->
             switch (message) {
               case Shard.Get get -> {
@@ -106,9 +74,9 @@ public final class ShardedCache {
                 yield contents.afterRead(value.isPresent());
               }
               case Shard.Put put -> {
-                Contents next = contents.put(put.key(), put.value());
-                ctx.reply(put, next.stats(ctx.system().name()));
-                yield next;
+                contents.values().put(put.key(), put.value());
+                ctx.reply(put, contents.stats(ctx.system().name()));
+                yield contents;
               }
               case Shard.GetStats get -> {
                 ctx.reply(get, contents.stats(ctx.system().name()));

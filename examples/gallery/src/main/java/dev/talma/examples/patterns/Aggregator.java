@@ -16,6 +16,7 @@ import java.util.TreeMap;
 /// gets the prices that have arrived so far.
 ///
 /// In a cluster: yes, the agency can be a named actor, because a move waits for its open searches.
+/// It has no state, so give its type `withConstantInitialState()`.
 final class Aggregator {
   private static final Duration DEADLINE = Duration.ofMillis(500);
 

@@ -64,8 +64,7 @@ final class CacheTtl {
             case Cache.Loaded(String key, var askers, TaskResult.Success<String>(String value)) -> {
               loading.remove(key);
               values.put(key, value);
-              ctx.timers()
-                  .start(key, new Cache.Expired(key), TIME_TO_LIVE); // one timer for each key
+              ctx.timers().start(key, new Cache.Expired(key), TIME_TO_LIVE); // one for each key
               askers.forEach(asker -> asker.reply(value));
             }
             case Cache.Loaded(String key, var askers, TaskResult.Failure<String> failure) -> {

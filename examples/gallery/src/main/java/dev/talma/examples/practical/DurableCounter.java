@@ -30,8 +30,7 @@ final class DurableCounter {
             (count, message, ctx) ->
                 switch (message) {
                   case Counter.Increment increment -> {
-                    ctx.reply(
-                        increment, count + 1); // this reply is sent when the new state is on disk
+                    ctx.reply(increment, count + 1); // sent when the new state is on disk
                     yield count + 1;
                   }
                 })

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /// A queue of jobs that are completed even if the process is killed in the meantime. If a job
 /// fails, it is tried again after a pause that doubles each time. The queue gives the job up after
-/// three attempts, or after about seven minutes if an external service is down.
-/// Each job is a durable actor, so no job waits for another.
+/// three attempts, or after about seven minutes if an external service is down. An attempt is
+/// interrupted after a minute. Each job is a durable actor, so no job waits for another.
 ///
 /// In a cluster: the jobs and the report can be named actors, if all nodes share a store.
 final class JobQueue {
@@ -102,8 +102,8 @@ final class JobQueue {
   private record Attempt(String job, int number) implements Request<Attempt, Done> {}
 
   /// Runs the work in a child, which the end of the scope interrupts. Unlike `ctx.async`, a blocking
-  /// ask keeps the reminder in the store until the attempt has ended. The scope waits for the
-  /// child, so two attempts never overlap.
+  /// ask keeps the reminder in the store until the attempt has ended. Work that ignores its interrupt
+  /// can overlap with the next attempt.
   private static void runWithTimeout(Work work, Attempt attempt, Context<Job> ctx) {
     Actor<Attempt> worker =
         (mailbox, child) -> {

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class LeaderElectionTest {
   @Test
   void journalRejectsAFormerLeaderAfterMovesAndABadEntry(TestSystem system) {
-    var journal = system.actor(TestActors.moving(JOURNAL), "work");
+    var journal =
+        system.actor(TestActors.moving(JOURNAL.withState(LeaderElection.Log.class)), "work");
     assertTrue(journal.ask(new Journal.Write(new Entry(8, "new"))));
     assertThrows(AskException.class, () -> journal.ask(new Journal.Write(null)));
     system.crashes().expect(NullPointerException.class);

@@ -22,10 +22,11 @@ sealed interface Device {
   ActorType<Device> TYPE =
       ActorType.of("device", Device.class, () -> actor().supervised(Supervision.resume()))
           .withState(State.class)
+          .withConstantInitialState()
           .durable()
           .withRequestComparison();
 
-  record Report(double value) implements Device, Request<Device, Done> {}
+  record Report(long time, double value) implements Device, Request<Device, Done> {}
 
   record Command(String id, String text) implements Device, Request<Device, Done> {}
 
@@ -42,11 +43,11 @@ sealed interface Device {
 
   record Status(Optional<Double> lastReading, boolean isOnline) {}
 
-  record State(Status status, List<Command> commands) {}
+  record State(Status status, long readingTime, List<Command> commands) {}
 
   private static Actor<Device> actor() {
     return Actor.stateful(
-        () -> new State(new Status(Optional.empty(), false), new ArrayList<>()), Device::handle);
+        () -> new State(new Status(Optional.empty(), false), 0, new ArrayList<>()), Device::handle);
   }
 
   private static State handle(State state, Device message, Context<Device> ctx) {
@@ -56,10 +57,15 @@ sealed interface Device {
       case Report report -> {
         ctx.remind("offline", OFFLINE_AFTER, new Silent());
         ctx.reply(report);
-        return new State(new Status(Optional.of(report.value()), true), commands);
+        // A reading from a clock that is a year ahead must not stay the latest one for a year.
+        long time = Math.min(report.time(), ctx.now().toEpochMilli());
+        var last =
+            time < state.readingTime() ? state.status().lastReading() : Optional.of(report.value());
+        return new State(new Status(last, true), Math.max(time, state.readingTime()), commands);
       }
       case Silent _ -> {
-        return new State(new Status(state.status().lastReading(), false), commands);
+        return new State(
+            new Status(state.status().lastReading(), false), state.readingTime(), commands);
       }
       case Command command when commands.size() >= MAX_COMMANDS ->
           ctx.fail(command, new IllegalStateException("too many commands wait for this device"));

@@ -18,7 +18,10 @@ record Gateway(int port, ActorScope actors) implements AutoCloseable {
   private static final Duration GOODBYE = Duration.ofSeconds(3); // within the parent's 5 s
 
   static Gateway start(ActorSystem node, int port, Sink sink) throws IOException {
-    var server = new ServerSocket(port, 4_096, InetAddress.getLoopbackAddress());
+    return start(node, new ServerSocket(port, 4_096, InetAddress.getLoopbackAddress()), sink);
+  }
+
+  static Gateway start(ActorSystem node, ServerSocket server, Sink sink) {
     ActorScope actors = node.scope(); // stops its actors in reverse order
     var batcher = actors.spawn("batcher", Batcher.actor(sink).supervised(Restart.always()));
     actors.spawn("connections", acceptor(server, batcher).stopsChildrenTogether());

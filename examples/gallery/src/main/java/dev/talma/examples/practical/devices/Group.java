@@ -20,6 +20,7 @@ sealed interface Group {
   ActorType<Group> TYPE =
       ActorType.of("group", Group.class, () -> actor().supervised(Supervision.resume()))
           .withGenericState(Set.class, String.class)
+          .withConstantInitialState() // a query of a mistyped name stores no state
           .durable();
 
   record Join(String device) implements Group, Request<Group, Done> {}

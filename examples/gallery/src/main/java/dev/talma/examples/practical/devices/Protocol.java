@@ -4,6 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
+import dev.talma.durable.ReusedIdException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -41,19 +42,24 @@ final class Protocol {
       return switch (words[0]) {
         case "SEND" -> send(words[1], new Device.Command(words[2], words[3]));
         case "QUERY" -> query(words[1]);
-        case "HELLO" -> device.isEmpty() ? hello(words[1]) : "ERROR send HELLO only once";
+        case "HELLO" -> hello(words[1]);
         case String _ when device.isEmpty() -> "ERROR send HELLO first";
         case "DONE" -> confirm(words[1]);
         default -> report(Long.parseLong(words[1]), Double.parseDouble(words[2]));
       };
     } catch (RequestFailedException rejected) {
-      return "ERROR " + Objects.requireNonNull(rejected.getCause()).getMessage();
+      Throwable cause = Objects.requireNonNull(rejected.getCause());
+      return "ERROR "
+          + (cause instanceof ReusedIdException ? "this id is taken" : cause.getMessage());
     } catch (TalmaException _) { // the line may have taken effect, so each line is idempotent
       return RETRY;
     }
   }
 
   private String hello(String name) {
+    if (!device.isEmpty()) {
+      return device.equals(name) ? "OK" : "ERROR this connection belongs to " + device;
+    }
     system.actor(Group.TYPE, name.split("/")[0]).ask(new Group.Join(name), TIMEOUT);
     connection.send(new Connection.Follow(name));
     device = name;
@@ -61,7 +67,7 @@ final class Protocol {
   }
 
   private String report(long time, double value) {
-    system.actor(Device.TYPE, device).ask(new Device.Report(value), TIMEOUT);
+    system.actor(Device.TYPE, device).ask(new Device.Report(time, value), TIMEOUT);
     var reading = new Sink.Reading(device, time, value);
     return batcher.ask(new Batcher.Write(reading), SINK_TIMEOUT) ? "OK" : RETRY;
   }

@@ -35,13 +35,24 @@ class DeviceTest {
   @Test
   void deviceIsOfflineOneMinuteAfterItsLastReadingAlsoIfItMoves(TestSystem system) {
     var door = system.actor(TestActors.moving(Device.TYPE), "hall/door");
-    door.ask(new Device.Report(1));
+    door.ask(new Device.Report(1, 1));
     system.advanceThrough(Duration.ofSeconds(59));
-    door.ask(new Device.Report(2));
+    door.ask(new Device.Report(2, 2));
     system.advanceThrough(Duration.ofSeconds(59));
     assertEquals(new Device.Status(Optional.of(2.0), true), door.ask(new Device.GetStatus()));
     system.advanceThrough(Duration.ofSeconds(1));
     assertEquals(new Device.Status(Optional.of(2.0), false), door.ask(new Device.GetStatus()));
+  }
+
+  @Test
+  void neitherARepeatedReadingNorAWrongClockHidesTheLatestReading(TestSystem system) {
+    var door = system.actor(Device.TYPE, "hall/door");
+    door.ask(new Device.Report(200, 2));
+    door.ask(new Device.Report(100, 1));
+    assertEquals(Optional.of(2.0), door.ask(new Device.GetStatus()).lastReading());
+    door.ask(new Device.Report(Long.MAX_VALUE, 3));
+    door.ask(new Device.Report(system.time().now().toEpochMilli(), 4));
+    assertEquals(Optional.of(4.0), door.ask(new Device.GetStatus()).lastReading());
   }
 
   @Test

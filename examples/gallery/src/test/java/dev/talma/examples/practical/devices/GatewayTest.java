@@ -2,15 +2,19 @@ package dev.talma.examples.practical.devices;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.TalmaExtension;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,7 +38,8 @@ class GatewayTest {
         var good = connect(gateway, "hall/lamp")) {
       assertEquals("ERROR send HELLO first", bad.ask("READING 1 2"));
       assertEquals("OK", bad.ask("HELLO hall/door\r"));
-      assertEquals("ERROR send HELLO only once", bad.ask("HELLO hall/lamp"));
+      assertEquals("OK", bad.ask("HELLO hall/door"));
+      assertEquals("ERROR this connection belongs to hall/door", bad.ask("HELLO hall/lamp"));
       for (String line :
           List.of(
               "",
@@ -112,7 +117,7 @@ class GatewayTest {
         var operator = new Client(gateway.port())) {
       assertEquals("OK", operator.ask("SEND hall/door c1 open"));
       assertEquals("COMMAND c1 open", door.awaitCommand());
-      assertTrue(operator.ask("SEND hall/door c1 close").startsWith("ERROR "));
+      assertEquals("ERROR this id is taken", operator.ask("SEND hall/door c1 close"));
       var actor = system.actor(Device.TYPE, "hall/door");
       var end = actor.onExit();
       actor.kill();
@@ -122,6 +127,21 @@ class GatewayTest {
       try (var again = connect(gateway, "hall/door")) {
         assertEquals("COMMAND c1 open", again.awaitCommand());
       }
+    }
+  }
+
+  @Test
+  void slowGoodbyesDoNotWaitForEachOther(TestSystem system, Gate writes) throws IOException {
+    writes.open();
+    var gateway = Gateway.start(system, serverWith(writes), written::addAll);
+    try (var door = connect(gateway, "hall/door");
+        var lamp = connect(gateway, "hall/lamp")) {
+      writes.shut();
+      system.terminate();
+      Await.until("both connections write at once", () -> writes.waiting() == 2);
+      writes.open();
+      assertEquals("BYE", door.answer());
+      assertEquals("BYE", lamp.answer());
     }
   }
 
@@ -138,6 +158,7 @@ class GatewayTest {
         try (Client device = devices.get(i)) {
           assertEquals("OK", device.ask("SEND " + name(i) + " c1 open"));
           assertEquals("COMMAND c1 open", device.awaitCommand());
+          assertEquals("ERROR this id is taken", device.ask("SEND " + name(i) + " c1 close"));
         }
       }
     }
@@ -153,6 +174,29 @@ class GatewayTest {
         assertEquals("BYE", device.answer());
       }
     }
+  }
+
+  /// {@return a server whose sockets pass a gate before each write}
+  private static ServerSocket serverWith(Gate writes) throws IOException {
+    return new ServerSocket(0, 0, InetAddress.getLoopbackAddress()) {
+      @Override
+      public Socket accept() throws IOException {
+        Socket socket =
+            new Socket() {
+              @Override
+              public OutputStream getOutputStream() throws IOException {
+                try {
+                  writes.pass();
+                } catch (InterruptedException e) {
+                  throw new IOException(e);
+                }
+                return super.getOutputStream();
+              }
+            };
+        implAccept(socket);
+        return socket;
+      }
+    };
   }
 
   private static List<Client> connectAll(Gateway gateway, int count) throws IOException {
