@@ -38,7 +38,7 @@ const PARTS = {
     Performance: 'docs/manual/performance.md',
   },
   Guides: {
-    Connections: 'examples/gallery/src/main/java/dev/talma/examples/practical/devices/README.md',
+    'TCP connections': 'examples/gallery/src/main/java/dev/talma/examples/practical/devices/README.md',
     Browsers: 'examples/auction/README.md',
     'AI agents': 'examples/agent/README.md',
     Kafka: 'examples/kafka/README.md',
