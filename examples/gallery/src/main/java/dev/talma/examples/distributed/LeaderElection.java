@@ -22,7 +22,7 @@ import java.util.List;
 /// leader.
 ///
 /// In a cluster: the journal is a named actor on the only node with its role. If several nodes
-/// have that role, add `withState(Log.class)`, and `durable()` to survive a kill.
+/// have that role, add `withState(Log.class)` on all nodes at once, and `durable()` for a kill.
 public final class LeaderElection {
   /// The role of the nodes that can be the leader.
   public static final String CANDIDATE = "candidate";

@@ -54,14 +54,13 @@ sealed interface Device {
     Subscribers<Pending> connections = Subscribers.of(ctx, Watch.class);
     List<Command> commands = state.commands();
     switch (message) {
+      case Report older when older.time() < state.readingTime() -> ctx.reply(older);
       case Report report -> {
         ctx.remind("offline", OFFLINE_AFTER, new Silent());
         ctx.reply(report);
         // A reading from a clock that is a year ahead must not stay the latest one for a year.
         long time = Math.min(report.time(), ctx.now().toEpochMilli());
-        var last =
-            time < state.readingTime() ? state.status().lastReading() : Optional.of(report.value());
-        return new State(new Status(last, true), Math.max(time, state.readingTime()), commands);
+        return new State(new Status(Optional.of(report.value()), true), time, commands);
       }
       case Silent _ -> {
         return new State(

@@ -39,6 +39,7 @@ class DeviceTest {
     system.advanceThrough(Duration.ofSeconds(59));
     door.ask(new Device.Report(2, 2));
     system.advanceThrough(Duration.ofSeconds(59));
+    door.ask(new Device.Report(0, 3)); // a clock that was reset must not keep a stale value online
     assertEquals(new Device.Status(Optional.of(2.0), true), door.ask(new Device.GetStatus()));
     system.advanceThrough(Duration.ofSeconds(1));
     assertEquals(new Device.Status(Optional.of(2.0), false), door.ask(new Device.GetStatus()));
