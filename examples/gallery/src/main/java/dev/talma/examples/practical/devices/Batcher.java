@@ -30,7 +30,7 @@ sealed interface Batcher {
           case Write write -> waiting.add(new Entry(write.reading(), ctx.deferReply(write)));
           case Written(TaskResult<Done> result) -> {
             if (result instanceof TaskResult.Failure<Done> failure) {
-              LoggerFactory.getLogger(Batcher.class).warn("A batch has failed", failure.cause());
+              LoggerFactory.getLogger("devices").warn("A batch has failed", failure.cause());
             }
             batch.forEach(entry -> entry.isStored().reply(result instanceof TaskResult.Success));
             batch = List.of();

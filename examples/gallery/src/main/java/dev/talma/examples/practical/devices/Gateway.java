@@ -40,7 +40,7 @@ record Gateway(int port, ActorScope actors) implements AutoCloseable {
                 ctx.spawn(
                     "client-" + ++clients, Connection.actor(socket, batcher).stopTimeout(GOODBYE));
             case TaskResult.Failure<Socket> failure -> { // such as "Too many open files"
-              LoggerFactory.getLogger(Gateway.class).warn("Cannot accept", failure.cause());
+              LoggerFactory.getLogger("devices").warn("Cannot accept", failure.cause());
               Thread.sleep(Duration.ofSeconds(1));
             }
           }
