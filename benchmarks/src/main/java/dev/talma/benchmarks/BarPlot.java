@@ -23,14 +23,15 @@ record BarPlot(String title, PublishedTable table, List<String> keys) {
 
   /// {@return the text of the SVG file}
   String svg(Report report) {
+    List<Entry> rows = keys.stream().map(table::entry).filter(it -> it.isShownFor(report)).toList();
     // A panel also has a line for its title, one for its unit, and an empty one.
     int panelHeight = (table.columns().size() + 3) * LINE_HEIGHT;
-    int height = TOP + Math.ceilDiv(keys.size(), PANELS_PER_ROW) * panelHeight + 6;
+    int height = TOP + Math.ceilDiv(rows.size(), PANELS_PER_ROW) * panelHeight + 6;
     var svg = new Svg(height, title, report.caption("publish"));
-    for (int i = 0; i < keys.size(); i++) {
+    for (int i = 0; i < rows.size(); i++) {
       int left = Svg.MARGIN + (i % PANELS_PER_ROW) * PANEL_WIDTH;
       int top = TOP + (i / PANELS_PER_ROW) * panelHeight;
-      panel(svg, report, table.entry(keys.get(i)), left, top);
+      panel(svg, report, rows.get(i), left, top);
     }
     return svg.toString();
   }

@@ -12,6 +12,9 @@ record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
   /// Plain JDBC shows what the database can do. It does not do a library's work, so it cannot win.
   private static final Set<Side> BASELINES = Set.of(Side.GROUPS, Side.SINGLE);
 
+  /// The lines that the file of an earlier release lacks. Any other missing line is an error.
+  private static final Set<String> OPTIONAL = Set.of("workflows-signals");
+
   record Column(Side side, String title) {}
 
   /// A row of the table.
@@ -21,6 +24,10 @@ record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
   record Entry(String title, String key, Set<Side> sides) {
     Entry(String title, String key) {
       this(title, key, Set.of(Side.values()));
+    }
+
+    boolean isShownFor(Report report) {
+      return report.keys().contains(key) || !OPTIONAL.contains(key);
     }
   }
 
@@ -52,11 +59,10 @@ record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
     text.append(row("", "", columns.stream().map(Column::title)));
     text.append("|---".repeat(columns.size() + 2)).append("|\n");
     for (Entry entry : entries) {
-      text.append(
-          row(
-              entry.title,
-              report.unit(entry.key),
-              columns.stream().map(column -> cell(report, entry, column))));
+      if (entry.isShownFor(report)) {
+        Stream<String> cells = columns.stream().map(column -> cell(report, entry, column));
+        text.append(row(entry.title, report.unit(entry.key), cells));
+      }
     }
     return text.toString();
   }

@@ -1,6 +1,7 @@
 package dev.talma.benchmarks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,6 +60,17 @@ final class PagesTest {
           page.getValue(),
           Files.readString(page.getKey()),
           page.getKey() + " is outdated; run ./talma bench publish " + Pages.SAMPLES);
+    }
+  }
+
+  @Test
+  void fileOfRelease9IsPublishedWithoutTheRowsThatItLacks() throws IOException {
+    var report = new Report(Files.readString(Path.of("src/test/resources/release-9.json")));
+    Map<Path, String> files = new Pages(report).in(Path.of(".."));
+    for (String file : List.of("performance.md", "plots/workflows.svg")) {
+      String text = files.get(Path.of("../docs/manual", file));
+      assertTrue(text.contains(report.figure("workflows-many", Side.EVENTS)), file);
+      assertFalse(text.contains(PublishedTables.workflows().entry("workflows-signals").title()));
     }
   }
 

@@ -83,7 +83,7 @@ public class Ask {
     }
   }
 
-  /// {@return an event-driven actor that replies}
+  /// {@return a handler that replies}
   static Actor<Get> eventsTarget() {
     return Actor.handler(
         () -> {

@@ -81,7 +81,7 @@ public class FanIn {
     }
   }
 
-  /// {@return a counting actor of the event-driven style}
+  /// {@return a counting handler}
   static Actor<ToSink> events() {
     return Actor.handler(
         () -> {
