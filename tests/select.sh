@@ -145,14 +145,19 @@ run_tests() {
   require_methods
 }
 
-# Surefire accepts a method that does not exist. It writes no report for that class then.
+# Surefire accepts a method that does not exist. So each method must be in the report of its class.
 require_methods() (
   set -f # a method may have a *
-  for pattern in $(echo "$classes" | tr , ' '); do
+  IFS=, # a method in Kotlin may have spaces
+  for pattern in $classes; do
     case $pattern in
       *'#'*)
-        find "$root"/ -maxdepth 5 -path '*/surefire-reports/TEST-*.xml' | grep -q "[.-]$(echo "${pattern%%#*}" | tr / .).xml\$" ||
-          refuse "no test has the name $pattern."
+        class=${pattern%%#*}
+        for method in $(echo "${pattern#*#}" | tr + ,); do
+          regex=$(echo "$method" | sed 's/[[(].*//; s/[*<>&"'\'']/[^"]*/g; s/?/./g') # without parameters, and what XML escapes
+          find "$root"/ -maxdepth 5 -path "*/surefire-reports/TEST*[.-]$(echo "$class" | tr / .)[.\$]*xml" \
+            -exec grep -l "<testcase name=\"${regex}[\"([]" {} + | grep -q . || refuse "no test has the name $class#$method."
+        done
         ;;
     esac
   done

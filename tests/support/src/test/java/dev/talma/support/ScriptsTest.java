@@ -187,8 +187,9 @@ class ScriptsTest {
     assertTrue(Files.readString(root.resolve("arguments")).contains(" -Dtest=CronTest#run "));
     writeScript(
         "bin/mvn",
-        "echo '<testsuite time=\"1\"><testcase/></testsuite>' >modules/cron/target/surefire-reports/TEST-a.CronTest.xml");
-    assertTrue(run(0, "./talma test 'CronTest#runs'").contains("1 passed"));
+        "echo '<testsuite time=\"1\"><testcase name=\"it runs(int)[1]\"/></testsuite>' >modules/cron/target/surefire-reports/TEST-a.CronTest.xml");
+    assertTrue(run(0, "./talma test 'CronTest#it runs' 'CronTest#*run?'").contains("1 passed"));
+    assertTrue(run(2, "./talma test 'CronTest#*runs+it'").contains("the name CronTest#it."));
     assertTrue(run(2, "./talma test CronTest 'ATest#run'").contains("the name ATest#run"));
   }
 
