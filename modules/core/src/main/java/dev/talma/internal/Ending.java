@@ -268,10 +268,11 @@ final class Ending {
           if (each instanceof Adapter.Adapted) { // the next actor has other adapters
             Undeliverable.noProcess(cell, each, reason);
           } else if (each.isCounted()) { // signals were meant for the ended actor
-            each.taken();
             if (SystemStorage.wasLeftToHolder(cell)) {
+              each.taken();
               SystemStorage.relay(cell, each);
             } else {
+              each.leftToSuccessor();
               left.add(each);
             }
           }

@@ -173,6 +173,14 @@ public class Envelope extends Entry<Envelope> implements Parcel {
   @Override
   public void taken() {}
 
+  /// Called when an ended actor leaves the message to the next actor of its name. A blocking ask does
+  /// not count as taken then, so that a [Deadlock] with that next actor is found.
+  final void leftToSuccessor() {
+    if (!(this instanceof AskEnvelope asked && asked.pending instanceof BlockingAsk)) {
+      taken();
+    }
+  }
+
   // --- as a parcel to an actor on another node
 
   @Override

@@ -170,7 +170,7 @@ final class Handoff {
     } else if (envelope instanceof Timer.Tick tick && tick.isLastOnHold()) {
       successor.deliver(new Envelope(tick.message, null));
     } else if (envelope.isCounted()) {
-      envelope.taken();
+      envelope.leftToSuccessor();
       successor.deliver(envelope);
     }
   }
