@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +71,14 @@ class ChildAsStepTest extends WorkflowTestBase {
 
   private Promise<String> pay(Workflow flow) {
     return child(flow, payments, "1-payment", "card");
+  }
+
+  /// A child whose retention is over asks its parent, and a restart asks the child. If both ask at once,
+  /// a cluster may notice that deadlock only after 200 ms.
+  private void restartWhileTimePasses() {
+    var restart = CompletableFuture.runAsync(job()::restart, Thread::startVirtualThread);
+    advanceUntil("the restart has returned", restart::isDone);
+    restart.join();
   }
 
   private static String failAtNote(Workflow flow) {
@@ -311,7 +320,7 @@ class ChildAsStepTest extends WorkflowTestBase {
     payment().restart();
     await(payment(), Phase.DONE, "");
     time.advance(Duration.ofDays(2));
-    job().restart();
+    restartWhileTimePasses();
     assertEquals("charge", job().result(LONG));
   }
 
@@ -455,7 +464,7 @@ class ChildAsStepTest extends WorkflowTestBase {
     await(Phase.FAILED, "declined");
     child = (_, flow) -> charge(flow);
     time.advance(Duration.ofDays(2));
-    job().restart();
+    restartWhileTimePasses();
     assertEquals("charge", job().result(LONG));
   }
 

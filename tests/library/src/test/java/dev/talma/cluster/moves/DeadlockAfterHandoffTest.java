@@ -85,11 +85,14 @@ class DeadlockAfterHandoffTest {
 
     var first = ending.askAsync(new PingOther(other), AGES);
     var second = other.askAsync(new PingOther(ending), AGES);
-    Thread asker = firstAsker.join();
-    Await.until("the ping waits", () -> LockSupport.getBlocker(asker) instanceof BlockingAsk);
+    long patience = Deploys.PATIENCE.toSeconds();
+    Thread asker = firstAsker.get(patience, SECONDS);
+    Await.until(
+        "the ping waits",
+        Deploys.PATIENCE,
+        () -> LockSupport.getBlocker(asker) instanceof BlockingAsk);
     cleanUp.open();
 
-    long patience = Deploys.PATIENCE.toSeconds();
     List<String> replies = List.of(first.get(patience, SECONDS), second.get(patience, SECONDS));
     assertTrue(replies.containsAll(List.of("deadlock", "pong")), replies::toString);
   }
