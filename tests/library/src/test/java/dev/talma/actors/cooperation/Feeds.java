@@ -85,7 +85,7 @@ final class Feeds {
     }
   }
 
-  /// {@return the numbers that a reader has got, and `end` or the class of the stream's failure}
+  /// {@return the numbers that a reader received, and `end` or the class of the stream's failure}
   List<Object> seenBy(ActorRef<?> actor) {
     return seen.computeIfAbsent(actor.path(), _ -> new CopyOnWriteArrayList<>());
   }
