@@ -77,6 +77,21 @@ class CarrierQueuesTest {
   }
 
   @Test
+  void eachAdmissionReportsTheQueueOfItsCarrierAlsoIfItIsVoid() {
+    holdCarrier(
+        () -> {
+          for (int loop = 0; loop < 3; loop++) {
+            queues.admitOutsiders();
+            var _ = ForkJoinTask.adapt(() -> turns.add("queue " + queues.lastQueueLength())).fork();
+          }
+        });
+    submitLogins(1);
+    gate.release();
+    await(() -> turns.size() == 4);
+    assertEquals(List.of("login", "queue 5", "queue 3", "queue 1"), turns);
+  }
+
+  @Test
   void admissionFromOutsideIsRepeatedEachSecondAndIsNoWaitingThread() {
     holdCarrier(() -> {});
     submitLogins(1);

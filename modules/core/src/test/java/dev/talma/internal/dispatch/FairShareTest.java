@@ -74,6 +74,18 @@ class FairShareTest {
     assertEquals(List.of(20, 20, 20, 20), turnsAfterWaits(200, 10));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 20", "10, 20", "50, 4", "100, 0"})
+  @Tag("OV-10")
+  void queueThatIsLongerThanTheAverageCountsWithItsOwnLength(int ownQueue, int turn) {
+    for (int i = 0; i < 4; i++) {
+      FairShare.Wait wait = share.beginWait(now, 10);
+      pass(200);
+      share.endWait(wait.behindAtLeast(ownQueue), now);
+    }
+    assertEquals(turn, turnOf(share));
+  }
+
   @Test
   @Tag("OV-10")
   void pausesOfTheWholeJvmEarnNothing() {

@@ -79,6 +79,14 @@ class CarriersTest {
     assertFair(ComputingNode.class, carriers, Stream.of("handler", "loop", "idle actor"));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 8})
+  @Tag("long")
+  @Tag("OV-10")
+  void busyLoopsOnTheOnlyFreeCarrierTakeShortTurns(int carriers) throws IOException {
+    assertFair(OneFreeCarrierNode.class, carriers, Stream.of("loops"));
+  }
+
   private static void assertFair(Class<?> program, int carriers, Stream<String> cases)
       throws IOException {
     var command = JavaProcess.command(System.getProperty("java.class.path"), program);
