@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,7 @@ class CarrierQueuesTest {
   private final ForkJoinPool pool =
       new ForkJoinPool(1, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
   private final CarrierQueues queues = new CarrierQueues(pool);
+  private final AtomicInteger pending = new AtomicInteger();
   private final Semaphore gate = new Semaphore(0);
   private final List<String> turns = new CopyOnWriteArrayList<>();
 
@@ -66,7 +68,7 @@ class CarrierQueuesTest {
     holdCarrier(
         () -> {
           for (int loop = 0; loop < 3; loop++) {
-            queues.admitOutsiders();
+            queues.admitOutsiders(pending);
           }
           var _ = ForkJoinTask.adapt(() -> turns.add("actor")).fork();
         });
@@ -81,14 +83,27 @@ class CarrierQueuesTest {
     holdCarrier(
         () -> {
           for (int loop = 0; loop < 3; loop++) {
-            queues.admitOutsiders();
+            queues.admitOutsiders(pending);
             var _ = ForkJoinTask.adapt(() -> turns.add("queue " + queues.lastQueueLength())).fork();
           }
         });
     submitLogins(1);
     gate.release();
     await(() -> turns.size() == 4);
-    assertEquals(List.of("login", "queue 5", "queue 3", "queue 1"), turns);
+    assertEquals(List.of("login", "queue 4", "queue 2", "queue 0"), turns);
+  }
+
+  @Test
+  void ownAdmissionsAreNoThreadsBeforeTheCaller() {
+    holdCarrier(() -> {});
+    submitLogins(3);
+    queues.admitOutsiders(pending);
+    queues.admitAndSteal(pending);
+    assertEquals(2, pending.get());
+    assertEquals(3, queues.threadsPerCarrier(pending.get()));
+    gate.release();
+    await(pool::isQuiescent);
+    assertEquals(0, pending.get());
   }
 
   @Test

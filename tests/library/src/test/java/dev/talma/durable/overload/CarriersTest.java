@@ -79,6 +79,13 @@ class CarriersTest {
     assertFair(ComputingNode.class, carriers, Stream.of("handler", "loop", "idle actor"));
   }
 
+  @Test
+  @Tag("long")
+  @Tag("OV-10")
+  void oneImportAndOneLoginTakeEqualTurnsOnOneCarrier() throws IOException {
+    assertFair(ComputingNode.EqualTurns.class, 1, Stream.of("handler", "loop"));
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 8})
   @Tag("long")

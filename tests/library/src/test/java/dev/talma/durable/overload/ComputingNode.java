@@ -10,6 +10,7 @@ import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /// A node whose carrier threads are full of requests that hash passwords. It prints `> CASE: fair` if
 /// its actors do their work before the carriers have made too many hashes.
@@ -34,17 +35,28 @@ final class ComputingNode {
     Runtime.getRuntime().halt(0);
   }
 
+  /// With equal turns, an import takes about 20 hashes, and with turns of half a hash it takes 40. Other
+  /// processes can slow down a single import, so the best of five counts.
+  static final class EqualTurns {
+    public static void main(String[] args) {
+      var node = new ComputingNode();
+      var system = ActorSystem.create("logins");
+      node.startClients();
+      for (boolean isLoop : new boolean[] {false, true}) {
+        report(isLoop, IntStream.range(0, 5).anyMatch(_ -> node.importsLines(system, isLoop, 33)));
+      }
+      Runtime.getRuntime().halt(0);
+    }
+  }
+
   private void run() {
     var system = ActorSystem.create("logins");
     ActorRef<Line> idle = system.spawn(Actor.handler(() -> (line, ctx) -> ctx.reply(line)));
     idle.ask(new Line(), PATIENCE);
-    for (int i = 0; i < CARRIERS; i++) {
-      Semaphore open = new Semaphore(1);
-      clients[i] = open;
-      Thread.ofPlatform().daemon().start(() -> sendLogins(open));
+    startClients();
+    for (boolean isLoop : new boolean[] {false, true}) {
+      report(isLoop, importsLines(system, isLoop, 120));
     }
-    importLines(system, false);
-    importLines(system, true);
 
     // From here on, each carrier has a queue of requests that is never empty.
     for (Semaphore open : clients) {
@@ -56,6 +68,18 @@ final class ComputingNode {
       idle.ask(new Line(), PATIENCE);
     }
     IO.println("> idle actor: fair");
+  }
+
+  private static void report(boolean isLoop, boolean isFair) {
+    IO.println("> " + (isLoop ? "loop" : "handler") + (isFair ? ": fair" : ": starved"));
+  }
+
+  private void startClients() {
+    for (int i = 0; i < CARRIERS; i++) {
+      Semaphore open = new Semaphore(1);
+      clients[i] = open;
+      Thread.ofPlatform().daemon().start(() -> sendLogins(open));
+    }
   }
 
   private void sendLogins(Semaphore open) {
@@ -70,7 +94,8 @@ final class ComputingNode {
     }
   }
 
-  private void importLines(ActorSystem system, boolean isLoop) {
+  /// {@return whether an import has ended before each carrier has made more than so many hashes}
+  private boolean importsLines(ActorSystem system, boolean isLoop, int maxHashes) {
     var lines = new AtomicInteger();
     Handler<Line> handler =
         (line, ctx) -> {
@@ -85,11 +110,10 @@ final class ComputingNode {
             handler.handle(line, ctx);
           }
         };
-    int limit = hashes.get() + 120 * CARRIERS;
+    int limit = hashes.get() + maxHashes * CARRIERS;
     system.spawn(isLoop ? loop : Actor.handler(() -> handler)).send(new Line());
     Await.until("the import", PATIENCE, () -> lines.get() == LINES || hashes.get() > limit);
-    boolean isFair = lines.getAndSet(LINES) == LINES;
-    IO.println("> " + (isLoop ? "loop" : "handler") + (isFair ? ": fair" : ": starved"));
+    return lines.getAndSet(LINES) == LINES;
   }
 
   private void compute(int rounds) {
