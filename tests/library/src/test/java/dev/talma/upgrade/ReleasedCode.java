@@ -37,9 +37,10 @@ public final class ReleasedCode {
   static final String RELEASE_7 = "971fe1ac5b3ec5418c5564237c0bc7cca5f93666";
   static final String RELEASE_8 = "9c94381bd936ec0a95106b38baafdc4a37292187";
   static final String RELEASE_9 = "6ce4a811ee3b6f5c8746cdb2d794ce1adf11e6b9";
+  static final String RELEASE_10 = "05cd320b65ba5b47875d4b03f2bb3250b8de523e";
 
   /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
-  static final String COMMIT = RELEASE_9;
+  static final String COMMIT = RELEASE_10;
 
   private static final List<String> MODULES =
       List.of("core", "codec", "store", "cluster", "workflow", "observer");

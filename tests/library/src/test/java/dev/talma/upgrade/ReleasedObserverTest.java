@@ -54,7 +54,8 @@ class ReleasedObserverTest {
         ReleasedCode.RELEASE_6,
         ReleasedCode.RELEASE_7,
         ReleasedCode.RELEASE_8,
-        ReleasedCode.RELEASE_9
+        ReleasedCode.RELEASE_9,
+        ReleasedCode.RELEASE_10
       })
   void pagesWorkInBothDirections(String commit, @TempDir Path folder) throws Exception {
     String url = TestPostgres.newDatabase("select 1").getUrl();
@@ -68,10 +69,9 @@ class ReleasedObserverTest {
       String first = startOn("old", node);
       awaitReply(ofOld, details(first), "'action':'retry'");
       assertContains(
-          List.of(ReleasedCode.RELEASE_7, ReleasedCode.RELEASE_8, ReleasedCode.RELEASE_9)
-                  .contains(commit)
-              ? "'release':'"
-              : "'release':null",
+          List.of(RELEASE_4, ReleasedCode.RELEASE_5, ReleasedCode.RELEASE_6).contains(commit)
+              ? "'release':null"
+              : "'release':'",
           ofOld.apply("{'type':'Pulse'}"));
       assertContains(
           "'release':'" + dev.talma.admin.Release.CURRENT + "'",
