@@ -34,6 +34,28 @@ jobs:
             target/ci
             tests/project/target/site/jacoco-aggregate
 
+  # The gate repeats a failed test, so it does not notice a test that fails by chance.
+  flaky:
+    if: github.event_name != 'push'
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: .ci/run flaky
+        env:
+          TALMA_RUNS: 12
+          TALMA_BUSY_RUNS: 4
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: flaky
+          path: target/ci
+
   # The dispatcher depends on how the JDK schedules virtual threads. A release does not wait for this job.
   newest-jdk:
     if: github.event_name != 'push'
