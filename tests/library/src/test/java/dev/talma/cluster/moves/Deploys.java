@@ -5,7 +5,9 @@ import dev.talma.ActorType;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.cluster.internal.node.ClusterNode;
 import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -63,12 +65,19 @@ final class Deploys implements AutoCloseable {
     cluster.leave(worker);
   }
 
-  /// Replaces each worker, so each actor moves at least once.
+  /// Replaces each worker, so each actor moves at least once, and waits until all moves are over.
+  /// The cluster itself waits only a few seconds for them.
   void roll() {
     for (int left = workers.size(); left > 0; left--) {
       join();
       leave(oldest());
     }
+    Await.until(
+        "all moves are over",
+        PATIENCE,
+        () ->
+            cluster.nodes().stream()
+                .allMatch(it -> ((ClusterNode) it).settledPlacement().isPresent()));
   }
 
   @Override

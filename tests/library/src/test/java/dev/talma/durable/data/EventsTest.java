@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -129,8 +130,12 @@ class EventsTest extends DataTestBase {
     change("a", "open");
     lines.awaitCurrent(system(), PATIENCE);
     Thread first = applier;
-    system().actor(lines.actors(), "driver").kill();
+    ActorRef<?> driver = system().actor(lines.actors(), "driver");
+    driver.kill();
     assertTrue(first.join(PATIENCE), "the killed projection still runs");
+    // The clock stands still, so only a message starts the next driver. A killed actor drops its
+    // messages.
+    assertTrue(driver.awaitTermination(PATIENCE));
     change("a", "paid");
     lines.awaitCurrent(system(), PATIENCE);
     assertEquals(List.of("a1 open", "a2 paid"), seen());
