@@ -147,6 +147,7 @@ final class ClassInitializer implements Runnable {
       internal.support.Texts
       internal.work.Need
       internal.work.Steps
+      jdbc.DatabaseCalls
       jdbc.Instances
       jdbc.PoolBypass
       jdbc.RecordTable

@@ -32,7 +32,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.sqlite.SQLiteDataSource;
@@ -51,10 +50,7 @@ abstract class DataTestBase {
   }
 
   @Parameter Setup setup;
-
-  /// A late call of a projection can open the file again, so a deletion could fail.
-  @TempDir(cleanup = CleanupMode.NEVER)
-  Path folder;
+  @TempDir Path folder;
 
   VirtualTime time = new VirtualTime();
   List<ActorType<?>> types = List.of(Order.TYPE);

@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.postgres;
 
+import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.jdbc.PoolBypass;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,6 +33,7 @@ final class ReservedConnection {
 
   private final PoolBypass source;
   private final Duration timeout;
+  private final DatabaseCalls calls = new DatabaseCalls();
 
   /// Platform threads, because a virtual thread might not run while actors compute.
   private final ExecutorService openers =
@@ -102,7 +104,7 @@ final class ReservedConnection {
         if (System.nanoTime() - end >= 0) {
           throw late;
         }
-        openers.execute(() -> bypass(attempt));
+        calls.start(openers, () -> bypass(attempt));
       }
     }
   }
@@ -128,7 +130,8 @@ final class ReservedConnection {
 
   private CompletableFuture<Held> ask() {
     CompletableFuture<Held> attempt = new CompletableFuture<>();
-    openers.execute(
+    calls.start(
+        openers,
         () -> {
           try {
             complete(attempt, source.borrow());
@@ -197,5 +200,6 @@ final class ReservedConnection {
     discard();
     abandonNext();
     openers.shutdown();
+    calls.close();
   }
 }

@@ -17,6 +17,7 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
+import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.jdbc.DirectReads;
 import dev.talma.jdbc.StoreDatabase;
 import java.time.Duration;
@@ -58,6 +59,10 @@ public final class StoreWriter {
 
   public final StoreHealth storeHealth;
   public final StoreAdapter adapter;
+
+  /// The background work of libraries in the program's databases. It ends before the store closes.
+  public final DatabaseCalls otherCalls = new DatabaseCalls();
+
   private final Store store;
   private final SystemHost host;
   private final DurableLog log;
@@ -314,6 +319,7 @@ public final class StoreWriter {
   private void closeStore() {
     if (open.decrementAndGet() == 0) {
       try {
+        otherCalls.close();
         store.close();
       } catch (RuntimeException e) {
         log.storeNotClosed(store, e);

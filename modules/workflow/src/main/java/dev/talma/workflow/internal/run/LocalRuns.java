@@ -7,6 +7,7 @@ import dev.talma.SystemClosedException;
 import dev.talma.TalmaException;
 import dev.talma.admission.WorkGate;
 import dev.talma.durable.Storage;
+import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
@@ -90,7 +91,8 @@ public final class LocalRuns {
     this.time = system.settings().timeSource();
     this.logged = new OncePerMinute(time);
     this.hung = new HungSteps(system, type);
-    this.steps = new StepSweep(type, system.settings().store().orElseThrow());
+    this.steps =
+        new StepSweep(type, system.settings().store().orElseThrow(), DatabaseCalls.of(system));
 
     this.nextStuck = time.nanoTime();
   }

@@ -2,6 +2,7 @@ package dev.talma.workflow.internal.tx;
 
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
+import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.jdbc.StoreDatabase;
 import dev.talma.jdbc.StoreFeatures;
 import dev.talma.spi.PlainText;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -60,7 +62,7 @@ public final class StepSweep {
   }
 
   /// One table.
-  private static final class Place {
+  private final class Place {
     volatile StepTable table;
     volatile Surroundings surroundings = Runnable::run;
 
@@ -71,7 +73,7 @@ public final class StepSweep {
     String cursor = UUID.randomUUID().toString();
 
     Place(DataSource source) {
-      table = new StepTable(source);
+      table = new StepTable(source, calls);
     }
 
     /// {@return whether this is the first such row} It needs a round, which also takes the later ones.
@@ -88,6 +90,7 @@ public final class StepSweep {
 
   private final String type;
   private final Store store;
+  private final DatabaseCalls calls;
   private final StepOwners owners;
   private final long opened = System.nanoTime();
   private final Map<String, Place> places = new ConcurrentHashMap<>();
@@ -105,9 +108,10 @@ public final class StepSweep {
   private boolean isRequested;
   private long next = opened;
 
-  public StepSweep(String type, Store store) {
+  public StepSweep(String type, Store store, DatabaseCalls calls) {
     this.type = type;
     this.store = store;
+    this.calls = calls;
     this.owners = new StepOwners(store, type);
   }
 
@@ -116,7 +120,7 @@ public final class StepSweep {
     boolean isNew = !places.containsKey(look.place());
     Place place = places.computeIfAbsent(look.place(), _ -> new Place(source));
     isNew |= written.add(look.place());
-    place.table = new StepTable(source);
+    place.table = new StepTable(source, calls);
     place.surroundings = writer.surroundings;
     if (!look.hasOwners() && place.unlabelled.size() < MOST_UNLABELLED) {
       isNew |= place.addUnlabelled(key, writer.owner());
@@ -149,14 +153,14 @@ public final class StepSweep {
   private synchronized void request() {
     if (!isRequested && !isClosed && (owners.areKept() || !places.isEmpty())) {
       isRequested = true;
-      last =
-          last.whenCompleteAsync(
-              (_, _) -> round(),
-              Thread.ofVirtual().name("talma-steps").inheritInheritableThreadLocals(false)::start);
+      Executor threads =
+          Thread.ofVirtual().name("talma-steps").inheritInheritableThreadLocals(false)::start;
+      last = last.whenCompleteAsync((_, _) -> round(), task -> calls.start(threads, task));
     }
   }
 
-  /// {@return completes when the last round has ended, or after a second}
+  /// {@return completes when the last round has ended, or after a second} A round that takes longer
+  /// is cut off when the system closes its [DatabaseCalls].
   public synchronized CompletableFuture<?> close() {
     isClosed = true;
     return places.isEmpty() && !hasErased
@@ -167,6 +171,9 @@ public final class StepSweep {
   private void round() {
     synchronized (this) {
       isRequested = false;
+    }
+    if (calls.isClosed()) {
+      return;
     }
     if (!owners.areKept()) {
       places.keySet().forEach(name -> report(name, "the store has no crashMarks()"));
@@ -191,7 +198,7 @@ public final class StepSweep {
 
   private void addIfItHasTable(DataSource source) {
     try {
-      places.putIfAbsent(new StepTable(source).look().place(), new Place(source));
+      places.putIfAbsent(new StepTable(source, calls).look().place(), new Place(source));
     } catch (Exception failure) {
       LOG.debug("The database of the store has no table talma_step", failure);
     }
@@ -200,7 +207,7 @@ public final class StepSweep {
   private void sweep(String name, Place place) {
     AtomicReference<Optional<String>> failure = new AtomicReference<>(attempt(name, place));
     try {
-      if (failure.get().isPresent()) {
+      if (failure.get().isPresent() && !calls.isClosed()) {
         place.surroundings.around(() -> failure.set(attempt(name, place)));
       }
     } catch (Exception ofWrapper) {
@@ -236,6 +243,10 @@ public final class StepSweep {
     } catch (StoreException _) {
       return Optional.empty(); // the system reports the outage of its store
     } catch (Exception failure) {
+      if (calls.isClosed()) {
+        return Optional.of(
+            "the system has shut down during the scan. The next process scans again");
+      }
       return Optional.of(
           failure
               + ". The table needs the column \"workflow text\", and the role needs the right to delete");
@@ -255,7 +266,8 @@ public final class StepSweep {
   }
 
   private void report(String place, String why) {
-    if ((!isClosed || hasErased) && reported.add(place)) {
+    boolean isShuttingDown = isClosed || calls.isClosed();
+    if ((!isShuttingDown || hasErased) && reported.add(place)) {
       LOG.warn(
           "Results of erased or expired workflows of the type {} stay in the table talma_step of {}: {}",
           type,

@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.tx;
 
 import dev.talma.durable.OwnTransaction;
+import dev.talma.jdbc.DatabaseCalls;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,7 +18,9 @@ import javax.sql.DataSource;
 
 /// The statements with which the [StepSweep] reads and changes one table `talma_step`. Each is a
 /// transaction of its own, and keeps its connection no longer.
-record StepTable(DataSource source) {
+///
+/// @param calls once they are closed, no statement begins
+record StepTable(DataSource source, DatabaseCalls calls) {
   static final int PAGE = 1_000;
   private static final int LONGEST_SECONDS = 10;
 
@@ -119,10 +122,12 @@ record StepTable(DataSource source) {
     if (owners.isEmpty()) {
       return;
     }
+    requireOpen();
     int[] _ =
         OwnTransaction.run(
             source,
             connection -> {
+              requireOpen();
               try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 statement.setQueryTimeout(LONGEST_SECONDS);
                 for (Map.Entry<String, String> each : new TreeMap<>(owners).entrySet()) {
@@ -135,8 +140,17 @@ record StepTable(DataSource source) {
             });
   }
 
+  /// Called before and after the wait for a connection, which can outlast the shutdown.
+  private void requireOpen() {
+    if (calls.isClosed()) {
+      throw new IllegalStateException("The system has shut down");
+    }
+  }
+
   private <T> T run(OwnTransaction.Work<T> work) throws Exception {
+    requireOpen();
     try (Connection connection = source.getConnection()) {
+      requireOpen();
       boolean hadAutoCommit = connection.getAutoCommit();
       connection.setAutoCommit(true);
       try {

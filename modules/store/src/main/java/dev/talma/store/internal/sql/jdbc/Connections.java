@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql.jdbc;
 
+import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.jdbc.PoolBypass;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -35,6 +36,7 @@ public final class Connections {
   private static final Duration FIRST_CONNECTION = Duration.ofSeconds(3);
 
   private final Database database;
+  private final DatabaseCalls calls;
   private final AtomicBoolean isReserved = new AtomicBoolean();
 
   // The lock of this object guards the fields below.
@@ -68,8 +70,9 @@ public final class Connections {
     }
   }
 
-  Connections(Database database) {
+  Connections(Database database, DatabaseCalls calls) {
     this.database = database;
+    this.calls = calls;
     this.lists = new ListTurns(database.lanes());
   }
 
@@ -126,7 +129,7 @@ public final class Connections {
         if (!open.isEmpty()) {
           begin = System.nanoTime(); // the call that has a connection ends in time
         } else if (System.nanoTime() - begin < CONNECTING.toNanos()) {
-          start("talma-store-connect", this::connectBesidePool);
+          inBackground(this::connectBesidePool);
         } else {
           fail(
               new SQLTransientConnectionException(
@@ -157,7 +160,7 @@ public final class Connections {
   void reserve() {
     if (isReserved.compareAndSet(false, true)) {
       var turn = new CompletableFuture<Held>();
-      var _ = turn.thenAcceptAsync(this::giveBack, task -> start("talma-store-connect", task));
+      var _ = turn.thenAcceptAsync(this::giveBack, this::inBackground);
       synchronized (this) {
         if (isClosed || !open.isEmpty()) {
           return;
@@ -182,7 +185,7 @@ public final class Connections {
     if (isNeeded
         && !isClosed
         && (connectsSince == null || now - connectsSince >= CONNECTING.toNanos())) {
-      start("talma-store-connect", this::connect);
+      inBackground(this::connect);
       connectsSince = now;
     }
   }
@@ -191,6 +194,10 @@ public final class Connections {
   private boolean needsExchange() {
     return !open.isEmpty()
         && (open.size() <= lists.connectionsToKeep() ? open.getFirst() : open.getLast()).isOld();
+  }
+
+  private void inBackground(Runnable task) {
+    calls.start(counted -> start("talma-store-connect", counted), task);
   }
 
   public static void start(String name, Runnable task) {
@@ -283,7 +290,12 @@ public final class Connections {
   }
 
   private void closeSpare() {
-    takeSpare().forEach(Connections::close);
+    calls.begin();
+    try {
+      takeSpare().forEach(Connections::close);
+    } finally {
+      calls.end();
+    }
   }
 
   /// {@return the idle connections that the store no longer needs, the oldest first}

@@ -1,6 +1,7 @@
 package dev.talma.store.internal.sql.jdbc;
 
 import dev.talma.durable.StoreException;
+import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.store.internal.sql.jdbc.Database.Trouble;
 import dev.talma.store.internal.sql.jdbc.Session.Mode;
 import java.sql.BatchUpdateException;
@@ -62,6 +63,7 @@ public final class Sessions implements AutoCloseable {
   }
 
   private final Database database;
+  private final DatabaseCalls calls = new DatabaseCalls();
   private final Connections connections;
   private final AtomicInteger outages = new AtomicInteger();
 
@@ -70,7 +72,7 @@ public final class Sessions implements AutoCloseable {
 
   public Sessions(Database database) {
     this.database = database;
-    this.connections = new Connections(database);
+    this.connections = new Connections(database, calls);
   }
 
   /// See [Connections#reserve()].
@@ -176,6 +178,15 @@ public final class Sessions implements AutoCloseable {
   }
 
   private <T> T runHere(String what, Mode mode, Patience patience, Work<T> work) {
+    calls.begin();
+    try {
+      return attempt(what, mode, patience, work);
+    } finally {
+      calls.end();
+    }
+  }
+
+  private <T> T attempt(String what, Mode mode, Patience patience, Work<T> work) {
     Connections.Held held;
     try {
       held = connections.take();
@@ -202,7 +213,7 @@ public final class Sessions implements AutoCloseable {
       throw failure;
     }
     LOG.warn("A call to the store has timed out, and runs again. {}", failure.getMessage());
-    return runHere(what, mode, Patience.LONG, work);
+    return attempt(what, mode, Patience.LONG, work);
   }
 
   private void release(Connections.Held held, boolean mayWork) {
@@ -242,10 +253,11 @@ public final class Sessions implements AutoCloseable {
     return message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
   }
 
-  /// Closes the unused connections. A connection in use is closed when its call ends.
+  /// Closes the unused connections, and [waits][DatabaseCalls#close()] for the calls that use the others.
   @Override
   public void close() {
     connections.close();
+    calls.close();
     database.close();
   }
 }
