@@ -31,9 +31,9 @@
     <module>modules/codec</module>
     <module>modules/store</module>
     <module>modules/cluster</module>
+    <module>modules/observer</module> <!-- early, because tests/library waits for it -->
     <module>modules/micrometer</module>
     <module>modules/opentelemetry</module>
-    <module>modules/observer</module>
     <module>examples/gallery</module>
     <module>examples/manual</module>
     <module>tests/support</module>
@@ -544,6 +544,7 @@
       </activation>
       <properties>
         <groups>!gate &amp; !long</groups>
+        <talma.lint>none</talma.lint> <!-- the guards check the warnings -->
       </properties>
     </profile>
     <profile>

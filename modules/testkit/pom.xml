@@ -18,7 +18,7 @@
   <properties>
     <!-- Some tests let the default patience pass. -->
     <talma.patience>PT3S</talma.patience>
-    <talma.forks>2</talma.forks>
+    <talma.forks>3</talma.forks>
   </properties>
 
   <dependencies>

@@ -142,7 +142,8 @@ class TimedAsyncTest {
 
   @Test
   void timeoutComesEvenIfTheWorkIgnoresTheInterrupt() {
-    system.advance(ofSeconds(5), beginStubbornWork());
+    system.settle(beginStubbornWork());
+    system.time().advance(ofSeconds(5)); // system.advance would wait until the worker is given up
     system.await("the actor has the result", () -> !results.isEmpty());
     stubborn.complete("late");
     assertInstanceOf(TimeoutException.class, causeOf(onlyResult()));
