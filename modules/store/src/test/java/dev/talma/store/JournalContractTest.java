@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Tests the methods of format 3.
@@ -105,6 +106,29 @@ class JournalContractTest extends OnEachStore {
   private List<String> doneAfterSweep(Instant latest) {
     assertFalse(store.ended().orElseThrow().deleteUntil("account", latest));
     return store.labelled("account", "DONE", "", 9);
+  }
+
+  @Test
+  void sweepAndCleanUpBothDeleteActorsOfATypeWithAnIndex() {
+    Loaded ann = load(ANN);
+    var keys =
+        new Remarks(
+            List.of(),
+            List.of(),
+            Map.of(),
+            Optional.empty(),
+            Map.of("city", Set.of("Oslo")),
+            Optional.empty(),
+            List.of());
+    assertEquals(STORED, commit(Draft.after(ANN, ann, 1).state("1"), keys));
+    end(Draft.after(ANN, ann, 2).state("2"), NOW);
+    Loaded _ = load(BOB);
+
+    assertEquals(List.of(), doneAfterSweep(NOW));
+    deleteEmpty(NOW.plus(Duration.ofDays(1)));
+
+    assertEquals(Optional.empty(), store.read(ANN));
+    assertEquals(Optional.empty(), store.read(BOB));
   }
 
   @Test

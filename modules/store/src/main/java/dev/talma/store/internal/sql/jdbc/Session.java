@@ -47,12 +47,15 @@ public abstract class Session {
     void run() throws SQLException;
   }
 
+  /// What a translation depends on. Two callers may give one statement tables with different columns.
+  private record Template(String sql, List<Rows.Column> columns) {}
+
   /// Each mix of statements in [#together] is a text of its own, so their number needs a limit.
   private static final int MAX_STATEMENTS = 200;
 
   public final Connection connection;
   public final Database database;
-  private final Map<String, String> translations = new HashMap<>();
+  private final Map<Template, String> translations = new HashMap<>();
   private final SequencedMap<String, PreparedStatement> statements =
       new LinkedHashMap<>(16, 0.75f, true);
 
@@ -222,10 +225,11 @@ public abstract class Session {
   }
 
   private String translated(String sql, @Nullable Rows rows) {
-    String known = translations.get(sql);
+    var template = new Template(sql, rows == null ? List.of() : rows.columns);
+    String known = translations.get(template);
     if (known == null) {
       known = translated(word -> rows == null ? database.word(word) : word(word, rows), sql);
-      translations.put(sql, known);
+      translations.put(template, known);
     }
     return known;
   }
