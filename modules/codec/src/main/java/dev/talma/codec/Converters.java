@@ -59,11 +59,16 @@ public final class Converters {
   /// Register the class on each node that gets the exception. A later call
   /// for the same class replaces the function.
   ///
+  /// The function may add fixed text before and after its argument, as a constructor with `super("Cart " +
+  /// id + " is empty")` does. Talma finds that text by a call with a placeholder, and then passes only
+  /// the id. So the function can run three times for one exception.
+  ///
   /// @param type the class of the exception
-  /// @param fromMessage returns a new exception with exactly the given message, which is null if the
-  ///   original had none. It must not block. If it throws, or returns another class or message, the
-  ///   exception stays a [RemoteCause], and the log has one warning. If it sets a cause, even null,
-  ///   the original cause becomes a suppressed exception
+  /// @param fromMessage returns a new exception whose message is the argument, with or without fixed
+  ///   text around it. The argument is null if the original had no message. The function must not
+  ///   block. If it does not reproduce the class and the message of the original, the exception stays
+  ///   a [RemoteCause], and the log has one warning. If it sets a cause, even null, the original cause
+  ///   becomes a suppressed exception
   /// @param <X> the class of the exception
   /// @throws IllegalArgumentException if the class has fields, is abstract, or is one of Talma's. To
   ///   give an asker data, reply with a record

@@ -25,8 +25,11 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Probe;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -72,10 +75,16 @@ class RegisteredExceptionTest {
     }
   }
 
-  /// Each test registers another faulty function for this class.
+  /// Each test registers another function for this class.
   static class Faulty extends RuntimeException {
     Faulty(String message) {
       super(message);
+    }
+  }
+
+  static class NoAccount extends RuntimeException {
+    NoAccount(String id) {
+      super("The account " + id + " does not exist");
     }
   }
 
@@ -100,6 +109,7 @@ class RegisteredExceptionTest {
     Converters.registerException(NoFunds.class, NoFunds::new);
     Converters.registerException(Checked.class, Checked::new);
     Converters.registerException(WithCause.class, message -> new WithCause(message, null));
+    Converters.registerException(NoAccount.class, NoAccount::new);
     var store = new MemoryStore();
     cluster =
         DevelopmentCluster.start(
@@ -135,8 +145,10 @@ class RegisteredExceptionTest {
       case "checked" -> new Checked(null).initCause(new NoFunds("inner"));
       case "nested" -> new Unknown(new NoFunds("inner"));
       case "constructor" -> new WithCause("outer", new NoFunds("inner"));
+      case "built" -> new NoAccount("7").initCause(new NoAccount("8"));
       case "faulty" -> new Faulty("planned");
-      default -> new NoFunds("planned");
+      case "fail" -> new NoFunds("planned");
+      default -> new Faulty(how);
     };
   }
 
@@ -157,6 +169,7 @@ class RegisteredExceptionTest {
   @CsvSource({
     "fail, NoFunds",
     "crash, NoFunds",
+    "built, NoAccount NoAccount",
     "subclass, RemoteCause",
     "checked, Checked NoFunds",
     "nested, RemoteCause NoFunds"
@@ -172,6 +185,8 @@ class RegisteredExceptionTest {
     Throwable cause = causeOf("fail");
     assertEquals("planned", cause.getMessage());
     assertEquals("failure", cause.getStackTrace()[0].getMethodName());
+    assertEquals("The account 7 does not exist", causeOf("built").getMessage());
+    assertEquals("failure", causeOf("built").getStackTrace()[0].getMethodName());
     assertNull(causeOf("checked").getMessage());
   }
 
@@ -227,6 +242,79 @@ class RegisteredExceptionTest {
         assertInstanceOf(RemoteCause.class, causeOf("faulty"));
         assertEquals(1, log.all("stays a RemoteCause").size());
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "No cart %s, 7",
+    "%s is empty, 7",
+    "No cart %s, ''",
+    "No cart %s, No cart 7",
+    "[$1 (%s)*], a)*]",
+    "No cart %s!, \uE000"
+  })
+  void functionThatAddsFixedTextGetsOnlyItsArgument(String format, String id) {
+    List<String> arguments = new CopyOnWriteArrayList<>();
+    Converters.registerException(
+        Faulty.class,
+        argument -> {
+          arguments.add(argument);
+          return new Faulty(format.formatted(argument));
+        });
+    String message = format.formatted(id);
+    try (var log = new LoggedErrors(Level.WARN)) {
+      assertEquals(message, assertInstanceOf(Faulty.class, causeOf(message)).getMessage());
+      assertEquals(List.of(), log.all("stays a RemoteCause"));
+    }
+    assertEquals(id, arguments.getLast());
+    assertEquals(3, arguments.size());
+  }
+
+  @Test
+  void functionThatKeepsTheMessageRunsOnce() {
+    var calls = new AtomicInteger();
+    Converters.registerException(
+        Faulty.class,
+        message -> {
+          calls.incrementAndGet();
+          return new Faulty(message);
+        });
+    assertInstanceOf(Faulty.class, causeOf("No cart 7"));
+    assertEquals(1, calls.get());
+  }
+
+  @Test
+  void functionMayRejectTheWholeMessageAsAnId() {
+    Converters.registerException(
+        Faulty.class,
+        id -> {
+          if (id.contains(" ")) {
+            throw new IllegalArgumentException("An id has no spaces");
+          }
+          return new Faulty("No cart " + id);
+        });
+    assertInstanceOf(Faulty.class, causeOf("No cart 7"));
+  }
+
+  @Test
+  void functionThatDoesMoreThanAddTextLeavesARemoteCause() {
+    String changed = "has changed the message";
+    assertStaysRemote("No cart 7", id -> "No cart " + Long.parseLong(id), "\"No cart 7\"");
+    assertStaysRemote("No cart a", id -> "No cart " + id.toUpperCase(Locale.ROOT), changed);
+    assertStaysRemote("No cart 7", id -> "No cart " + id.substring(2), changed);
+    assertStaysRemote("7 and 7", id -> id + " and " + id, changed);
+    assertStaysRemote("No item 7", id -> "No cart " + id, changed);
+    assertStaysRemote("aba", id -> "ab" + id + "ba", changed);
+    assertStaysRemote("No cart 7", _ -> null, changed);
+  }
+
+  private static void assertStaysRemote(String message, UnaryOperator<String> build, String fault) {
+    Converters.registerException(Faulty.class, id -> new Faulty(build.apply(id)));
+    try (var log = new LoggedErrors(Level.WARN)) {
+      assertEquals(message, assertInstanceOf(RemoteCause.class, causeOf(message)).getMessage());
+      String warning = log.next("stays a RemoteCause");
+      assertTrue(warning.contains(fault), warning);
     }
   }
 

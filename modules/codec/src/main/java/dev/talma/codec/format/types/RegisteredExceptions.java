@@ -22,6 +22,10 @@ public final class RegisteredExceptions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final Map<String, Factory> BY_NAME = new ConcurrentHashMap<>();
 
+  /// Shows where a function puts its argument. This character is for private use, so it is in no
+  /// ordinary text, and neither `strip` nor a change of case alters it.
+  private static final String PLACEHOLDER = "\uE000";
+
   private RegisteredExceptions() {}
 
   /// See [dev.talma.codec.Converters#registerException].
@@ -83,28 +87,68 @@ public final class RegisteredExceptions {
     return made;
   }
 
+  /// The result of one call of a registered function: an exception, or else the words for a warning.
+  private record Attempt(@Nullable Throwable restored, String fault) {
+    static Attempt failed(String fault) {
+      return new Attempt(null, fault);
+    }
+  }
+
   private record Factory(
       Class<?> type, Function<String, ? extends Exception> fromMessage, AtomicBoolean hasWarned) {
 
     /// {@return null if the function of the program does not give an equal exception} The caller
     /// reads a connection, which no fault of that function may break.
-    @SuppressWarnings("NullAway") // the message is null only if the class allows that
     @Nullable Throwable restore(RemoteCause remote) {
+      String message = remote.getMessage();
+      Attempt whole = attempt(message, remote);
+      if (whole.restored != null) {
+        return whole.restored;
+      }
+      String argument = message == null ? null : argumentIn(message);
+      Throwable restored = argument == null ? null : attempt(argument, remote).restored;
+      if (restored == null) {
+        reportFault(whole.fault);
+      }
+      return restored;
+    }
+
+    @SuppressWarnings("NullAway") // the message is null only if the class allows that
+    private Attempt attempt(@Nullable String argument, RemoteCause remote) {
       try {
-        Exception made = fromMessage.apply(remote.getMessage());
+        Exception made = fromMessage.apply(argument);
         if (made == null || made.getClass() != type) {
-          reportFault("has returned " + (made == null ? null : "a " + made.getClass().getName()));
-        } else if (!Objects.equals(made.getMessage(), remote.getMessage())) {
-          reportFault("has changed the message");
-        } else {
-          made.setStackTrace(remote.getStackTrace());
-          return withCausesOf(remote, made);
+          return Attempt.failed(
+              "has returned " + (made == null ? null : "a " + made.getClass().getName()));
         }
+        if (!Objects.equals(made.getMessage(), remote.getMessage())) {
+          return Attempt.failed("has changed the message");
+        }
+        made.setStackTrace(remote.getStackTrace());
+        return new Attempt(withCausesOf(remote, made), "");
       } catch (Throwable thrown) {
-        reportFault(
+        return Attempt.failed(
             "has thrown " + PlainText.of(String.valueOf(Causes.said(thrown, thrown::toString))));
       }
-      return null;
+    }
+
+    /// {@return the message without the text that the function adds; null if the message lacks that
+    /// text} If the function turns the placeholder into "Cart … is empty", the argument in "Cart 7 is
+    /// empty" is "7".
+    private @Nullable String argumentIn(String message) {
+      String template;
+      try {
+        template = String.valueOf(fromMessage.apply(PLACEHOLDER).getMessage());
+      } catch (Throwable _) {
+        return null; // the warning describes the attempt with the real message
+      }
+      int begin = template.indexOf(PLACEHOLDER);
+      int end = begin + message.length() - (template.length() - PLACEHOLDER.length());
+      if (begin < 0 || begin != template.lastIndexOf(PLACEHOLDER) || end < begin) {
+        return null;
+      }
+      String argument = message.substring(begin, end);
+      return template.replace(PLACEHOLDER, argument).equals(message) ? argument : null;
     }
 
     private void reportFault(String fault) {
