@@ -68,14 +68,12 @@ final class Deadlock {
       if (asked == null) {
         return next;
       }
-      if (!next.isInHandOf(asked)) {
-        return null;
-      }
       if (asked == end) {
-        return next;
+        return next.isInHandOf(asked) ? next : null;
       }
-      BlockingAsk following = blockedIn(asked);
-      if (following == null) {
+      BlockingAsk following =
+          blockedIn(asked); // first, because a running actor changes its mailbox
+      if (following == null || !next.isInHandOf(asked)) {
         return null;
       }
       actors.add(asked.toString());
@@ -106,7 +104,7 @@ final class Deadlock {
   /// Called when a probe has reached an actor of this node.
   static void arrived(WaitProbe probe, ActorCell<?> asked) {
     if (probe.actors().size() > MOST_ACTORS_OF_PROBE
-        || !RequestsInHand.hasRequestOf((ActorRuntime<?>) asked, probe.asker())) {
+        || !RequestsInHand.has((ActorRuntime<?>) asked, it -> it.sender == probe.asker())) {
       return;
     }
     List<String> actors = new ArrayList<>(probe.actors());

@@ -32,13 +32,13 @@ final class RequestsInHand {
     return isOpen(cell.received, ask) || isOpen(cell.current, ask);
   }
 
-  /// Whether an actor waits for the reply to a request that the given actor is handling or has in its
-  /// mailbox. Another thread may call this while the given actor is blocked.
-  static boolean hasRequestOf(ActorRuntime<?> cell, ActorRef<?> asker) {
+  /// Whether the actor is handling a matching request whose asker still waits, or has one in its
+  /// mailbox. Another thread may call this while the actor is blocked.
+  static boolean has(ActorRuntime<?> cell, Predicate<AskEnvelope> matches) {
     Predicate<@Nullable Envelope> isOpen =
         each ->
             each instanceof AskEnvelope asked
-                && asked.sender == asker
+                && matches.test(asked)
                 && asked.isOpen()
                 && asked.pending.isOpen();
     if (isOpen.test(cell.received) || isOpen.test(cell.current) || cell.inbox.has(isOpen)) {

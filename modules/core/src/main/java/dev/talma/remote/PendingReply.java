@@ -29,6 +29,12 @@ public interface PendingReply {
   /// {@return the `outcome` argument of [Gateway#request], if the ask came from another node}
   Optional<Outcome> origin();
 
+  /// Reports that the request is about to be sent to another node. The ask will not learn when an
+  /// actor takes that copy, even if the copy returns to this node.
+  ///
+  /// @param type the class of the [message][Parcel#message()] that is sent
+  default void requestCopied(Class<?> type) {}
+
   /// Gets the outcome of an ask from another node.
   interface Outcome {
     /// An actor has replied.

@@ -223,9 +223,6 @@ final class Handoffs implements Mover.Actors {
       if (activation.isAbandoned()) { // the new owner may have got later messages of the sender
         item.refuse(desk, activation.to().ref(), "the other nodes have removed this node");
       } else {
-        if (activation.step() != null) {
-          parcel.taken(); // the new owner gets a copy, so this parcel waits in no mailbox
-        }
         actors.carry(activation.to(), parcel);
       }
     }
