@@ -7,7 +7,8 @@ import javax.sql.DataSource;
 final class AgedData {
   /// Each name has a state with a key, an ended workflow, a far reminder, a request, a handled
   /// message and two events. No projection reads the events of the type `audit`. The type `removed`
-  /// has left old replies and expired states, and the messages to it fail.
+  /// has left old replies and expired states, and the messages to it fail. All workflows belong to
+  /// one tenant.
   @SuppressWarnings("InlineFormatString") // too long for its call
   private static final String SQL =
       """
@@ -39,6 +40,9 @@ final class AgedData {
         from names, generate_series(1, 4) as copy order by md5(name || copy);
       insert into talma_index select 'account', name, 'status', 'closed' from names;
       insert into talma_indexed select 'account', name, 'status', 1 from names;
+      insert into talma_index select 'flow', name, 'tenant', 'large' from names union all
+        select 'flow', name, 'tenant=large', '1970-01-01T00:00:00.000000Z' from names;
+      insert into talma_indexed select 'flow', name, 'tenant', 0, 0 from names;
       with head as (select value from talma_mark where kind = 'head' and type = 'account'),
         made as (insert into talma_batch (type, size, at, last)
           select 'account', 1, past, value + n from names, head union all

@@ -1,6 +1,7 @@
 package dev.talma.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.talma.ActorType;
 import dev.talma.durable.SqlCall;
@@ -32,6 +33,7 @@ class AgedStoreTest {
 
   private static final Set<String> WITHOUT_SQL =
       Set.of(
+          "DirectReads.readsJournalsTogether",
           "InboxStore.uncheckedCodec",
           "InboxStore.uncheckedTranslator",
           "Store.close",
@@ -45,46 +47,110 @@ class AgedStoreTest {
   /// This statement reads a sample of 10,000 rows, which is more than the small tables have.
   private static final String SAMPLE = "as ids where message <";
 
+  /// No index has the order of these reads, so the reference lists them as calls that read more. Their
+  /// cost may grow as fast as the actor, but no faster.
+  private static final List<String> LINEAR =
+      List.of("next reminders,", "backlog,", "actions of huge,");
+
   private int round;
 
   @Test
   void buffersOfEachStatementDoNotGrowWithTheTables() throws Exception {
     try (PostgresServer server = TestPostgres.start()) {
-      var source = new PGSimpleDataSource();
-      source.setUrl(server.url());
-      Sql.run(source, "alter system set shared_preload_libraries = pg_stat_statements");
-      Sql.run(source, "alter system set autovacuum = off");
-      server.restartAfterKill();
-      Sql.run(source, "create extension pg_stat_statements");
-
+      PGSimpleDataSource source = withStatistics(server);
       Map<String, Double> small = costs(source, SMALL);
-      assertEquals(
-          List.of(),
-          costs(source, LARGE).entrySet().stream()
-              .filter(it -> !it.getKey().contains(SAMPLE))
-              // an index gets one more level, and the rows of a result lie on more pages
-              .filter(it -> it.getValue() > 2 * small.getOrDefault(it.getKey(), 0.0) + 20)
-              .map(
-                  it ->
-                      "%n%.0f buffers, not %.0f, %s"
-                          .formatted(it.getValue(), small.get(it.getKey()), it.getKey()))
-              .sorted()
-              .toList());
+      Map<String, Double> large = costs(source, LARGE);
+      large.keySet().removeIf(it -> it.contains(SAMPLE));
+      assertGrowth(small, large);
+    }
+  }
+
+  @Test
+  void buffersOfAPageDoNotGrowWithItsActor() throws Exception {
+    try (PostgresServer server = TestPostgres.start()) {
+      PGSimpleDataSource source = withStatistics(server);
+      Map<String, Double> small = costsOfHugeActor(source, SMALL);
+      Map<String, Double> large = costsOfHugeActor(source, LARGE);
+      large.replaceAll(
+          (read, cost) -> LINEAR.stream().anyMatch(read::startsWith) ? cost * SMALL / LARGE : cost);
+      assertGrowth(small, large);
+    }
+  }
+
+  private static PGSimpleDataSource withStatistics(PostgresServer server) throws Exception {
+    var source = new PGSimpleDataSource();
+    source.setUrl(server.url());
+    Sql.run(source, "alter system set shared_preload_libraries = pg_stat_statements");
+    Sql.run(source, "alter system set autovacuum = off");
+    server.restartAfterKill();
+    Sql.run(source, "create extension pg_stat_statements");
+    return source;
+  }
+
+  private static void assertGrowth(Map<String, Double> small, Map<String, Double> large) {
+    assertEquals(
+        List.of(),
+        large.entrySet().stream()
+            // an index gets one more level, and the rows of a result lie on more pages
+            .filter(it -> it.getValue() > 2 * small.getOrDefault(it.getKey(), 0.0) + 20)
+            .map(
+                it ->
+                    "%n%.0f buffers, not %.0f, %s"
+                        .formatted(it.getValue(), small.get(it.getKey()), it.getKey()))
+            .sorted()
+            .toList());
+  }
+
+  private static Store inNewSchema(PGSimpleDataSource source, int size) throws SQLException {
+    Sql.run(source, "create schema s" + size);
+    source.setCurrentSchema("s" + size + ",public");
+    return Stores.postgres(source);
+  }
+
+  private void keepPlansOfEmptyTables(EachCall calls, PGSimpleDataSource source)
+      throws SQLException {
+    calls.run(++round, 1);
+    Sql.run(source, "vacuum analyze");
+    for (int i = 0; i < ROUNDS_UNTIL_PLANS_STAY; i++) {
+      calls.run(++round, 1);
+    }
+  }
+
+  /// {@return the buffers per call, by the read, the situation and the statement}
+  private Map<String, Double> costsOfHugeActor(PGSimpleDataSource source, int size)
+      throws SQLException {
+    Map<String, Double> costs = new HashMap<>();
+    try (Store store = inNewSchema(source, size)) {
+      keepPlansOfEmptyTables(new EachCall(store, source), source);
+      HugeActor.add(source, size);
+      Map<String, Runnable> reads = HugeActor.reads(store, size);
+      measureEach("with plans from empty tables", reads, source, costs);
+      Sql.run(source, "analyze");
+      measureEach("with statistics", reads, source, costs);
+    }
+    return costs;
+  }
+
+  /// Measures each read separately, so that cheap calls of a statement do not hide a costly one.
+  private static void measureEach(
+      String situation,
+      Map<String, Runnable> reads,
+      PGSimpleDataSource source,
+      Map<String, Double> costs)
+      throws SQLException {
+    for (var read : reads.entrySet()) {
+      Sql.run(source, "select pg_stat_statements_reset()");
+      read.getValue().run();
+      collect(read.getKey() + ", " + situation, source, costs);
     }
   }
 
   /// {@return the buffers per call, by the situation and the statement}
   private Map<String, Double> costs(PGSimpleDataSource source, int names) throws SQLException {
-    Sql.run(source, "create schema s" + names);
-    source.setCurrentSchema("s" + names + ",public");
     Map<String, Double> costs = new HashMap<>();
-    try (Store store = Stores.postgres(source)) {
+    try (Store store = inNewSchema(source, names)) {
       EachCall calls = new EachCall(store, source);
-      calls.run(++round, 1);
-      Sql.run(source, "vacuum analyze");
-      for (int i = 0; i < ROUNDS_UNTIL_PLANS_STAY; i++) {
-        calls.run(++round, 1);
-      }
+      keepPlansOfEmptyTables(calls, source);
       assertEquals(WITHOUT_SQL, calls.uncalled(), "each method of a store needs a call");
       var start = new SqlCall(SqlCall.Kind.START, ValueType.of(String.class), Object.class);
       ((SqlCatalog) store.inbox())
@@ -133,10 +199,11 @@ class AgedStoreTest {
 
   private static void collect(
       String situation, PGSimpleDataSource source, Map<String, Double> costs) throws SQLException {
-    String own =
-        " from pg_stat_statements as s where query like '%talma\\_%' and query not like '%pg\\_%'";
+    String own = " from pg_stat_statements as s where query like '%talma\\_%'";
     String buffers = "(shared_blks_hit + shared_blks_read)::float / calls";
-    for (String row : Sql.run(source, "select " + buffers + " || ' ' || query" + own)) {
+    List<String> rows = Sql.run(source, "select " + buffers + " || ' ' || query" + own);
+    assertFalse(rows.isEmpty(), () -> "no statement was measured: " + situation);
+    for (String row : rows) {
       String[] parts =
           row.replace(source.getCurrentSchema().split(",", 2)[0] + ".", "").split(" ", 2);
       String key = situation + ": " + shortened(parts[1]);

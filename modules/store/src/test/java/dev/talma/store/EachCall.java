@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
+import dev.talma.admin.InputIndexes;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.CrashMarks;
+import dev.talma.durable.EndedActors;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.EventStore;
@@ -30,8 +32,10 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.ValueType;
+import dev.talma.jdbc.DirectReads;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -86,6 +90,11 @@ final class EachCall implements References {
   private final InboxStore inbox;
   private final RowStore rows;
   private final StoreAdmin admin;
+  private final DirectReads direct;
+  private final InputIndexes inputs;
+  private final ActionLog log;
+  private final CrashMarks marks;
+  private final EndedActors ended;
 
   EachCall(Store real, DataSource source) {
     this.source = source;
@@ -95,10 +104,16 @@ final class EachCall implements References {
     this.inbox = noting(InboxStore.class, store.inbox());
     this.rows = noting(RowStore.class, store.rows().orElseThrow());
     this.admin = noting(StoreAdmin.class, store.admin().orElseThrow());
+    this.direct = noting(DirectReads.class, DirectReads.of(real).orElseThrow());
+    this.inputs = noting(InputIndexes.class, real.admin().flatMap(InputIndexes::of).orElseThrow());
+    this.log = noting(ActionLog.class, admin.actions().orElseThrow());
+    this.marks = noting(CrashMarks.class, store.crashMarks().orElseThrow());
+    this.ended = noting(EndedActors.class, store.ended().orElseThrow());
   }
 
   private <T> T noting(Class<T> api, T real) {
     Stream.of(api.getMethods())
+        .filter(it -> !Modifier.isStatic(it.getModifiers()))
         .map(Method::getName)
         .forEach(it -> uncalled.add(api.getSimpleName() + "." + it));
     return api.cast(
@@ -127,7 +142,9 @@ final class EachCall implements References {
     start();
     change(actors, flows);
     read(actors, flows);
+    readTogether(actors);
     index(actors.getFirst());
+    searchInputs(size);
     events(actors);
     rows(actors, named("account", -round, size));
     operate(actors.getFirst(), flows.getFirst());
@@ -160,7 +177,6 @@ final class EachCall implements References {
     assertEquals(actors, inbox.oldest(100).stream().map(StoredMessage::target).toList());
     assertEquals(
         actors.stream().map(ActorId::name).sorted().toList(), inbox.names("account", "", 100));
-    CrashMarks marks = store.crashMarks().orElseThrow();
     marks.write("account", Map.of("kept", 2L, "deleted", 1L));
     marks.write("account", Map.of("deleted", 0L));
     assertEquals(Map.of("kept", 2L), marks.read("account"));
@@ -258,6 +274,40 @@ final class EachCall implements References {
     var _ = store.parked("none");
     var _ = store.countParked();
     var _ = store.discard("none");
+  }
+
+  /// {@return workflows of [AgedData]}
+  private static List<ActorId> aged(int size) {
+    return IntStream.rangeClosed(1, size)
+        .mapToObj(i -> new ActorId("flow", "n%07d".formatted(i)))
+        .toList();
+  }
+
+  private void readTogether(List<ActorId> actors) {
+    List<ActorId> flows = aged(actors.size());
+    var _ = direct.loadWhole(actors, NOW, PAGE, Set.of("account"));
+    var _ = direct.beginnings(flows);
+    var _ =
+        direct.entries(
+            flows.stream().map(it -> new DirectReads.Page(it, 0, PAGE)).toList(), 10_000);
+  }
+
+  private void searchInputs(int size) {
+    var always = InputIndexes.Period.always();
+    for (String pair : List.of("tenant=large", "tenant=none")) {
+      for (Set<String> labels : List.of(Set.<String>of(), Set.of("DONE"), Set.of("STUCK"))) {
+        var selection = new InputIndexes.Selection("flow", List.of(pair), labels, "", always);
+        var _ = inputs.newest(selection, always, "", PAGE);
+        var _ = inputs.byName(selection, "", PAGE);
+      }
+    }
+    var running = new StoreAdmin.Search("flow", "RUNNING", "", "", "", Instant.MAX, "");
+    var _ = inputs.lastChanged(List.of(running), PAGE);
+    var _ = inputs.filled("flow");
+    var _ = inputs.contents(aged(size));
+    var _ = inputs.pairsOf(aged(size).getFirst());
+    var _ = inputs.forFilling().scan("flow", "tenant", "");
+    var _ = inputs.forFilling().indexed("flow", "");
   }
 
   private void index(ActorId actor) {
@@ -377,7 +427,7 @@ final class EachCall implements References {
             Collections.nCopies(
                 actors.size(), new Remarks(List.of(), List.of(), Map.of(), Optional.of(journal))),
             Collections.nCopies(actors.size(), Attachments.none().withEnded(OLD))));
-    boolean _ = store.ended().orElseThrow().deleteUntil("flow", OLD);
+    boolean _ = ended.deleteUntil("flow", OLD);
     assertEquals(Optional.empty(), store.read(actors.getFirst()));
   }
 
@@ -393,7 +443,6 @@ final class EachCall implements References {
     var _ =
         admin.newest(
             new StoreAdmin.Search("flow", "DONE", "n000001", "", "", Instant.MAX, ""), PAGE);
-    ActionLog log = admin.actions().orElseThrow();
     for (ActorId each : List.of(actor, new ActorId("flow", "n0000007"))) {
       var action =
           new ActionLog.Entry(

@@ -41,6 +41,9 @@ public final class JournalRows {
 
   /// The server leaves out each page above a size. It unpacks only the pages that are small enough
   /// in their stored form, so a huge journal costs the group no time.
+  ///
+  /// The type needs a plain comparison. With `$type`, PostgreSQL does not use the order of the index,
+  /// and sorts the whole rest of a journal for each page.
   private static final String SHORT_PAGES =
       PostgresSession.BY_KEY
           + """
@@ -49,7 +52,7 @@ public final class JournalRows {
             select p.*, sum(octet_length(p.tag) + octet_length(p.body::text)) over () as size
             from (select s.*, sum(pg_column_size(s.body)) over () as stored
               from (select number, tag, body, times, next from talma_entry
-                where type = $type and name = r.name and number > r.after
+                where type = r.type and name = r.name and number > r.after
                 order by number limit r.entries) as s) as p
             where p.stored <= r.bytes) as e
           where e.size <= r.bytes\

@@ -46,8 +46,10 @@ public record KeyedWorkflows(
   private static final String START =
       "(select $startText from talma_entry as e where e.type = c.type and e.name = c.name and e.number = 1)";
 
+  /// A plan that was kept while the tables were empty would read the entries of all workflows.
   private static final String CONTENTS =
-      """
+      PostgresSession.PLANNED
+          + """
       select e.name, e.tag, e.body, e.times, e.next, e.type,
         (select s.body from talma_state as s where s.type = e.type and s.name = e.name)
       from $rows as r join talma_entry as e on e.type = $type and e.name = r.name and e.number = 1""";
