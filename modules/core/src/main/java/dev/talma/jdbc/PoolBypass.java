@@ -93,6 +93,18 @@ public final class PoolBypass {
     }
   }
 
+  /// {@return whether the pool has lent all the connections that it may have, and a thread waits for
+  /// one; empty if the data source does not show that}
+  public Optional<Boolean> isPoolTooSmall() {
+    try {
+      Optional<Pool> pool = pool();
+      return pool.isEmpty() ? Optional.empty() : Optional.of(pool.get().isTooSmall());
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      LOG.debug("The pool does not show its counts", e);
+      return Optional.empty();
+    }
+  }
+
   private Optional<Connection> openIn(DataSource copy) throws Exception {
     boolean isKept = false;
     try {
@@ -180,12 +192,22 @@ public final class PoolBypass {
   private record Pool(Class<?> api, Object instance) {
     /// During an outage, the pool has no connection in use, and a bypass would fail as well.
     boolean isExhausted() throws ReflectiveOperationException {
+      return count("IdleConnections") == 0 && count("ActiveConnections") > 0;
+    }
+
+    boolean isTooSmall() throws ReflectiveOperationException {
+      return get("MaximumPoolSize") instanceof Integer size
+          && count("ActiveConnections") >= size
+          && count("ThreadsAwaitingConnection") > 0;
+    }
+
+    /// {@return 0 if the pool has not started}
+    private int count(String name) throws ReflectiveOperationException {
       Method getter = api.getMethod("getHikariPoolMXBean");
       Object counts = getter.invoke(instance);
-      Class<?> type = getter.getReturnType();
-      return counts != null
-          && (int) type.getMethod("getIdleConnections").invoke(counts) == 0
-          && (int) type.getMethod("getActiveConnections").invoke(counts) > 0;
+      return counts == null
+          ? 0
+          : (int) getter.getReturnType().getMethod("get" + name).invoke(counts);
     }
 
     /// {@return a pool of one connection, with the same settings, but without monitoring}

@@ -119,7 +119,11 @@ public final class Stores {
   ///
   /// The further connections serve searches and other reads. Lists such as `find` use at most half of
   /// the connections, and commits at most four. With 16 connections, eight searches run at a time. The
-  /// store opens a connection only when it needs one, and the data source may be a smaller pool.
+  /// store opens a connection only when it needs one.
+  ///
+  /// A pool needs these connections in addition to those of the application. Otherwise, the store can
+  /// take the whole pool, and the application's queries wait. The store warns once if it notices that.
+  /// The pool of PgBouncer needs the sum of the connections of all nodes.
   ///
   /// @param source gives the connections
   /// @param connections the greatest number of connections, from 4 to 256

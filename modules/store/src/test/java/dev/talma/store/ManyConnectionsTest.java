@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.metrics.IMetricsTracker;
 import dev.talma.durable.Store;
+import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import java.sql.Connection;
@@ -15,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +32,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("gate")
 @Tag("DU-49")
 class ManyConnectionsTest extends StoreFixture {
+  private static final String EXHAUSTED = "The connection pool is exhausted";
   private static final String BLOCKED_LISTS =
       "select count(*) from pg_locks where not granted and relation = 'talma_action'::regclass";
 
@@ -101,6 +106,51 @@ class ManyConnectionsTest extends StoreFixture {
       } finally {
         isOver.set(true);
       }
+    }
+  }
+
+  @Test
+  void storeWarnsIfItsListsHoldTheWholePool() throws SQLException {
+    pool.setMaximumPoolSize(10);
+    try (var log = new LoggedErrors(Level.WARN)) {
+      besideEightBlockedLists(() -> log.awaitLine("WARN " + EXHAUSTED));
+      assertEquals(1, log.all("Give the pool 16 connections").size());
+    }
+  }
+
+  @Test
+  void storeDoesNotWarnOfAPoolThatIsLargeEnough() throws SQLException {
+    var borrowed = new AtomicInteger();
+    pool.setMetricsTrackerFactory(
+        (_, _) ->
+            new IMetricsTracker() {
+              @Override
+              public void recordConnectionAcquiredNanos(long nanos) {
+                borrowed.incrementAndGet();
+              }
+            });
+    pool.setMaximumPoolSize(20);
+    try (var log = new LoggedErrors(Level.WARN)) {
+      besideEightBlockedLists(
+          () -> {
+            int before = borrowed.get();
+            Await.until("several exchanges of connections", () -> borrowed.get() > before + 4);
+          });
+      assertEquals(List.of(), log.all(EXHAUSTED));
+    }
+  }
+
+  private void besideEightBlockedLists(Runnable check) throws SQLException {
+    var _ = load(ANN);
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+        Connection lock = source.getConnection()) {
+      lock.setAutoCommit(false);
+      Sql.run(lock, "lock table talma_action");
+      for (int i = 0; i < 20; i++) {
+        threads.execute(this::list);
+      }
+      Await.untilPasses(() -> assertEquals(List.of("8"), Sql.run(source, BLOCKED_LISTS)));
+      check.run();
     }
   }
 

@@ -37,6 +37,7 @@ public final class Connections {
 
   private final Database database;
   private final DatabaseCalls calls;
+  private final PoolShortage shortage;
   private final AtomicBoolean isReserved = new AtomicBoolean();
 
   // The lock of this object guards the fields below.
@@ -74,6 +75,7 @@ public final class Connections {
     this.database = database;
     this.calls = calls;
     this.lists = new ListTurns(database.lanes());
+    this.shortage = new PoolShortage(database.lanes(), database::isPoolTooSmall);
   }
 
   /// Waits until a list may run. The caller has to call [#endList()].
@@ -258,14 +260,19 @@ public final class Connections {
   private void exchange() {
     while (true) {
       LockSupport.parkNanos(EXCHANGE / 4);
+      int held;
+      Long attempt;
       synchronized (this) {
         isExchanging = !isClosed && open.stream().anyMatch(each -> each.session.isBorrowed());
         if (!isExchanging) {
           return;
         }
         connectIfNeeded();
+        held = open.size();
+        attempt = connectsSince;
       }
       closeSpare();
+      shortage.check(held, attempt);
     }
   }
 

@@ -44,6 +44,11 @@ public interface Database extends AutoCloseable {
     return Optional.empty();
   }
 
+  /// See [dev.talma.jdbc.PoolBypass#isPoolTooSmall()].
+  default Optional<Boolean> isPoolTooSmall() {
+    return Optional.empty();
+  }
+
   /// {@return the name of the database for error messages}
   String name();
 

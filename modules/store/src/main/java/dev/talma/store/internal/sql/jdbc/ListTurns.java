@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Decides which lists of programs and operators may run, in the order of their arrival.
 ///
-/// Lists get at most half of the store's connections. The pool may be smaller than that number, so a
+/// Lists get at most half of the store's connections. A pool that is too small must not stop commits, so a
 /// third list runs only while the store holds two further connections for commits. With a setting of
 /// 16 and a pool of 6, four lists run at a time.
 ///

@@ -100,7 +100,7 @@ public final class Postgres implements Database {
   public Postgres(DataSource source, boolean isForTool, boolean poolerPrepares, int connections) {
     if (connections < MIN_CONNECTIONS || connections > MAX_CONNECTIONS) {
       throw new IllegalArgumentException(
-          "A store on PostgreSQL has %d to %d connections, and not %d. The data source may be a smaller pool"
+          "A store on PostgreSQL has %d to %d connections, and not %d"
               .formatted(MIN_CONNECTIONS, MAX_CONNECTIONS, connections));
     }
     this.connections = connections;
@@ -128,6 +128,11 @@ public final class Postgres implements Database {
     }
     closedInARow.set(0); // the data source is a pool, although this connection will be closed
     return Optional.of(session(connection.get()));
+  }
+
+  @Override
+  public Optional<Boolean> isPoolTooSmall() {
+    return source.isPoolTooSmall();
   }
 
   private Session session(Connection connection) throws SQLException {
