@@ -270,9 +270,14 @@ public final class Connections {
         connectIfNeeded();
         held = open.size();
         attempt = connectsSince;
+        calls.begin();
       }
-      closeSpare();
-      shortage.check(held, attempt);
+      try {
+        closeSpare();
+        shortage.check(held, attempt);
+      } finally {
+        calls.end();
+      }
     }
   }
 
@@ -297,12 +302,7 @@ public final class Connections {
   }
 
   private void closeSpare() {
-    calls.begin();
-    try {
-      takeSpare().forEach(Connections::close);
-    } finally {
-      calls.end();
-    }
+    takeSpare().forEach(Connections::close);
   }
 
   /// {@return the idle connections that the store no longer needs, the oldest first}
