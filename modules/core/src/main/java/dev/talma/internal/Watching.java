@@ -68,10 +68,11 @@ final class Watching {
     if (cell.resources().signalHandler == null) {
       throw new IllegalStateException(
           call
-              + " needs a function for signals, set by ctx.onSignal, and there is none in "
+              + " needs a function for signals, and there is none in "
               + cell
-              + "; set one first, or use "
-              + alternative);
+              + "; use "
+              + alternative
+              + ", or first set one with BehaviourContext.onSignal");
     }
   }
 }
