@@ -37,8 +37,11 @@ import org.slf4j.LoggerFactory;
 /// [#attempt()] and [#progress], and an undo may also call `ask` and `transaction`, each with a
 /// name of its own. Every thread may call [#name()], [#id()] and [#system()].
 ///
-/// A name of a step, wait, undo or change has 1 to 255 characters. Names may repeat. Programs do
-/// not implement this interface.
+/// A name of a step, wait, undo or change has 1 to 255 characters. Names may repeat. In a loop over
+/// items, put the item into the name, as in `"label " + item`. Otherwise a replay that visits the
+/// items in another order gives one item the result of another.
+///
+/// Programs do not implement this interface.
 public interface Workflow {
 
   /// {@return the name of this workflow} In a [fork][WorkflowHandle#fork], it stays the name of the
