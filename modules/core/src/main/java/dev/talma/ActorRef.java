@@ -96,7 +96,8 @@ public interface ActorRef<M> {
   /// The actor does not handle a repeated request: the caller gets the reply to the first request,
   /// or its [failure][Context#fail]. Only if the first request has ended without a reply and
   /// without an effect, as in a crash, the actor handles the repeated request. The actor remembers
-  /// the id for 30 days.
+  /// the id for the [request retention][SystemSettings#withRequestRetention], which is 30 days by
+  /// default.
   ///
   /// *Threading*: as for [#ask(Request)].
   ///

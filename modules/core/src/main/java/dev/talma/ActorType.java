@@ -29,8 +29,6 @@ import java.util.stream.Stream;
 /// static final ActorType<Device> DEVICE =
 ///     ActorType.of("device", Device.class, name -> device(name));
 ///
-///
-///
 /// ActorRef<Device> door = system.actor(DEVICE, "00:1A:2B:3C:4D:5E");
 /// }
 ///
@@ -119,10 +117,11 @@ public final class ActorType<M> {
     return options.idleTimeout;
   }
 
-  /// {@return a copy of this type whose actors take a state with them when they move to another
-  /// node} The actors [save][Context#save(Object)] their state; [Actor#stateful] and a GenServer
-  /// save it automatically. A state of another class is dropped at the move, with a warning in the
-  /// log, and the actor begins without a saved state.
+  /// {@return a copy of this type whose actors have a state that is stored or moved} With
+  /// [#durable()], Talma stores the state. In a cluster, an actor takes the state along when it
+  /// moves to another node. The actors [save][Context#save(Object)] their state; [Actor#stateful]
+  /// and a GenServer save it automatically. A state of another class is dropped at the move, with a
+  /// warning in the log, and the actor begins without a saved state.
   ///
   /// @param value the class of the state: a record, an enum, or a value such as Integer
   public ActorType<M> withState(Class<?> value) {

@@ -17,13 +17,9 @@ import java.util.function.Function;
 /// class DeviceController {
 ///   private final ActorRefs<Device> devices;
 ///
-///
-///
 ///   DeviceController(ActorRefs<Device> devices) {
 ///     this.devices = devices;
 ///   }
-///
-///
 ///
 ///   @GetMapping("/devices/{name}")
 ///   CompletableFuture<Integer> temperature(@PathVariable String name) {

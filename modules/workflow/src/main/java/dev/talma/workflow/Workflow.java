@@ -127,13 +127,22 @@ public interface Workflow {
     return step(name, ValueType.of(type), retry, code);
   }
 
-  /// As [#step(String, Class, Retry, Step)], with the [standard attempts][Retry#standard()].
+  /// Runs a step, and stores its result. A replay returns that result, and does not run the code.
+  /// The earlier steps are stored before the code begins. The code can run again until its result
+  /// is stored. So it gets an idempotency key, which is the same in each attempt: pass that key to
+  /// external services.
   ///
-  /// @param name names the step in the journal
+  /// If the code throws, Talma retries it with the [standard attempts][Retry#standard()]. If Talma
+  /// interrupts the code, as at a timeout, it ignores whatever the code returns or throws.
+  ///
+  /// @param name names the step in the journal. In a loop over items, put the item into the name
   /// @param type the class of the result
   /// @param code the code
   /// @param <T> the type of the result
-  /// @return the result
+  /// @return the result, as it is read from the journal
+  /// @throws StepFailedException if the code has thrown a [WorkflowFailedException], or the last
+  ///   attempt has failed. In a [strict][WorkflowType#strict()] workflow, a failed last attempt
+  ///   leaves the workflow stuck instead
   default <T> T step(String name, Class<T> type, Step<T> code) {
     return step(name, type, Retry.standard(), code);
   }
@@ -203,10 +212,18 @@ public interface Workflow {
   /// @param options the attempts and the undo
   void run(String name, Action code, StepOptions<? super Done> options);
 
-  /// As [#run(String, Retry, Action)], with the [standard attempts][Retry#standard()].
+  /// Runs a step without a result. A replay skips a step that has succeeded. The earlier steps are
+  /// stored before the code begins. The code can run again until its success is stored. So it gets
+  /// an idempotency key, which is the same in each attempt: pass that key to external services.
   ///
-  /// @param name names the step in the journal
+  /// If the code throws, Talma retries it with the [standard attempts][Retry#standard()]. If Talma
+  /// interrupts the code, as at a timeout, it ignores whatever the code returns or throws.
+  ///
+  /// @param name names the step in the journal. In a loop over items, put the item into the name
   /// @param code the code
+  /// @throws StepFailedException if the code has thrown a [WorkflowFailedException], or the last
+  ///   attempt has failed. In a [strict][WorkflowType#strict()] workflow, a failed last attempt
+  ///   leaves the workflow stuck instead
   default void run(String name, Action code) {
     run(name, Retry.standard(), code);
   }

@@ -20,8 +20,6 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 ///   @Autowired TestSystem system;
 ///   @MockitoBean Alerts alerts;
 ///
-///
-///
 ///   @Test
 ///   void silentDeviceCausesAlert() {
 ///     devices.get("door").send(new Device.Report(21));
