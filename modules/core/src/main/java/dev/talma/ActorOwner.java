@@ -12,7 +12,7 @@ public interface ActorOwner {
 
   /// Starts an actor.
   ///
-  /// @param name unique among the living actors of this owner; any text of 1 to 255 characters
+  /// @param name unique among the living actors of this owner; any string of 1 to 255 characters
   /// @param actor the actor's code
   /// @param <M> the type of the actor's messages
   /// @return the reference

@@ -197,7 +197,7 @@ public interface ActorRef<M> {
   /// during this call.
   CompletableFuture<ExitReason> onExit();
 
-  /// {@return the actor's own name, such as `cart-7`} The name of a named actor is the text that
+  /// {@return the actor's own name, such as `cart-7`} The name of a named actor is the string that
   /// was given to [ActorSystem#actor(ActorType, String)].
   String name();
 

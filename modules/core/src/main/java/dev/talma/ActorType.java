@@ -263,7 +263,7 @@ public final class ActorType<M> {
     return options.startCheck;
   }
 
-  /// {@return a copy of this type with code that can refuse the start of a system} The code runs
+  /// {@return a copy of this type with code that can prevent the start of a system} The code runs
   /// before the first actor, if the settings name the type. This method is for libraries.
   ///
   /// @param check throws an exception if these actors can never work

@@ -24,7 +24,7 @@ public sealed interface ExitReason {
   ///
   /// @param cause the exception
   record Crashed(Throwable cause) implements ExitReason {
-    /// Refuses a missing cause.
+    /// Rejects a missing cause.
     public Crashed {
       Objects.requireNonNull(cause, "cause");
     }

@@ -4,11 +4,11 @@ package dev.talma;
 /// monitors and asks, are always accepted.
 public enum Overflow {
   /// The sender waits for room. The wait blocks only the thread of the sender. An actor that sends
-  /// to itself would wait for ever, so it gets a [MailboxFullException] instead. If the waiting
+  /// to itself would wait forever, so it gets a [MailboxFullException] instead. If the waiting
   /// thread is interrupted, the sender gets a [SendInterruptedException], and the message was not
   /// sent.
   ///
-  /// A selective receive can block the actor and its senders for ever: if skipped messages fill the
+  /// A selective receive can block the actor and its senders forever: if skipped messages fill the
   /// mailbox, the expected message cannot arrive. The runtime logs a warning if a selective receive
   /// waits while skipped messages fill the mailbox.
   BLOCK,

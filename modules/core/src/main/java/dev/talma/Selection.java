@@ -20,7 +20,7 @@ public sealed interface Selection<T> {
   /// @param value what the receive returns
   /// @param <T> the type of the value
   record Take<T>(T value) implements Selection<T> {
-    /// Refuses null.
+    /// Rejects null.
     public Take {
       Objects.requireNonNull(value, "the value to take");
     }

@@ -15,7 +15,7 @@ public sealed interface TaskResult<R> {
   /// @param value the value
   /// @param <R> the type of the value
   record Success<R>(R value) implements TaskResult<R> {
-    /// Refuses null.
+    /// Rejects null.
     public Success {
       Objects.requireNonNull(value, "value");
     }

@@ -16,7 +16,7 @@ public record Address(String host, int port) {
   private static final Pattern NO_HOST =
       Pattern.compile("[,;/\"'\\s]", Pattern.UNICODE_CHARACTER_CLASS);
 
-  /// Removes spaces around the host. Refuses a blank host and an impossible port.
+  /// Removes spaces around the host. Rejects a blank host and an impossible port.
   public Address {
     if (Objects.requireNonNull(host, "host").isBlank()) {
       throw new IllegalArgumentException("The host of an address is blank");
@@ -27,11 +27,11 @@ public record Address(String host, int port) {
     }
   }
 
-  /// {@return the address that a text contains}
+  /// {@return the address that a string contains}
   ///
-  /// @param text `host:port`; an IPv6 address stands in brackets, as in `[::1]:8001`. Spaces around
+  /// @param text `host:port`; an IPv6 address is in brackets, as in `[::1]:8001`. Spaces around
   ///   the address are ignored
-  /// @throws IllegalArgumentException if the text is no address
+  /// @throws IllegalArgumentException if the string is not an address
   public static Address parse(String text) {
     int colon = text.lastIndexOf(':');
     String host = colon < 0 ? "" : text.substring(0, colon).strip();
@@ -52,7 +52,7 @@ public record Address(String host, int port) {
     }
   }
 
-  /// {@return the addresses that a text contains, in their order, and each only once}
+  /// {@return the addresses that a string contains, in their order, and each only once}
   ///
   /// @param text addresses as for [#parse(String)], separated by commas or white space; empty
   ///   entries are ignored

@@ -25,7 +25,7 @@ public final class Certificates {
   /// @param hosts the host names and IP addresses to which other nodes connect; an empty list means
   ///   localhost, `127.0.0.1` and `::1`
   public record Node(String name, List<String> hosts) {
-    /// Refuses a name that cannot be a file name, and an entry of `hosts` that is neither a host
+    /// Rejects a name that cannot be a file name, and an entry of `hosts` that is neither a host
     /// name nor an IP address.
     public Node {
       if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}") || name.startsWith("authority")) {
@@ -48,7 +48,7 @@ public final class Certificates {
       }
     }
 
-    /// {@return the node that a text describes}
+    /// {@return the node that a string describes}
     ///
     /// @param text `name`, or `name=host,host`
     public static Node parse(String text) {

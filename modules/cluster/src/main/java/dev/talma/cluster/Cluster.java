@@ -57,9 +57,9 @@ import javax.sql.DataSource;
 /// failover][ClusterSettings#withFastFailover(boolean)], durable actors start sooner.
 ///
 /// *Engines*: with [ClusterSettings#withPostgres], a database keeps the list of members. Each node
-/// that reaches the database goes on, so two nodes are enough. With
+/// that reaches the database continues, so two nodes are enough. With
 /// [seeds][ClusterSettings#withSeeds] alone, some members, the *voters*, keep the list. Only nodes
-/// that reach a majority of the voters go on, so use at least three nodes.
+/// that reach a majority of the voters continue, so use at least three nodes.
 ///
 /// *Threading*: every method may be called from every thread.
 public interface Cluster extends ActorSystem {
@@ -107,7 +107,7 @@ public interface Cluster extends ActorSystem {
   /// started again.
   ///
   /// @param type a type from [ClusterSettings#withTypes(ActorType[])]
-  /// @param name the name of the actor: any text of 1 to 255 characters
+  /// @param name the name of the actor: any string of 1 to 255 characters
   /// @param <M> the type of the messages
   /// @throws IllegalArgumentException if the node does not know the type, or the name is empty or
   ///   too long
@@ -131,7 +131,7 @@ public interface Cluster extends ActorSystem {
 
   /// {@return whether this node can send messages to named actors} A node is ready when it has
   /// joined the cluster, and there are [enough members][ClusterSettings#minMembers()]. Until a node
-  /// is ready, messages to named actors wait or are refused. The result stays true while other
+  /// is ready, messages to named actors wait or are rejected. The result stays true while other
   /// nodes join and leave. The result becomes false when this node leaves, or when this node has
   /// lost its [lease][Timing#lease()], or is on the losing side of a network partition. So this
   /// method is suitable for a readiness probe.
@@ -142,8 +142,8 @@ public interface Cluster extends ActorSystem {
   /// @param timeout how long to wait at most
   /// @return whether this node is ready
   /// @throws InterruptedException if the waiting thread is interrupted
-  /// @throws dev.talma.SystemClosedException if this node is closed, or was refused because another
-  ///   living node has the same name
+  /// @throws dev.talma.SystemClosedException if this node is closed, or was rejected because
+  ///   another living node has the same name
   boolean awaitReady(Duration timeout) throws InterruptedException;
 
   /// Waits until the cluster has at least the given number of members, and this node can reach
@@ -167,8 +167,8 @@ public interface Cluster extends ActorSystem {
   /// [Member#state()]. If the node changes the value of a key several times quickly, members may
   /// see only the last of these values. The value disappears when the node ends.
   ///
-  /// @param key any text
-  /// @param value any text
+  /// @param key any string
+  /// @param value any string
   /// @throws IllegalArgumentException if all values of this node together would exceed 4 KiB
   void publish(String key, String value);
 
@@ -244,9 +244,9 @@ public interface Cluster extends ActorSystem {
   /// The members decide together which node gets a lease. This takes a few messages between nodes.
   /// So use leases for tasks that run a few times per second, not for each request.
   ///
-  /// @param name the name of the lease: any text of 1 to 255 characters
+  /// @param name the name of the lease: any string of 1 to 255 characters
   /// @param timeout how long to wait at most
-  /// @return the lease; empty if this node has not got it in time
+  /// @return the lease; empty if this node has not acquired it in time
   /// @throws IllegalArgumentException if the name is empty or too long
   /// @throws InterruptedException if the waiting thread is interrupted
   /// @throws dev.talma.SystemClosedException if this node is closed
@@ -268,15 +268,16 @@ public interface Cluster extends ActorSystem {
   /// keeps the lease until the task has ended, at most for the [leave
   /// timeout][ClusterSettings#leaveTimeout()].
   ///
-  /// Let the task return only at the end of its work for good: when it returns, this node gives the
-  /// lease back, and does not become the leader again. Then the task runs on the next node. If the
-  /// task throws an exception, this node logs the exception, and another node can become the
-  /// leader. This node becomes a candidate again after a [back-off][dev.talma.Backoff#standard()].
+  /// Let the task return only when its work is permanently finished: when it returns, this node
+  /// gives the lease back, and does not become the leader again. Then the task runs on the next
+  /// node. If the task throws an exception, this node logs the exception, and another node can
+  /// become the leader. This node becomes a candidate again after a
+  /// [back-off][dev.talma.Backoff#standard()].
   ///
   /// This method is not for actors. If an actor has to run on only one node at a time, use a [named
   /// actor][#actor(ActorType, String)]: see [ActorType#withAlwaysRunning(String...)].
   ///
-  /// @param name the name of the lease: any text of 1 to 255 characters
+  /// @param name the name of the lease: any string of 1 to 255 characters
   /// @param task gets the lease, and runs on a virtual thread of its own
   /// @return the candidature of this node; cancelling it also interrupts the task
   /// @throws IllegalArgumentException if the name is empty or too long

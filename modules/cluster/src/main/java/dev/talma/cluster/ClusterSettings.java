@@ -38,7 +38,7 @@ public final class ClusterSettings {
     return values.node;
   }
 
-  /// {@return the name of the cluster; `talma` by default} Nodes of another cluster are refused.
+  /// {@return the name of the cluster; `talma` by default} Nodes of another cluster are rejected.
   public String clusterName() {
     return values.clusterName;
   }
@@ -150,7 +150,7 @@ public final class ClusterSettings {
   /// environment a name of its own: clusters with seeds that have the same name merge when they
   /// meet. To rename a running cluster, stop all its nodes first.
   ///
-  /// @param value any text
+  /// @param value any string
   public ClusterSettings withClusterName(String value) {
     return with(copy -> copy.clusterName = value);
   }
@@ -175,8 +175,8 @@ public final class ClusterSettings {
   /// that are seeds themselves. If there is no cluster yet, a majority of the seeds creates it. A
   /// node without seeds creates a cluster alone.
   ///
-  /// @param value the seeds, each as `host:port`. A text may contain several seeds, as for
-  ///   [Address#parseAll(String)]. Spaces, empty texts and repeated seeds are ignored
+  /// @param value the seeds, each as `host:port`. A string may contain several seeds, as for
+  ///   [Address#parseAll(String)]. Spaces, empty strings and repeated seeds are ignored
   /// @throws IllegalArgumentException if a seed is no address
   public ClusterSettings withSeeds(String... value) {
     List<String> seeds =
@@ -186,9 +186,9 @@ public final class ClusterSettings {
 
   /// {@return these settings with a database that keeps the view, the leases and the locks} This is
   /// the best choice for production. The nodes find each other through the database, so they need
-  /// neither seeds nor stable names, and any one node can go on alone. Seeds are ignored. While the
-  /// database is down for longer than a [lease][Timing#lease()], all named actors pause, and keep
-  /// their states.
+  /// neither seeds nor stable names, and any one node can continue alone. Seeds are ignored. While
+  /// the database is down for longer than a [lease][Timing#lease()], all named actors pause, and
+  /// keep their states.
   ///
   /// All nodes with the same [#clusterName()] and the same tables form one cluster. The node
   /// creates the tables if they are missing; see [Cluster#postgresSql()]. It keeps one connection,
@@ -206,7 +206,7 @@ public final class ClusterSettings {
   /// that seems to be dead start on other nodes at once. Without it, they wait for the end of the
   /// lease, as actors in memory and locks always do.
   ///
-  /// If the node is alive after all, the store refuses its changes. But its actors may run on for a
+  /// If the node is alive after all, the store rejects its changes. But its actors may run on for a
   /// moment, and messages that are not stored may arrive out of order.
   ///
   /// @param value the same on all nodes
@@ -300,7 +300,7 @@ public final class ClusterSettings {
 
   /// {@return these settings with other settings of the actor system}
   ///
-  /// @param change changes the present settings of the actor system
+  /// @param change changes the current settings of the actor system
   public ClusterSettings withSystem(UnaryOperator<SystemSettings> change) {
     SystemSettings changed = change.apply(system());
     return with(copy -> copy.system = changed);

@@ -122,7 +122,8 @@ public final class DevelopmentCluster implements AutoCloseable {
   /// Ends a node as `kill -9` ends a process. From the beginning of this call, the crashing node
   /// sends nothing. The actors of the crashing node are killed, and their clean-up code does not
   /// run. The other nodes notice the lost connection; this method does not wait for that. Unlike
-  /// after `kill -9`, `finally` blocks of interrupted code still run, because the JVM goes on.
+  /// after `kill -9`, `finally` blocks of interrupted code still run, because the JVM keeps
+  /// running.
   ///
   /// @param node one of [#nodes()]
   public void crash(Cluster node) {

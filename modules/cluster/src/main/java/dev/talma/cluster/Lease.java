@@ -7,7 +7,7 @@ package dev.talma.cluster;
 /// cannot reach a node any more, that node loses its leases before another node can get them. But a
 /// thread can pause between a check of [#isHeld()] and the next statement. So if the lease protects
 /// a database or another system outside of the cluster, send the [token][#token()] with each write.
-/// That system must remember the highest token, and refuse each write with a lower token.
+/// That system must remember the highest token, and reject each write with a lower token.
 ///
 /// *Threading*: every method may be called from every thread.
 public interface Lease extends AutoCloseable {

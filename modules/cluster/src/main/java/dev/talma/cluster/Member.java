@@ -31,7 +31,7 @@ public record Member(
     LEAVING
   }
 
-  /// Refuses null, and copies the collections.
+  /// Rejects null, and copies the collections.
   public Member {
     Objects.requireNonNull(id, "id");
     Objects.requireNonNull(address, "address");

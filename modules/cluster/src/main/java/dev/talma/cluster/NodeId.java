@@ -10,7 +10,7 @@ import java.util.Objects;
 /// @param incarnation a random text that the node makes up at each start
 public record NodeId(String name, String incarnation) {
 
-  /// Refuses null.
+  /// Rejects null.
   public NodeId {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(incarnation, "incarnation");

@@ -13,8 +13,8 @@ import java.util.Objects;
 /// to which other nodes connect.
 ///
 /// *Renewal*: when the files have changed, the node reads them again before its next connection. If
-/// the new files are not valid, the node logs that and goes on with the old files. Open connections
-/// stay open even if their certificates expire.
+/// the new files are not valid, the node logs that and continues with the old files. Open
+/// connections stay open even if their certificates expire.
 ///
 /// For development and tests, [Certificates] makes the files for TLS.
 public final class Tls {

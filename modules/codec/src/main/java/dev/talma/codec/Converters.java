@@ -28,7 +28,7 @@ public final class Converters {
   /// @param type the class to convert. For a generic class, the converter applies to all type
   ///   arguments
   /// @param substitute the class that is sent and stored: for example `String`, or a record
-  /// @param write returns the substitute of a value. If it throws, the value is refused
+  /// @param write returns the substitute of a value. If it throws, the value is rejected
   /// @param read returns the value of a substitute. If it throws, the data are unreadable
   /// @param <T> the class to convert
   /// @param <S> the class of the substitutes

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// Records may change after they were stored. If a record gets a new field, the field needs a
 /// default value, or the record needs a constructor without that field. Removed fields are ignored.
 /// If a class or a component is renamed, give it the old name with [KnownAs]. A store calls
-/// [#withHistory(List)], so that ambiguous changes are refused and newer fields are kept.
+/// [#withHistory(List)], so that ambiguous changes are rejected and newer fields are kept.
 ///
 /// *Threading*: every thread may call every method.
 public final class JsonTranslator implements Translator {
@@ -40,9 +40,9 @@ public final class JsonTranslator implements Translator {
   private final @Nullable SchemaHistory history;
   private final boolean refusesMerges;
 
-  /// Why the present classes must not run on the data of a store.
+  /// Why the current classes must not run on the data of a store.
   ///
-  /// @param schema the index of the stored schema that causes the refusal
+  /// @param schema the index of the stored schema that causes the rejection
   /// @param reason names the class and the field, and says what to do
   public record Refusal(int schema, String reason) {}
 
@@ -116,7 +116,7 @@ public final class JsonTranslator implements Translator {
     return json.schema();
   }
 
-  /// {@return a sentence that names a class or field of `storedSchema` that the present classes
+  /// {@return a sentence that names a class or field of `storedSchema` that the current classes
   /// cannot read; empty if they can read all data of this schema}
   ///
   /// A removed class is a mismatch if a stored state can contain it. A removed message class is no
@@ -136,7 +136,7 @@ public final class JsonTranslator implements Translator {
   }
 
   /// {@return a translator that knows the schemas of a store} Its [#refusal()] says whether the
-  /// present classes may run. Its [#loadState(String)] keeps the fields of newer classes.
+  /// current classes may run. Its [#loadState(String)] keeps the fields of newer classes.
   ///
   /// @param storedSchemas the results of [#schema()] that the store has accepted, oldest first
   /// @throws UnreadableStateException if one of them is not a schema
@@ -154,10 +154,10 @@ public final class JsonTranslator implements Translator {
     return new JsonTranslator(type, json, history, true);
   }
 
-  /// {@return why the present classes must not run on data with the schemas of
-  /// [#withHistory(List)]; empty if they may run} The classes are refused if they cannot read older
-  /// data, or if a new change is ambiguous. Classes whose schema the store has accepted are not
-  /// refused because of later schemas, so a rollback starts.
+  /// {@return why the current classes must not run on data with the schemas of
+  /// [#withHistory(List)]; empty if they may run} The classes are rejected if they cannot read
+  /// older data, or if a new change is ambiguous. Classes whose schema the store has accepted are
+  /// not rejected because of later schemas, so a rollback starts.
   public Optional<Refusal> refusal() {
     return Optional.ofNullable(history)
         .flatMap(SchemaHistory::problem)

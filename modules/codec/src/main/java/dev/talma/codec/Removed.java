@@ -14,12 +14,12 @@ import java.lang.annotation.Target;
 /// record Contact(String name, List<String> phones) {}
 /// }
 ///
-/// If a record loses one field and gains another, the field may have been renamed. Talma refuses
+/// If a record loses one field and gains another, the field may have been renamed. Talma rejects
 /// such a change until this annotation or [KnownAs] says what is meant.
 ///
 /// Before a sealed interface or an enum within the messages of a durable type, this annotation names
 /// the classes or constants that were removed on purpose, so that [SchemaFile] accepts the change.
-/// It may also stand before the protocol of the type. It never excuses a removal within a state.
+/// It may also annotate the protocol of the type. It never excuses a removal within a state.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -11,28 +11,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A check for the tests of a program. It finds a change of classes that a store or an older node
-/// would refuse, before the deploy does.
+/// would reject, before the deploy does.
 ///
 /// {@snippet :
 /// SchemaFile.check(Path.of("src/test/talma-schemas.json"), ACCOUNT);
 /// }
 ///
-/// The file has all versions of the classes of each actor type. If the present classes are new and
+/// The file has all versions of the classes of each actor type. If the current classes are new and
 /// pass the check, the check adds them to the file. Commit the file with the classes.
 ///
 /// *Threading*: only one test at a time may check a file.
 public final class SchemaFile {
   private SchemaFile() {}
 
-  /// Checks the actor types of a program that runs as a cluster, with rolling deploys. The present
+  /// Checks the actor types of a program that runs as a cluster, with rolling deploys. The current
   /// classes must pass [#checkStore(Path, ActorType...)]. Also, they and each version in the file
   /// must understand each other's messages, replies and states. New classes and enum constants in
   /// messages pass, and so do removed ones if the type is not durable.
   ///
   /// @param file the file; it is created if it does not exist
   /// @param types the actor types. Other types in the file stay as they are
-  /// @throws AssertionError if a change would be refused. The message names each such type with its
-  ///   field, and says what to do. The file stays unchanged
+  /// @throws AssertionError if a change would be rejected. The message names each such type with
+  ///   its field, and says what to do. The file stays unchanged
   /// @throws IllegalArgumentException if a class can be neither sent nor stored
   /// @throws UncheckedIOException if the file cannot be read or written
   public static void check(Path file, ActorType<?>... types) {
@@ -40,7 +40,7 @@ public final class SchemaFile {
   }
 
   /// Checks the actor types of a program of which only one version runs at a time. For each durable
-  /// type, a store with data of all versions in the file must accept the present classes. A stored
+  /// type, a store with data of all versions in the file must accept the current classes. A stored
   /// reminder or message can outlive its class. So the check also fails if the messages have lost a
   /// class or an enum constant since the latest version, unless [Removed] names it.
   ///

@@ -27,7 +27,7 @@ public interface ActionLog {
     REFUSED
   }
 
-  /// One action. A text is empty if there is nothing to say, or if it is erased.
+  /// One action. A string is empty if there is nothing to say, or if it is erased.
   ///
   /// @param id sorts the entries with the same time
   /// @param actor the changed actor, or the receiver of parked work; see [ActionLog#erased]

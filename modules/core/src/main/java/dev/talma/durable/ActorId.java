@@ -3,7 +3,7 @@ package dev.talma.durable;
 /// The identity of a durable actor.
 ///
 /// @param type the name of the actor's [dev.talma.ActorType]
-/// @param name the name of the actor; any text of 1 to 255 characters
+/// @param name the name of the actor; any string of 1 to 255 characters
 public record ActorId(String type, String name) implements Comparable<ActorId> {
 
   /// Orders by type, then by name.

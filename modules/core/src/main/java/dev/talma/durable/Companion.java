@@ -32,7 +32,7 @@ public interface Companion {
   CompletableFuture<?> drain(Duration timeout);
 
   /// {@return how long an actor stays after it has [marked its end][Journal#markEnded]} The default
-  /// is empty: for ever.
+  /// is empty: forever.
   default Optional<Duration> retention() {
     return Optional.empty();
   }
@@ -48,7 +48,7 @@ public interface Companion {
     return false;
   }
 
-  /// Checks that the present code can go on with a stored actor. Has no effect, and runs in the
+  /// Checks that the current code can resume a stored actor. Has no effect, and runs in the
   /// calling thread. By default, it does nothing.
   ///
   /// @param name the name of the actor

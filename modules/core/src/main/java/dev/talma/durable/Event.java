@@ -14,7 +14,7 @@ import java.util.function.Function;
 public record Event<E>(String name, long number, Instant time, E value) {
   /// {@return this event with another value}
   ///
-  /// @param convert makes the new value from the present one
+  /// @param convert makes the new value from the current one
   /// @param <T> the type of the new value
   public <T> Event<T> map(Function<? super E, ? extends T> convert) {
     return new Event<>(name, number, time, convert.apply(value));

@@ -26,9 +26,9 @@ public interface InboxStore {
   /// @param limit the greatest number of actors. Only [served][Store#serves] types count
   List<Waiting> waiting(int limit);
 
-  /// {@return the oldest messages of the served types, by their ids, each with an empty text} Unlike
-  /// [#waiting], this method reads no more than it returns. The default uses that method: it has one
-  /// message for each actor, and the present time.
+  /// {@return the oldest messages of the served types, by their ids, each with an empty string}
+  /// Unlike [#waiting], this method reads no more than it returns. The default uses that method: it
+  /// has one message for each actor, and the current time.
   ///
   /// @param limit the greatest number of messages
   default List<StoredMessage> oldest(int limit) {
@@ -41,7 +41,7 @@ public interface InboxStore {
   /// {@return a page of the names of a type that have messages, sorted} The default uses [#waiting].
   ///
   /// @param type the name of the type
-  /// @param after the page begins after this name; the empty text for the first page
+  /// @param after the page begins after this name; the empty string for the first page
   /// @param limit the greatest number of names
   default List<String> names(String type, String after, int limit) {
     return waiting(100_000).stream()

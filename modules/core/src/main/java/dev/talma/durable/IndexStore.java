@@ -8,7 +8,7 @@ import java.util.Set;
 
 /// The part of a [Store] of format 4 that lists actors, and keeps their [indexes][Index].
 ///
-/// The keys of an actor in an index are *current* if its present owner has written them, or if they
+/// The keys of an actor in an index are *current* if its latest owner has written them, or if they
 /// were [repaired][#repair] and the actor's row has not changed since. So a store recognizes the
 /// changes of a process that does not know the index.
 ///
@@ -19,7 +19,7 @@ public interface IndexStore {
   /// @param type the name of the actors' type
   /// @param after the page begins after this name
   /// @param limit the greatest number of names
-  /// @param now the present time, for the expiry of states
+  /// @param now the current time, for the expiry of states
   List<String> names(String type, String after, int limit, Instant now);
 
   /// {@return as [#names], only the actors with a key}
@@ -29,7 +29,7 @@ public interface IndexStore {
   /// @param key the key
   /// @param after the page begins after this name
   /// @param limit the greatest number of names
-  /// @param now the present time, for the expiry of states
+  /// @param now the current time, for the expiry of states
   List<String> find(String type, String index, String key, String after, int limit, Instant now);
 
   /// {@return the states whose keys are not current, among the next actors of a type}
@@ -71,7 +71,7 @@ public interface IndexStore {
     return true;
   }
 
-  /// Remembers that all states of a type have got their keys once.
+  /// Remembers that all states of a type have received their keys once.
   ///
   /// @param type the name of the actors' type
   /// @param index the name of the index

@@ -34,7 +34,7 @@ public record Intervention(Action action, String type, String name, String by) {
     ABANDON
   }
 
-  /// Refuses null.
+  /// Rejects null.
   public Intervention {
     Objects.requireNonNull(action, "action");
     Objects.requireNonNull(type, "type");
@@ -99,7 +99,7 @@ public record Intervention(Action action, String type, String name, String by) {
     return Operation.Verb.RESTART.of(workflow.type(), by, workflow.name());
   }
 
-  /// {@return a change that lets a new workflow go on from a step of another one}
+  /// {@return a change that lets a new workflow continue from a step of another one}
   ///
   /// @param workflow the workflow
   /// @param name the name of the new workflow
@@ -161,8 +161,8 @@ public record Intervention(Action action, String type, String name, String by) {
   /// {@return this restart or fork, with what the operator knows of the workflow's steps} A name
   /// means all steps with this name, and an idempotency key means one step.
   ///
-  /// @param undone the steps whose effects were taken back; they get new keys
-  /// @param standing the steps whose effects stand; they keep their keys
+  /// @param undone the steps whose side effects were reversed; they get new keys
+  /// @param standing the steps whose side effects remain; they keep their keys
   /// @throws IllegalStateException if this is no restart and no fork
   public Intervention withSteps(Set<String> undone, Set<String> standing) {
     return Rerun.of(this).withSteps(undone, standing).toIntervention(type, by);
@@ -193,7 +193,8 @@ public record Intervention(Action action, String type, String name, String by) {
   /// Records the change, makes it, and waits until it is stored.
   ///
   /// @param system a system that knows the type
-  /// @return false if there is no such parked work, no such open workflow, or the workflow refuses
+  /// @return false if there is no such parked work, no such open workflow, or the workflow rejects
+  ///   the change
   /// @throws IllegalStateException if the system has no store, or does not know the type
   /// @throws IllegalArgumentException if the action is for workflows, and the type is no workflow
   /// @throws StoreException if the store cannot be reached
@@ -202,7 +203,7 @@ public record Intervention(Action action, String type, String name, String by) {
     return attempt(system).isEmpty();
   }
 
-  /// As [#carryOut], with the reason of a refusal.
+  /// As [#carryOut], with the reason for a rejection.
   ///
   /// @param system a system that knows the type
   /// @return why nothing has changed; empty if the change is made

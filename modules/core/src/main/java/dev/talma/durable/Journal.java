@@ -8,8 +8,9 @@ import java.util.Optional;
 /// a state as a whole. An actor whose type is [declared so][dev.talma.ActorType#withJournal()] gets
 /// its journal from [dev.talma.Context#journal()]. Workflows are built on it.
 ///
-/// Each change is a part of the actor's present step: it is stored together with the state and the
-/// output of that step, or not at all. The journal stays when the state is deleted or expires.
+/// Each change is a part of the actor's commit: it is stored together with the state and the
+/// output of the current message, or not at all. The journal stays when the state is deleted or
+/// expires.
 ///
 /// *Threading*: only the actor itself may call these methods.
 ///
@@ -24,11 +25,11 @@ public interface Journal {
   /// @throws IllegalArgumentException if the tag is empty or too long
   JournalEntry append(String tag, String json);
 
-  /// {@return the number of entries, with those of the present step}
+  /// {@return the number of entries, with those of the current message}
   long size();
 
   /// {@return a page of the entries, in their order} Waits for the store, and does not end the
-  /// present step.
+  /// current message.
   ///
   /// @param after the page begins after the entry with this number; 0 for the first page
   /// @param limit the greatest number of entries; positive
@@ -52,8 +53,8 @@ public interface Journal {
   void markWork(boolean hasWork);
 
   /// Lets the store delete the state and the journal, when the [retention][Companion#retention()]
-  /// of the type has passed since a time. The mark holds while the label stays as this step leaves
-  /// it. It needs a store with [Store#ended()].
+  /// of the type has passed since a time. The mark holds while the label stays as this message
+  /// leaves it. It needs a store with [Store#ended()].
   ///
   /// @param time when the work of this actor has ended
   void markEnded(Instant time);

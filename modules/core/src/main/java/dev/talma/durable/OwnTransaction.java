@@ -42,7 +42,7 @@ public final class OwnTransaction {
     /// @throws Exception of the code or the database, after the rollback
     <T> T run(DataSource source, Work<T> work) throws Exception;
 
-    /// Writes the changes that the framework keeps in memory for the present transaction, and
+    /// Writes the changes that the framework keeps in memory for the current transaction, and
     /// empties its caches. A projection calls this method after each call of its code.
     default void flush() {}
   }

@@ -42,7 +42,7 @@ public interface ParkedWork {
   /// @throws dev.talma.AskException if this actor cannot be started, or does not reply in time
   boolean retry(String id);
 
-  /// Deletes parked work for good.
+  /// Deletes parked work permanently.
   ///
   /// @param id the [Item#id()]
   /// @return false if no work with this id is parked

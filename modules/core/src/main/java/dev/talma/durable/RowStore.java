@@ -11,7 +11,7 @@ import java.util.Set;
 /// writes them.
 ///
 /// If an actor had a state when it last put a row, its rows expire with that state. They stay as
-/// long as that actor keeps its epoch, and are gone for the next [Store#load]. A load refuses an
+/// long as that actor keeps its epoch, and are gone for the next [Store#load]. A load rejects an
 /// actor with rows in a map that its type does not declare. [Store#deleteEmpty] forgets no actor
 /// with rows.
 ///

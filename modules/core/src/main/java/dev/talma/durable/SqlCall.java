@@ -21,7 +21,7 @@ public record SqlCall(Kind kind, ValueType<?> declared, Class<?> accepted) {
     DELIVER
   }
 
-  /// Refuses null.
+  /// Rejects null.
   public SqlCall {
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(declared, "declared");

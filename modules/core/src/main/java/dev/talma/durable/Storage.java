@@ -29,10 +29,10 @@ public interface Storage {
   ///
   /// @param owner the type of the actors; it has a [journal][ActorType#withJournal()]
   /// @param storedAs the [name][ValueType#name()] of the type with which the values were written
-  /// @param type the present type of the values
+  /// @param type the current type of the values
   /// @param <T> the type of the values
   /// @throws IllegalArgumentException if values of the type cannot be stored
-  /// @throws UnreadableStateException if the present classes cannot read the stored values
+  /// @throws UnreadableStateException if the current classes cannot read the stored values
   <T> ValueCodec<T> codec(ActorType<?> owner, String storedAs, ValueType<T> type);
 
   /// {@return the translator for the messages and replies of an actor type}
@@ -50,7 +50,7 @@ public interface Storage {
   ///
   /// @param type the type of the actors; it has a [journal][ActorType#withJournal()]
   /// @param label the label
-  /// @param after the page begins after this name; the empty text for the first page
+  /// @param after the page begins after this name; the empty string for the first page
   /// @param limit the greatest number of names; positive
   /// @throws IllegalArgumentException if the limit is not positive
   /// @throws StoreException if the store cannot be reached

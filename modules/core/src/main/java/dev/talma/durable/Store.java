@@ -11,7 +11,7 @@ import java.util.Optional;
 ///
 /// *Ownership*: [#load(List, Instant)] gives an actor a new *epoch*, which is higher than all
 /// epochs that the actor had before, and writes the new epoch to disk. From then on, the store
-/// refuses each [Change] with an older epoch. So if two actors with the same name run at the same
+/// rejects each [Change] with an older epoch. So if two actors with the same name run at the same
 /// time, only the actor that has loaded its state last can change the stored data.
 ///
 /// *Threading*: the runtime calls the store from its own threads, and never interrupts them. Up to
@@ -47,7 +47,7 @@ public interface Store extends AutoCloseable {
   /// @param type the type
   /// @param references converts references to named actors into their type and name, and back
   /// @throws IllegalArgumentException if values of the type cannot be stored
-  /// @throws UnreadableStateException if the store has states that cannot be read with the present
+  /// @throws UnreadableStateException if the store has states that cannot be read with the current
   ///   classes
   /// @throws StoreException if the store cannot be reached
   Translator translator(ActorType<?> type, References references);
@@ -56,7 +56,7 @@ public interface Store extends AutoCloseable {
   /// does not know gets an epoch, too.
   ///
   /// @param actors at most 1,000 actors, each of them once
-  /// @param now the present time; a state that has [expired][Change#expires()] by this time is
+  /// @param now the current time; a state that has [expired][Change#expires()] by this time is
   ///   deleted
   /// @return the data of the actors, in the order of the argument
   /// @throws StoreException if the store cannot be reached
@@ -87,7 +87,7 @@ public interface Store extends AutoCloseable {
   /// still have them in memory.
   ///
   /// @param actor the actor
-  /// @param now the present time
+  /// @param now the current time
   /// @return whether the actor [had data][StoreAdmin#hasData]
   /// @throws StoreException if the store cannot be reached
   /// @throws UnsupportedOperationException by default
@@ -96,7 +96,7 @@ public interface Store extends AutoCloseable {
         "The store " + this + " cannot erase actors. Implement Store.erase");
   }
 
-  /// {@return for each actor whether the given epoch is still its present epoch}
+  /// {@return for each actor whether the given epoch is still its current epoch}
   ///
   /// @param owned at most 1,000 actors with their epochs
   /// @throws StoreException if the store cannot be reached
@@ -125,7 +125,7 @@ public interface Store extends AutoCloseable {
   ///   reply to a message as long as it has the message, parked or not
   /// @param messagesBefore the reply to a [message][StoredReply#message()] is deleted if the reply
   ///   is from before this time, and the store does not have the message any more
-  /// @param now the present time
+  /// @param now the current time
   /// @return whether there are more old data to delete
   /// @throws StoreException if the store cannot be reached
   boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now);
@@ -209,7 +209,7 @@ public interface Store extends AutoCloseable {
   /// without a state gets a [lease][#LEASE].
   ///
   /// @param actors the actors
-  /// @param now the present time
+  /// @param now the current time
   /// @param mostMessages the greatest number of messages for each actor
   /// @return the data of the actors, in the order of the argument
   default List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
@@ -240,7 +240,7 @@ public interface Store extends AutoCloseable {
   /// Other calls for these actors may run at the same time.
   ///
   /// @param actors at most 1,000 actors
-  /// @param now the present time
+  /// @param now the current time
   default void keep(List<ActorId> actors, Instant now) {
     throw needsFormat(2);
   }
@@ -252,7 +252,7 @@ public interface Store extends AutoCloseable {
   /// A lease ends at the [expiry][Change#expires()] of a change that leaves no state, or [#LEASE]
   /// after the expiry of a state. The runtime calls this method before [#clean].
   ///
-  /// @param now the present time
+  /// @param now the current time
   /// @return whether there is more to delete
   default boolean deleteEmpty(Instant now) {
     throw needsFormat(2);
@@ -336,7 +336,7 @@ public interface Store extends AutoCloseable {
   ///
   /// @param owner the type of the actors that store the values
   /// @param storedAs the name under which the store remembers the classes
-  /// @param type the present type of the values
+  /// @param type the current type of the values
   /// @param references converts references to named actors into their type and name, and back
   /// @param <T> the type of the values
   default <T> ValueCodec<T> codec(
@@ -360,7 +360,7 @@ public interface Store extends AutoCloseable {
     throw needsFormat(4);
   }
 
-  /// {@return the stored maps of this store; empty by default} Without them, a system refuses each
+  /// {@return the stored maps of this store; empty by default} Without them, a system rejects each
   /// type [with rows][ActorType#withRows]. With them, the store also implements [#commit(List,
   /// List, List)]. This method must not wait.
   default Optional<RowStore> rows() {
@@ -404,11 +404,11 @@ public interface Store extends AutoCloseable {
     /// The change is on disk.
     record Stored() implements Outcome {}
 
-    /// The store has refused the change, because the change does not come from the present owner of
-    /// the actor: see [Change].
+    /// The store has rejected the change, because the change does not come from the current owner
+    /// of the actor: see [Change].
     record NotOwner() implements Outcome {}
 
-    /// The store has refused the change, because the store can never accept this change, for
+    /// The store has rejected the change, because the store can never accept this change, for
     /// example because the state is too large.
     ///
     /// @param cause the reason

@@ -27,7 +27,7 @@ public interface StoreAdmin extends AutoCloseable {
   ///
   /// @param type the name of the type
   /// @param label the label; empty for all actors of the type
-  /// @param after the page begins after this name; the empty text for the first page
+  /// @param after the page begins after this name; the empty string for the first page
   /// @param limit the greatest number of actors
   List<Row> actors(String type, Optional<String> label, String after, int limit);
 
@@ -76,7 +76,7 @@ public interface StoreAdmin extends AutoCloseable {
   /// {@return a page of the [rows][StoredMap] of an actor, sorted by map and key} By default, there
   /// are none.
   ///
-  /// @param after the actor; the page begins after this map and key, which may be empty texts
+  /// @param after the actor; the page begins after this map and key, which may be empty strings
   /// @param limit the greatest number of rows
   default List<RowStore.Row> rows(RowStore.Key after, int limit) {
     return List.of();
@@ -89,7 +89,7 @@ public interface StoreAdmin extends AutoCloseable {
 
   /// {@return a page of the parked work, in the order of parking}
   ///
-  /// @param after the id of the last item of the page before; the empty text, or an id that is no
+  /// @param after the id of the last item of the page before; the empty string, or an id that is no
   ///   longer parked, for the first page
   /// @param limit the greatest number of items
   List<StoredFailure> parkedAfter(String after, int limit);
@@ -126,7 +126,7 @@ public interface StoreAdmin extends AutoCloseable {
   /// A new [#request] for the same change deletes it. By default, does nothing.
   ///
   /// @param intervention the change
-  /// @param refusal why it is not done; the empty text if it is
+  /// @param refusal why it is not done; the empty string if it is
   default void answer(Intervention intervention, String refusal) {}
 
   /// {@return the text of [#answer], which this call deletes; empty if there is none yet}

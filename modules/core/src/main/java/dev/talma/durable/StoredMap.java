@@ -6,7 +6,7 @@ import java.util.SequencedMap;
 /// A sorted map of one durable actor, with one row in the store for each entry. A change writes
 /// only its own rows, and the map may be larger than the heap. [Rows] declares it.
 ///
-/// Changes are stored with the state of the present step, or not at all. A read sees all earlier
+/// Changes are stored in the same commit as the state, or not at all. A read sees all earlier
 /// changes of the actor, and waits for the store unless these changes have the answer. The rows go
 /// when the state is [deleted][dev.talma.Context#deleteState] or has expired.
 ///
@@ -20,7 +20,7 @@ import java.util.SequencedMap;
 /// *Threading*: only the actor.
 ///
 /// *Failure*: an illegal key, value or limit causes an [IllegalArgumentException], and changes
-/// nothing. A row that the present classes cannot read causes an [UnreadableStateException]. During
+/// nothing. A row that the current classes cannot read causes an [UnreadableStateException]. During
 /// an outage of the store, a read waits.
 ///
 /// Programs do not implement this interface.
@@ -52,14 +52,14 @@ public interface StoredMap<V> {
   /// {@return a page of the entries, in the order of the keys} It cannot be modified. Only the last
   /// page is shorter than the limit.
   ///
-  /// @param key the page begins after this key; the empty text for the first page
+  /// @param key the page begins after this key; the empty string for the first page
   /// @param limit the greatest number of entries; positive
   SequencedMap<String, V> after(String key, int limit);
 
   /// {@return as [#after], with only the keys that begin with a prefix}
   ///
   /// @param prefix the beginning of the keys
-  /// @param after the page begins after this key; the empty text for the first page
+  /// @param after the page begins after this key; the empty string for the first page
   /// @param limit the greatest number of entries; positive
   SequencedMap<String, V> startingWith(String prefix, String after, int limit);
 }

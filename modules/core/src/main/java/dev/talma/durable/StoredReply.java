@@ -6,7 +6,7 @@ import java.util.Optional;
 /// A request or a message that an actor has handled, and must not handle again.
 ///
 /// @param request the id of the request or message
-/// @param reply the reply, as text; empty text if there was no reply
+/// @param reply the reply, as text; empty string if there was no reply
 /// @param at when the request or message was handled
 /// @param message the id of the message, if a durable actor has sent it; empty for a request. The
 ///   store keeps this entry at least until it has deleted the message itself: see [Store#clean]
@@ -15,7 +15,7 @@ public record StoredReply(String request, String reply, Instant at, Optional<Mes
   /// The reply to a request.
   ///
   /// @param request the id that the asker has given to the request
-  /// @param reply the reply, as text; empty text if there was no reply
+  /// @param reply the reply, as text; empty string if there was no reply
   /// @param at when the request was handled
   public StoredReply(String request, String reply, Instant at) {
     this(request, reply, at, Optional.empty());

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// use a translator.
 ///
 /// All methods throw an [IllegalArgumentException] that names the type and the place if a value
-/// cannot be written, and an [UnreadableStateException] if a text cannot be read.
+/// cannot be written, and an [UnreadableStateException] if a string cannot be read.
 public interface Translator {
 
   /// {@return a state as text}
@@ -28,7 +28,7 @@ public interface Translator {
   record LoadedState(Object state, StateWriter writer) {}
 
   /// Writes the state that follows one stored state of an actor. A writer is immutable, so it can
-  /// write another state if the store has refused the first.
+  /// write another state if the store has rejected the first.
   @FunctionalInterface
   interface StateWriter {
     /// {@return the state as text}
@@ -55,7 +55,7 @@ public interface Translator {
   }
 
   /// {@return a state, and the writer for the next state of its actor} The writer can keep the
-  /// parts of `text` that the present classes lack. By default, it is [#stateWriter()].
+  /// parts of `text` that the current classes lack. By default, it is [#stateWriter()].
   ///
   /// @param text as for [#readState(String)]
   default LoadedState loadState(String text) {
@@ -108,7 +108,7 @@ public interface Translator {
   ///
   /// @param state the state
   /// @param isLoaded whether the state comes from [#loadState(String)]
-  /// @param listener runs in the thread that changes the state. The changeable parts keep it
+  /// @param listener runs in the thread that changes the state. The mutable parts keep it
   ///   reachable. Give the same listener for the next snapshot of the state
   default Optional<Snapshot> snapshot(Object state, boolean isLoaded, Runnable listener) {
     return snapshot(state, isLoaded);
@@ -168,7 +168,7 @@ public interface Translator {
   /// @param text a result of [#writeReply(Request, Object)]
   Object readReply(Request<?, ?> request, String text);
 
-  /// {@return the names for the kind of a request: its present name, then its former names} An id
+  /// {@return the names for the kind of a request: its current name, then its former names} An id
   /// of `askOnce` belongs to one kind of request. By default, the only name is the simple name of
   /// the class; for an enum, it is the name of the constant.
   ///

@@ -26,14 +26,14 @@ public interface ValueCodec<T> {
   /// {@return a value}
   ///
   /// @param json a result of [#write], maybe from an older version of the classes
-  /// @throws UnreadableStateException if the present classes cannot read the text
+  /// @throws UnreadableStateException if the current classes cannot read the text
   T read(String json);
 
-  /// {@return a value that another program has written} Unlike [#read], this method should refuse
+  /// {@return a value that another program has written} Unlike [#read], this method should reject
   /// an unknown field, and a missing one without a default. By default, it calls [#read].
   ///
   /// @param json the value
-  /// @throws UnreadableStateException if the text does not fit the present classes
+  /// @throws UnreadableStateException if the text does not fit the current classes
   default T readStrictly(String json) {
     return read(json);
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Shows what one actor does now: its current message, its stack, its waiting messages, its asks
-/// and its timers. Each method returns the present value, so two calls may show different moments.
+/// and its timers. Each method returns the current value, so two calls may show different moments.
 ///
 /// {@snippet :
 /// ActorInspection inspection = ActorInspection.of(actor).orElseThrow();

@@ -26,7 +26,7 @@ public record Gauge(String name, String tag, String description) {
           "type",
           "How long calls from transactions and SQL have waited");
 
-  /// Refuses names that a monitoring server would refuse.
+  /// Rejects names that a monitoring server would reject.
   public Gauge {
     if (!name.matches("[a-z][a-z0-9]*(\\.[a-z0-9]+)*")) {
       throw new IllegalArgumentException(

@@ -17,7 +17,7 @@ import java.util.List;
 /// @see dev.talma.ActorSystem#problems()
 public interface Problems {
 
-  /// {@return the present problems: outages first, and then the oldest first}
+  /// {@return the current problems: outages first, and then the oldest first}
   List<Problem> now();
 
   /// Reports a problem. If the problem exists already, only its detail changes.
@@ -48,6 +48,6 @@ public interface Problems {
   /// @param gauge the gauge
   /// @param subject the value of the gauge's tag. Each subject is a time series, so use the name of
   ///   a type, and never the name of an actor
-  /// @param value the present value
+  /// @param value the current value
   void publish(Gauge gauge, String subject, double value);
 }

@@ -40,7 +40,7 @@ public sealed interface SystemEvent {
   /// Some actors waited for each other's replies, so none of them could reply. The last ask has
   /// failed with an [AskDeadlockException][dev.talma.AskDeadlockException].
   ///
-  /// @param actors the actors as texts. Each actor had asked the next one; the first and the last
+  /// @param actors the actors as strings. Each actor had asked the next one; the first and the last
   ///   actor are the same
   record Deadlocked(List<String> actors) implements SystemEvent {}
 

@@ -23,7 +23,7 @@ public interface Metrics {
   ///
   /// *Threading*: every thread may call every method, also several threads at the same time. The
   /// methods must not block. If a method throws an exception, the system logs the exception and
-  /// goes on.
+  /// continues.
   interface Recorder {
 
     /// Called once for each type of actors, when its first actor starts. If an actor has started
@@ -88,7 +88,7 @@ public interface Metrics {
     ///
     /// @param gauge the gauge
     /// @param subject the value of its tag
-    /// @param value gives the present value. It lives as long as the system, and every thread can
+    /// @param value gives the current value. It lives as long as the system, and every thread can
     ///   call it at every time
     default void gaugeStarted(Gauge gauge, String subject, DoubleSupplier value) {}
 

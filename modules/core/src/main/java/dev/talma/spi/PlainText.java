@@ -2,15 +2,15 @@ package dev.talma.spi;
 
 import java.util.HexFormat;
 
-/// Makes the text of a user safe for logs, exceptions and terminals. A name may be any text, but it
-/// must not forge a line of the log, or send commands to a terminal.
+/// Makes the text of a user safe for logs, exceptions and terminals. A name may be any string, but
+/// it must not forge a line of the log, or send commands to a terminal.
 public final class PlainText {
   private PlainText() {}
 
   /// {@return the text on one line} Line breaks, escape codes, other control characters and the
   /// marks that change the direction of writing become escapes as in Java, such as `\n`.
   ///
-  /// @param text any text
+  /// @param text any string
   public static String of(String text) {
     int first = 0;
     while (first < text.length() && !isCommand(text.charAt(first))) {

@@ -19,8 +19,8 @@ public interface TimeSource {
   /// goes backwards.
   long nanoTime();
 
-  /// {@return the time of day} Reminders and the age of stored values use this time. This time can
-  /// jump, for example when the clock of the machine is corrected.
+  /// {@return the current instant} Reminders and the age of stored values use this time. This time
+  /// can jump, for example when the clock of the machine is corrected.
   default Instant now() {
     return Instant.now();
   }

@@ -13,8 +13,8 @@ import java.util.Optional;
 /// trace.
 ///
 /// *Threading*: every thread may call every method, also several threads at the same time. The
-/// methods must not block. If a method throws an exception, the system logs the exception and goes
-/// on.
+/// methods must not block. If a method throws an exception, the system logs the exception and
+/// continues.
 public interface Tracing {
 
   /// {@return the trace of the code that runs on the current thread; [Trace#NONE] if there is none}

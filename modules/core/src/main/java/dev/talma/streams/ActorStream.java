@@ -28,9 +28,9 @@ import java.util.function.Supplier;
 ///     ActorStream.of(system, DEVICE, "kitchen", Device.Watch::new);
 /// }
 ///
-/// *The stream goes on* when the actor restarts after a crash, moves to another node, or loses its
-/// node: the stream subscribes again. It misses the events of the actor until then. So let the
-/// actor send its present state to each new subscriber, see [Subscribers#add]. After a new
+/// *The stream continues* when the actor restarts after a crash, moves to another node, or loses
+/// its node: the stream subscribes again. It misses the events of the actor until then. So let the
+/// actor send its current state to each new subscriber, see [Subscribers#add]. After a new
 /// subscription, a subscriber can get the same state twice.
 ///
 /// *The stream completes* when the actor calls [Subscribers#complete()], or ends with
@@ -70,7 +70,7 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
   }
 
   /// {@return the events of a named actor} The stream starts the actor if it does not run. If the
-  /// actor ends, the stream goes on with the next actor of the name. Only an end with
+  /// actor ends, the stream continues with the next actor of the name. Only an end with
   /// [ExitReason.Normal][dev.talma.ExitReason.Normal] completes the stream.
   ///
   /// @param system the system, or the cluster node, in which the subscribers run
@@ -103,9 +103,9 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
         type);
   }
 
-  /// {@return the events of an actor that is not named} The stream goes on when the actor restarts.
-  /// When the actor ends, the stream completes, or it ends with an error if the actor has crashed
-  /// or was killed. For a named actor, use the method that takes its type and name.
+  /// {@return the events of an actor that is not named} The stream continues when the actor
+  /// restarts. When the actor ends, the stream completes, or it ends with an error if the actor has
+  /// crashed or was killed. For a named actor, use the method that takes its type and name.
   ///
   /// @param system the system, or the cluster node, in which the subscribers run
   /// @param actor the actor

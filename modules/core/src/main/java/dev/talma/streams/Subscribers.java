@@ -103,7 +103,7 @@ public final class Subscribers<E> {
   /// the old one.
   ///
   /// @param subscriber the message that this actor is handling
-  /// @param first events only for this subscriber, such as the present state of the actor. The
+  /// @param first events only for this subscriber, such as the current state of the actor. The
   ///   subscriber gets them before all later events
   /// @throws IllegalStateException if this actor is not handling the message now
   @SafeVarargs

@@ -86,7 +86,7 @@ public final class Topic<E> {
   }
 
   /// {@return as [#stream()], with a first message that confirms the subscription} The subscriber
-  /// gets all messages that are published after it has got this one.
+  /// gets all messages that are published after it has received this one.
   ///
   /// @param first only for this subscriber
   public ActorStream<E> stream(E first) {

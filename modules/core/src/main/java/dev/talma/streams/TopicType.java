@@ -50,7 +50,7 @@ public final class TopicType<E> {
   /// {@return a topic} Nothing starts.
   ///
   /// @param system the system, or a node of a cluster
-  /// @param name the name of the topic: any text of 1 to 255 characters
+  /// @param name the name of the topic: any string of 1 to 255 characters
   /// @throws IllegalArgumentException if the name is empty or too long
   public Topic<E> on(ActorSystem system, String name) {
     return new Topic<>(

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// All addresses in the page are relative, so it works under any path that ends with a slash.
 ///
 /// *Security*: the server must authenticate each request, and pass it on only if the user may look.
-/// The page refuses requests of other sites, and changes of a visitor without that right.
+/// The page rejects requests of other sites, and changes of a visitor without that right.
 ///
 /// *Threading*: every thread may call every method.
 public final class ObserverPage {

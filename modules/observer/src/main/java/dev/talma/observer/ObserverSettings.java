@@ -28,7 +28,7 @@ public record ObserverSettings(
   private static final int SHORTEST_PASSWORD = 12;
   private static final int MAX_PORT = 65_535;
 
-  /// Refuses a port that does not exist, and a password of less than 12 characters.
+  /// Rejects a port that does not exist, and a password of less than 12 characters.
   public ObserverSettings {
     Objects.requireNonNull(host, "host");
     if (port < 0 || port > MAX_PORT) {

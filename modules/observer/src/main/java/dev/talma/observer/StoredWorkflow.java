@@ -13,7 +13,7 @@ import java.util.Optional;
 /// A workflow as its store has it. A tool can read it without the classes of the program, and
 /// without starting it.
 ///
-/// @param status where the workflow stands
+/// @param status the status of the workflow
 /// @param timeline what has happened, in order. If the workflow is stuck at an undo, that undo is
 ///   the last event
 /// @param hasMore whether the journal has further entries after the timeline
@@ -21,11 +21,11 @@ import java.util.Optional;
 public record StoredWorkflow(
     Status status, List<Event> timeline, boolean hasMore, Optional<String> result) {
 
-  /// Where a workflow stands.
+  /// The status of a workflow.
   ///
   /// @param phase the name of the phase, such as `WAITING`
-  /// @param detail the present wait, or why the workflow is stuck or has failed
-  /// @param until when a waiting or stuck workflow goes on at the latest
+  /// @param detail the current wait, or why the workflow is stuck or has failed
+  /// @param until when a waiting or stuck workflow continues at the latest
   /// @param isCancelled whether the workflow was asked to cancel
   public record Status(String phase, String detail, Optional<Instant> until, boolean isCancelled) {
 
@@ -53,7 +53,7 @@ public record StoredWorkflow(
   /// @param name the name of the step, wait or message
   /// @param outcome `ok`, `failed`, `timeout` or `cancelled`; for an undo also `skipped` or `stuck`
   /// @param value the result or message as JSON, or the exception of a failure; may be an empty
-  ///   text
+  ///   string
   public record Event(long number, String kind, String name, String outcome, String value) {
 
     private static Event of(Step step) {

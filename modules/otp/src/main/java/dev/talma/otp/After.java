@@ -19,7 +19,7 @@ public sealed interface After {
   ///
   /// @param time how long the server waits for a message before the timeout; not negative
   record Timeout(Duration time) implements After {
-    /// Refuses a negative time.
+    /// Rejects a negative time.
     public Timeout {
       if (Objects.requireNonNull(time, "time").isNegative()) {
         throw new IllegalArgumentException(

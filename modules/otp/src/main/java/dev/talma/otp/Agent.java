@@ -63,7 +63,7 @@ public final class Agent<S> {
   /// @param <R> the type of the value
   /// @param <S> the type of the state
   public record Next<R, S>(R value, S state) {
-    /// Refuses null.
+    /// Rejects null.
     public Next {
       Objects.requireNonNull(value, "value");
       Objects.requireNonNull(state, "state");

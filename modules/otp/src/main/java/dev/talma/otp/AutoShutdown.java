@@ -3,7 +3,7 @@ package dev.talma.otp;
 /// Whether a [Supervisor] ends after its [significant][ChildSpec#withSignificant(boolean)] children
 /// have ended by themselves.
 public enum AutoShutdown {
-  /// The supervisor continues after the end of a child. A supervisor with this setting refuses
+  /// The supervisor continues after the end of a child. A supervisor with this setting rejects
   /// significant children.
   NEVER,
 

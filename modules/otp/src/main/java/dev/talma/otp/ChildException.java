@@ -2,12 +2,12 @@ package dev.talma.otp;
 
 import dev.talma.TalmaException;
 
-/// Thrown when a supervisor refuses a call about one of its children. Nothing was changed.
+/// Thrown when a supervisor rejects a call about one of its children. Nothing was changed.
 /// [#problem()] says why.
 public final class ChildException extends TalmaException {
   private static final long serialVersionUID = 1L;
 
-  /// Why a supervisor refuses a call.
+  /// Why a supervisor rejects a call.
   public enum Problem {
     /// The supervisor has no such child.
     NOT_FOUND,
@@ -32,7 +32,7 @@ public final class ChildException extends TalmaException {
     this.problem = problem;
   }
 
-  /// {@return why the supervisor refused the call}
+  /// {@return why the supervisor rejected the call}
   public Problem problem() {
     return problem;
   }

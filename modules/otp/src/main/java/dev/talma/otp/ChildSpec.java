@@ -75,7 +75,7 @@ public final class ChildSpec<M> {
   /// {@return a child that is a [GenServer] or a [GenStateMachine]} The child has started when its
   /// `init` has returned.
   ///
-  /// @param id the id of the child, and the name of its actor: any text of 1 to 255 characters
+  /// @param id the id of the child, and the name of its actor: any string of 1 to 255 characters
   /// @param factory makes the server; called at each start and restart
   /// @param <M> the type of the child's messages
   /// @throws IllegalArgumentException if the id is empty or too long

@@ -151,7 +151,7 @@ public abstract non-sealed class GenStateMachine<M, S, D> extends Server<M> {
 
   /// {@return a transition to a state, without a change of the data}
   ///
-  /// @param state the next state. If this state equals the present state, the call does the same as
+  /// @param state the next state. If this state equals the current state, the call does the same as
   ///   [#keepStateAndData]
   /// @param actions the actions
   protected final Transition<S, D> nextState(S state, Action... actions) {
@@ -160,7 +160,7 @@ public abstract non-sealed class GenStateMachine<M, S, D> extends Server<M> {
 
   /// {@return a transition to a state, with new data}
   ///
-  /// @param state the next state. If this state equals the present state, the call does the same as
+  /// @param state the next state. If this state equals the current state, the call does the same as
   ///   [#keepState]
   /// @param data the next data
   /// @param actions the actions
@@ -183,7 +183,7 @@ public abstract non-sealed class GenStateMachine<M, S, D> extends Server<M> {
     return new Transition.KeepState<>(Optional.empty(), List.of(actions));
   }
 
-  /// {@return a transition that enters the present state again, with new data}
+  /// {@return a transition that enters the current state again, with new data}
   ///
   /// @param data the next data
   /// @param actions the actions
@@ -191,7 +191,7 @@ public abstract non-sealed class GenStateMachine<M, S, D> extends Server<M> {
     return new Transition.RepeatState<>(Optional.of(data), List.of(actions));
   }
 
-  /// {@return a transition that enters the present state again and keeps the data}
+  /// {@return a transition that enters the current state again and keeps the data}
   ///
   /// @param actions the actions
   protected final Transition<S, D> repeatStateAndData(Action... actions) {

@@ -14,7 +14,7 @@ public sealed interface InitResult<S> {
   /// @param after what the server does before it handles the first message
   /// @param <S> the type of the state
   record Ok<S>(S state, After after) implements InitResult<S> {
-    /// Refuses null.
+    /// Rejects null.
     public Ok {
       Objects.requireNonNull(state, "state");
       Objects.requireNonNull(after, "after");
@@ -31,7 +31,7 @@ public sealed interface InitResult<S> {
   /// @param reason why the server cannot run
   /// @param <S> the type of the state
   record Stop<S>(ExitReason reason) implements InitResult<S> {
-    /// Refuses null.
+    /// Rejects null.
     public Stop {
       Objects.requireNonNull(reason, "reason");
     }

@@ -18,7 +18,7 @@ public sealed interface MachineInit<S, D> {
   /// @param <S> the type of the states
   /// @param <D> the type of the data
   record Ok<S, D>(S state, D data, List<Action> actions) implements MachineInit<S, D> {
-    /// Refuses null.
+    /// Rejects null.
     public Ok {
       Objects.requireNonNull(state, "state");
       Objects.requireNonNull(data, "data");
@@ -38,7 +38,7 @@ public sealed interface MachineInit<S, D> {
   /// @param <S> the type of the states
   /// @param <D> the type of the data
   record Stop<S, D>(ExitReason reason) implements MachineInit<S, D> {
-    /// Refuses null.
+    /// Rejects null.
     public Stop {
       Objects.requireNonNull(reason, "reason");
     }

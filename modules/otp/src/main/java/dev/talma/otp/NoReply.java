@@ -8,7 +8,7 @@ import java.util.Objects;
 /// @param after what the server does before the next message
 /// @param <S> the type of the state
 public record NoReply<S>(S state, After after) implements CallResult<S>, CastResult<S> {
-  /// Refuses null.
+  /// Rejects null.
   public NoReply {
     Objects.requireNonNull(state, "state");
     Objects.requireNonNull(after, "after");

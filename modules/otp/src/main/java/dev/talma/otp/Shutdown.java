@@ -10,7 +10,7 @@ public sealed interface Shutdown {
   ///
   /// @param timeout how long the supervisor waits before it kills the child; positive
   record Within(Duration timeout) implements Shutdown {
-    /// Refuses a time that is not positive.
+    /// Rejects a time that is not positive.
     public Within {
       if (!Objects.requireNonNull(timeout, "timeout").isPositive()) {
         throw new IllegalArgumentException(

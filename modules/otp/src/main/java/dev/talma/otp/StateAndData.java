@@ -10,7 +10,7 @@ import java.util.Objects;
 /// @param <S> the type of the state
 /// @param <D> the type of the data
 public record StateAndData<S, D>(S state, D data) {
-  /// Refuses null.
+  /// Rejects null.
   public StateAndData {
     Objects.requireNonNull(state, "state");
     Objects.requireNonNull(data, "data");

@@ -9,7 +9,7 @@ import java.util.Objects;
 /// @param state the state that `terminate` gets
 /// @param <S> the type of the state
 public record Stop<S>(ExitReason reason, S state) implements CallResult<S>, CastResult<S> {
-  /// Refuses null.
+  /// Rejects null.
   public Stop {
     Objects.requireNonNull(reason, "reason");
     Objects.requireNonNull(state, "state");

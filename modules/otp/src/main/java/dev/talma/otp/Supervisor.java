@@ -41,7 +41,7 @@ import java.util.Objects;
 /// supervisor waits for the end of the children without a limit, unless the actor system closes.
 ///
 /// *References*: a restart makes a new actor with a new reference. [#child] returns a reference
-/// that always leads to the present actor of a child.
+/// that always leads to the current actor of a child.
 ///
 /// *Threading*: any thread may call these methods. The supervisor handles one call at a time, and
 /// waits while a child starts or stops. So a child that is in its `init` or its clean-up cannot
@@ -113,7 +113,7 @@ public final class Supervisor {
 
   // --- references to children
 
-  /// {@return a reference that always leads to the present actor of a child} The reference stays
+  /// {@return a reference that always leads to the current actor of a child} The reference stays
   /// valid when the child is restarted. The reference looks up the child at each use, and does not
   /// wait for the child. You can call this method before the child runs. While the child does not
   /// run, the reference behaves like a reference to an actor that has ended. See
@@ -182,7 +182,8 @@ public final class Supervisor {
     return supervisor.ask(new SupervisorMessage.GetChildSpec(id)).spec();
   }
 
-  /// Adds a child after all present children, starts the new child, and waits until it has started.
+  /// Adds a child after all existing children, starts the new child, and waits until it has
+  /// started.
   ///
   /// @param supervisor the supervisor
   /// @param child the child

@@ -74,7 +74,7 @@ public final class SupervisorSpec {
     return new SupervisorSpec(strategy, limit, autoShutdown, given, children);
   }
 
-  /// {@return this spec with one more child, which starts after all present children}
+  /// {@return this spec with one more child, which starts after all existing children}
   ///
   /// @param child the child
   public SupervisorSpec withChild(ChildSpec<?> child) {
@@ -83,7 +83,7 @@ public final class SupervisorSpec {
     return withChildren(more);
   }
 
-  /// {@return this spec with these children, instead of the present children}
+  /// {@return this spec with these children, instead of the existing children}
   ///
   /// @param value the children, in the order in which they start
   public SupervisorSpec withChildren(List<ChildSpec<?>> value) {

@@ -196,15 +196,15 @@ public final class TaskSupervisor {
     return ref;
   }
 
-  /// As [#stop(Duration)], with 5 s for the present tasks to end.
+  /// As [#stop(Duration)], with 5 s for the existing tasks to end.
   public void stop() {
     stop(GRACE);
   }
 
-  /// Stops this supervisor and waits for its end. The supervisor refuses new tasks, waits for the
-  /// present tasks, and cancels the tasks that still run when the time is over.
+  /// Stops this supervisor and waits for its end. The supervisor rejects new tasks, waits for the
+  /// existing tasks, and cancels the tasks that still run when the time is over.
   ///
-  /// @param grace how long the supervisor waits for all present tasks together; with zero, it
+  /// @param grace how long the supervisor waits for all existing tasks together; with zero, it
   ///   cancels the tasks at once
   /// @throws AskInterruptedException if the waiting thread is interrupted; all tasks are cancelled
   /// @throws IllegalArgumentException if the time is negative

@@ -39,7 +39,7 @@ public interface ActorRefs<M> {
   /// {@return the reference to the actor with this name} See
   /// [ActorSystem.actor][dev.talma.ActorSystem#actor(dev.talma.ActorType, String)].
   ///
-  /// @param name the name of the actor: any text of 1 to 255 characters
+  /// @param name the name of the actor: any string of 1 to 255 characters
   /// @throws IllegalArgumentException if the name is empty or too long
   /// @throws dev.talma.SystemClosedException if the system is closing or closed
   ActorRef<M> get(String name);
@@ -63,7 +63,7 @@ public interface ActorRefs<M> {
   <E> ActorStream<E> stream(
       String name, Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message);
 
-  /// Sends a message to a durable actor within the present `@Transactional` method. After the
+  /// Sends a message to a durable actor within the current `@Transactional` method. After the
   /// commit, the actor handles it once. After a rollback, it never does. A listener after the
   /// commit or rollback stores its message at once. See [dev.talma.durable.Transactions].
   ///
@@ -76,7 +76,7 @@ public interface ActorRefs<M> {
 
   /// {@return a page of the names of the stored actors} See [dev.talma.ActorSystem#names].
   ///
-  /// @param after the page begins after this name; the empty text for the first page
+  /// @param after the page begins after this name; the empty string for the first page
   /// @param limit the greatest number of names
   default List<String> names(String after, int limit) {
     throw new UnsupportedOperationException(getClass().getName() + " has no store");
@@ -86,7 +86,7 @@ public interface ActorRefs<M> {
   ///
   /// @param index an index of the type
   /// @param key the key
-  /// @param after the page begins after this name; the empty text for the first page
+  /// @param after the page begins after this name; the empty string for the first page
   /// @param limit the greatest number of names
   default List<String> find(Index<?> index, String key, String after, int limit) {
     throw new UnsupportedOperationException(getClass().getName() + " has no store");

@@ -11,6 +11,6 @@ public interface ClusterSettingsCustomizer {
 
   /// {@return the changed settings}
   ///
-  /// @param settings the present settings
+  /// @param settings the current settings
   ClusterSettings customize(ClusterSettings settings);
 }

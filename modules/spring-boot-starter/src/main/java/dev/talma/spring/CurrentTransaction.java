@@ -2,7 +2,7 @@ package dev.talma.spring;
 
 import java.sql.Connection;
 
-/// The bean that gives Talma the connection of the present `@Transactional` method, with JDBC or
+/// The bean that gives Talma the connection of the current `@Transactional` method, with JDBC or
 /// JPA. [ActorRefs#sendInTransaction] and [WorkflowRefs#startInTransaction] use it.
 ///
 /// *Threading*: each thread gets the connection of its own transaction.

@@ -18,6 +18,6 @@ public interface SystemSettingsCustomizer {
 
   /// {@return the changed settings}
   ///
-  /// @param settings the present settings
+  /// @param settings the current settings
   SystemSettings customize(SystemSettings settings);
 }

@@ -19,7 +19,7 @@ public final class TopicRefs<E> {
 
   /// {@return a topic} Nothing starts.
   ///
-  /// @param name the name of the topic: any text of 1 to 255 characters
+  /// @param name the name of the topic: any string of 1 to 255 characters
   public Topic<E> get(String name) {
     return beans.type().on(beans.system(), name);
   }

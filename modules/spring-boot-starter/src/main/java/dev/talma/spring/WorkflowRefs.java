@@ -31,7 +31,7 @@ public final class WorkflowRefs<I, R> {
 
   /// {@return the handle of a workflow} Nothing starts.
   ///
-  /// @param name the name of the workflow: any text of 1 to 255 characters
+  /// @param name the name of the workflow: any string of 1 to 255 characters
   public WorkflowHandle<I, R> get(String name) {
     return type().on(beans.system(), name);
   }
@@ -76,7 +76,7 @@ public final class WorkflowRefs<I, R> {
     type().cancel(ctx, name);
   }
 
-  /// Starts a workflow after the commit of the present `@Transactional` method, and never after a
+  /// Starts a workflow after the commit of the current `@Transactional` method, and never after a
   /// rollback.
   ///
   /// @param name the name of the workflow
@@ -90,7 +90,7 @@ public final class WorkflowRefs<I, R> {
   /// {@return a page of the names of the workflows in a phase, sorted}
   ///
   /// @param phase the phase
-  /// @param after the page begins after this name; the empty text for the first page
+  /// @param after the page begins after this name; the empty string for the first page
   /// @param limit the greatest number of names
   public List<String> list(Phase phase, String after, int limit) {
     return type().list(beans.system(), phase, after, limit);

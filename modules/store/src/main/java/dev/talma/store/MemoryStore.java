@@ -60,13 +60,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A store for tests. The store keeps its data in memory, as text. If a database could not store a
-/// value, this store refuses it, too.
+/// value, this store rejects it, too.
 ///
 /// *Restarts*: [#close()] keeps the data. To test a crash and a restart, give the store to one
 /// system, and give it to the next system when the first system has ended.
 ///
 /// *Failures*: a test can make the store [slow][#hold()] or [unreachable][#disconnect()]. A test
-/// can also let a call [store its changes, but fail][#loseNextAnswer()], let the store [refuse a
+/// can also let a call [store its changes, but fail][#loseNextAnswer()], let the store [reject a
 /// change][#rejectNext(ActorId)], or [take an actor away][#takeOver(ActorId)] from its owner.
 public final class MemoryStore implements Store {
 
@@ -153,14 +153,14 @@ public final class MemoryStore implements Store {
     run(() -> losesAnswer = true);
   }
 
-  /// Refuses the next change of an actor.
+  /// Rejects the next change of an actor.
   ///
   /// @param actor the actor
   public void rejectNext(ActorId actor) {
     run(() -> rejected.add(actor));
   }
 
-  /// Makes the test the owner of an actor. From now on, the store refuses the changes of the former
+  /// Makes the test the owner of an actor. From now on, the store rejects the changes of the former
   /// owner.
   ///
   /// @param actor the actor

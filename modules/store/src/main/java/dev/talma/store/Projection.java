@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 ///         (event, connection) -> addSale(connection, event.name(), event.value()));
 /// }
 ///
-/// Give [#actors()] to `withTypes`. The projection then runs on one node, and goes on after a
-/// failover. A new name begins with the oldest stored event, or [at the present][#fromNow].
+/// Register [#actors()] with `withTypes`. The projection then runs on one node, and continues after
+/// a failover. A new name begins with the oldest stored event, or [from now on][#fromNow].
 ///
 /// *Ordering*: a projection gets the events of each actor in their order, without gaps.
 ///
@@ -89,10 +89,10 @@ public final class Projection {
   ///
   /// @param position the position of the last applied event, among the events of the type
   /// @param behind how many events wait, at most
-  /// @param failure why the projection does not go on; empty if it does
+  /// @param failure why the projection does not continue; empty if it does
   public record Status(long position, long behind, Optional<Failure> failure) {}
 
-  /// Why a projection does not go on.
+  /// Why a projection does not continue.
   ///
   /// @param position the position of the next event, for [#skip]; empty if no event is the cause
   /// @param text names the event and the exception
@@ -170,7 +170,7 @@ public final class Projection {
     return new Projection(feed, target, false);
   }
 
-  /// {@return this projection, beginning at the present} It leaves out the events from before the
+  /// {@return this projection, beginning now} It leaves out the events from before the
   /// start of the system that first runs it. A projection that has run before keeps its position.
   public Projection fromNow() {
     return new Projection(feed, target, true);
@@ -264,7 +264,7 @@ public final class Projection {
     return true;
   }
 
-  /// Lets a projection go on that has stopped because the store lacks events that it has applied.
+  /// Resumes a projection that has stopped because the store lacks events that it has applied.
   /// The effects of these events stay in its tables. The log gets a warning.
   ///
   /// @param system the system, or a node of a cluster

@@ -32,7 +32,7 @@ import org.sqlite.SQLiteOpenMode;
 ///
 /// - compares the classes with the stored schemas, also those of steps that no workflow has reached;
 /// - decodes each state, row, message, reminder, reply, event and parked item;
-/// - replays each open workflow up to its present place, and runs no step;
+/// - replays each open workflow up to its current position, and runs no step;
 /// - names stored work whose type or class the program no longer has;
 /// - counts the stored events that a new projection will apply.
 ///
@@ -40,8 +40,8 @@ import org.sqlite.SQLiteOpenMode;
 /// tables may be those of an earlier release. Each page of rows is one short transaction.
 ///
 /// *Limits*: the functions of workflows do run, so their effects outside of steps happen again.
-/// Handlers, steps, and code after a workflow's present place are not checked. Nor is work that the
-/// service stores after its page was read. A replay that takes more than a minute is a break.
+/// Handlers, steps, and code after a workflow's current position are not checked. Nor is work that
+/// the service stores after its page was read. A replay that takes more than a minute is a break.
 ///
 /// *Threading*: immutable. Each `with` method returns a changed copy.
 public final class Rehearsal {

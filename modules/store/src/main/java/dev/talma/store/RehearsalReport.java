@@ -17,7 +17,7 @@ public final class RehearsalReport {
   private final List<Finding> findings;
   private final double sample;
 
-  /// The stored values of one kind and type that have one cause of failure. A refused change of a
+  /// The stored values of one kind and type that have one cause of failure. A rejected change of a
   /// class is one finding for all kinds of values that it breaks.
   ///
   /// @param isBreak false for a warning, which does not change the exit code

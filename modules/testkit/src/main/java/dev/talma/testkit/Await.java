@@ -76,7 +76,7 @@ public final class Await {
   /// Waits for a value that matches a condition.
   ///
   /// @param description completes the sentence "waiting until …"
-  /// @param source gives the present value
+  /// @param source gives the current value
   /// @param fits whether a value matches
   /// @param <T> the type of the value
   /// @return the first value that matches
@@ -90,7 +90,7 @@ public final class Await {
   ///
   /// @param description completes the sentence "waiting until …"
   /// @param patience the longest wait
-  /// @param source gives the present value
+  /// @param source gives the current value
   /// @param fits whether a value matches
   /// @param <T> the type of the value
   /// @return the first value that matches

@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /// A workflow or a parked message from production, as `talma-cli workflows export` or `talma-cli
-/// parked export` has written it. A test runs it with the present code, for example in a debugger.
+/// parked export` has written it. A test runs it with the current code, for example in a debugger.
 ///
 /// The system of the test needs an empty store, such as a `MemoryStore`, and the type of the work
 /// in `withTypes`. The file has one actor, so other actors begin with their initial states.
@@ -115,7 +115,7 @@ public final class ExportedWork {
   }
 
   /// Puts the actor into the store with its state, rows, reminders and journal, and starts it. A parked
-  /// message is not sent. A workflow goes on, and *runs its further steps*, so give it fake
+  /// message is not sent. A workflow continues, and *runs its further steps*, so give it fake
   /// services. If it is stuck, call `retry()` on its handle.
   ///
   /// @param system the system of the test

@@ -10,7 +10,7 @@ public enum Fault {
   LOST_STORE_ANSWER,
   /// The store is down for 6 to 10 s, which is longer than the default timeout of an ask.
   STORE_OUTAGE,
-  /// An actor gets a new owner while it still runs. The store refuses its commit, and it starts
+  /// An actor gets a new owner while it still runs. The store rejects its commit, and it starts
   /// again from its stored state.
   MOVE,
   /// The system shuts down gracefully, as at a deploy. A new system starts 1 to 5 s later.

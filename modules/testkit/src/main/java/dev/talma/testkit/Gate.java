@@ -155,7 +155,7 @@ public final class Gate {
     await(() -> passed >= count, callers(count) + " to pass");
   }
 
-  /// Opens the gate: lets all present and later callers pass.
+  /// Opens the gate: lets all current and later callers pass.
   public void open() {
     lock.lock();
     try {

@@ -7,9 +7,10 @@ public final class TestActors {
   private TestActors() {}
 
   /// {@return a copy of a type whose actors move after each message} A move runs the clean-up, stops
-  /// the children, and runs the start code again. The actor keeps what it would keep on another node:
-  /// its waiting messages, its timers with a key, and a copy of its state. A durable actor gets its
-  /// state as a load would return it. As in a cluster, a move waits for each open `ctx.ask` and `ctx.async`.
+  /// the children, and runs the initialization code again. The actor keeps what it would keep on
+  /// another node: its waiting messages, its timers with a key, and a copy of its state. A durable
+  /// actor gets its state as a load would return it. As in a cluster, a move waits for each open
+  /// `ctx.ask` and `ctx.async`.
   ///
   /// {@snippet :
   /// var cart = system.actor(TestActors.moving(CART), "ada");
@@ -21,8 +22,9 @@ public final class TestActors {
   /// again. So later asks fail, and so does [TestSystem#close()].
   ///
   /// A message that the actor has caused itself since its last move, such as that of a timer from its
-  /// start code, is followed by no move, and neither is a message that it puts on hold. A type with a state needs the artifact `talma-codec`, which
-  /// `talma-store` and `talma-cluster` include.
+  /// initialization code, is followed by no move, and neither is a message that it puts on hold. A
+  /// type with a state needs the artifact `talma-codec`, which `talma-store` and `talma-cluster`
+  /// include.
   ///
   /// @param type the type; use only the copy in the test, also in `withTypes`
   /// @param <M> the type of the messages

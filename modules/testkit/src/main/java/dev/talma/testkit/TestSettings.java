@@ -25,7 +25,7 @@ public record TestSettings(
     boolean toleratesCrashes,
     UnaryOperator<SystemSettings> system) {
 
-  /// Refuses null, and a patience that is not positive.
+  /// Rejects null, and a patience that is not positive.
   public TestSettings {
     Objects.requireNonNull(time, "time");
     Deadline.check(patience);
@@ -45,7 +45,7 @@ public record TestSettings(
 
   /// {@return as [#withVirtualTime()], with a clock that begins at a chosen date}
   ///
-  /// @param start the first time of day
+  /// @param start the instant at which the clock begins
   public TestSettings withVirtualTimeAt(Instant start) {
     return withTime(new VirtualTime(start));
   }

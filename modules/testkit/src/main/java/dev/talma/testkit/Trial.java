@@ -154,7 +154,7 @@ public final class Trial {
 
   /// Sends a request as a client does: again and again, until it has an answer. The code runs again
   /// after a timeout, the end of an actor or a system, an outage, and a [Fault#REPEATED_REQUEST].
-  /// Other exceptions, such as the refusal of an actor, reach the caller.
+  /// Other exceptions, such as a rejection by an actor, reach the caller.
   ///
   /// @param code what your endpoint does for one request
   /// @param <T> the type of the answer

@@ -115,7 +115,7 @@ public final class VirtualTime implements TimeSource {
     this(FIRST_DAY);
   }
 
-  /// Makes a clock that stands at zero, and shows a chosen time of day.
+  /// Makes a clock that stands at zero, and shows a chosen instant.
   ///
   /// @param start the first value of [#now()]
   public VirtualTime(Instant start) {
@@ -127,7 +127,7 @@ public final class VirtualTime implements TimeSource {
     return ORIGIN + elapsed;
   }
 
-  /// {@return the time of day} By default, the clock begins at midnight, 1 January 2026, UTC.
+  /// {@return the current instant} By default, the clock begins at midnight, 1 January 2026, UTC.
   @Override
   public Instant now() {
     return start.plusNanos(elapsed);

@@ -32,11 +32,11 @@ public final class Limit {
   private final String key;
   private final int priority;
 
-  /// Where a limit stands.
+  /// The status of a limit.
   ///
   /// @param running the number of permits in use
   /// @param waiting the length of the backlog. A cancelled workflow counts until its turn
-  /// @param bounds the present bounds, for people
+  /// @param bounds the current bounds, for people
   public record Status(int running, long waiting, String bounds) {}
 
   private Limit(ActorType<LimitCommand> actors, LimitRules rules, String key, int priority) {
@@ -103,7 +103,7 @@ public final class Limit {
 
   /// {@return the same limit, for the work of one key} Work without a key has the empty key.
   ///
-  /// @param value any text, such as the id of a tenant
+  /// @param value any string, such as the id of a tenant
   public Limit key(String value) {
     return new Limit(actors, rules, Objects.requireNonNull(value, "the key"), priority);
   }
@@ -128,7 +128,7 @@ public final class Limit {
 
   /// Gives a running system the bounds of this object, as in
   /// `PAYMENTS.withMaxRunning(20).applyTo(system)`. They hold until the next change, or until a
-  /// deploy declares other bounds than before. Running work goes on.
+  /// deploy declares other bounds than before. Running work continues.
   ///
   /// @param system the system, or a node of a cluster
   /// @throws IllegalStateException if the system has no limit with this name
@@ -136,7 +136,7 @@ public final class Limit {
     Command.Answer _ = ask(system, new LimitCommand.ChangeLimit(rules));
   }
 
-  /// {@return where the limit stands}
+  /// {@return the status of the limit}
   ///
   /// @param system the system, or a node of a cluster
   /// @throws IllegalStateException if the system has no limit with this name

@@ -48,7 +48,7 @@ public interface Workflow {
   /// origin, so that the names which the function derives from it stay, too.
   String name();
 
-  /// {@return a random id that this workflow has got at its start} It stays the same in each
+  /// {@return a random id that this workflow has received at its start} It stays the same in each
   /// replay.
   String id();
 

@@ -77,7 +77,7 @@ public final class WorkflowQuery {
     return with(copy -> copy.phases = selected);
   }
 
-  /// {@return a copy of this query for the workflows whose names begin with a text}
+  /// {@return a copy of this query for the workflows whose names begin with a string}
   ///
   /// @param prefix the exact text; no character is a wildcard
   public WorkflowQuery withNamePrefix(String prefix) {
@@ -132,7 +132,7 @@ public final class WorkflowQuery {
   /// {@return a copy of this query that continues after a page} A cursor is only a position, so it
   /// cannot lift a condition of the query.
   ///
-  /// @param cursor the [WorkflowPage#next()] of the same query; the empty text for the first page
+  /// @param cursor the [WorkflowPage#next()] of the same query; the empty string for the first page
   public WorkflowQuery withCursor(String cursor) {
     Objects.requireNonNull(cursor, "cursor; for the first page, pass the empty text");
     return with(copy -> copy.cursor = cursor);

@@ -453,14 +453,14 @@ public final class WorkflowType<I, R> {
   /// {@return the handle of a workflow} Nothing starts.
   ///
   /// @param system the system, or a node of a cluster
-  /// @param workflow the name of the workflow: any text of 1 to 255 characters
+  /// @param workflow the name of the workflow: any string of 1 to 255 characters
   /// @throws IllegalArgumentException if the name is empty or too long
   /// @throws IllegalStateException if the system has no store
   public WorkflowHandle<I, R> on(ActorSystem system, String workflow) {
     return new WorkflowHandle<>(definition.on(system, workflow));
   }
 
-  /// Starts a workflow as a part of a durable actor's commit: if the actor's step is stored, the
+  /// Starts a workflow as a part of a durable actor's commit: if the actor's commit succeeds, the
   /// workflow starts, and otherwise it does not. The call does not wait. If a workflow with this
   /// name has another input, the log has an error.
   ///
@@ -541,7 +541,7 @@ public final class WorkflowType<I, R> {
   ///
   /// @param system the system, or a node of a cluster
   /// @param phase the phase
-  /// @param after the page begins after this name; the empty text for the first page
+  /// @param after the page begins after this name; the empty string for the first page
   /// @param limit the greatest number of names; positive
   /// @throws dev.talma.durable.StoreException if the store cannot be reached
   public List<String> list(ActorSystem system, Phase phase, String after, int limit) {

@@ -25,7 +25,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 public @interface OnVirtualTime {
-  /// {@return the time of day at which the clock begins, such as `2026-03-29T00:00:00Z`} By
+  /// {@return the instant at which the clock begins, such as `2026-03-29T00:00:00Z`} By
   /// default, it begins on 1 January 2026.
   String start() default "";
 }
