@@ -70,7 +70,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "Workflows of {{ $labels.type }} wait for help or mended code: {{ $value }}"
+          summary: "Workflows of {{ $labels.type }} wait for an operator or for fixed code: {{ $value }}"
           runbook: docs/reference/problems.md#stuck_workflows
       - alert: WorkflowFailedAfterPivot
         # The second part finds a failure before the first scrape of a new process.
@@ -121,7 +121,7 @@ groups:
         expr: talma_problems{kind="rejected_commit"} > 0
         labels: {severity: ticket}
         annotations:
-          summary: "The store of {{ $labels.system }} has rejected a change for good"
+          summary: "The store of {{ $labels.system }} has rejected a change permanently"
           runbook: docs/reference/problems.md#rejected_commit
       - alert: MemoryIsLow
         expr: talma_problems{kind="low_memory"} > 0

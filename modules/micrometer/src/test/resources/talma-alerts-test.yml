@@ -136,7 +136,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: shop, type: trip, severity: ticket}
             exp_annotations:
-              summary: "Workflows of trip wait for help or mended code: 1"
+              summary: "Workflows of trip wait for an operator or for fixed code: 1"
               runbook: docs/reference/problems.md#stuck_workflows
       - {alertname: WorkflowIsStuck, eval_time: 28m}
   - name: "WorkflowFailedAfterPivot: before the first scrape, and again later"
@@ -246,7 +246,7 @@ tests:
         exp_alerts:
           - exp_labels: {kind: rejected_commit, system: a, severity: ticket}
             exp_annotations:
-              summary: "The store of a has rejected a change for good"
+              summary: "The store of a has rejected a change permanently"
               runbook: docs/reference/problems.md#rejected_commit
       - {alertname: CommitIsRejected, eval_time: 20m}
   - name: "MemoryIsLow: a blip, then a lasting problem"

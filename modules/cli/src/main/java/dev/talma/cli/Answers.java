@@ -11,13 +11,13 @@ final class Answers {
       names = "--undone",
       paramLabel = "STEP",
       description =
-          "The effect of this step was taken back, so it gets a new key. A name or a key. The id or class of a message drops it.")
+          "A step, by name or key, whose side effect was reversed. It gets a new key. Or a message, by id or class, to drop.")
   private Set<String> undone = new HashSet<>();
 
   @Option(
       names = "--standing",
       paramLabel = "STEP",
-      description = "The effect of this step stands, so it keeps its key. A name or a key.")
+      description = "A step, by name or key, whose side effect remains. It keeps its key.")
   private Set<String> standing = new HashSet<>();
 
   @Option(

@@ -46,7 +46,7 @@ final class Client {
   @Option(
       names = "--bind",
       paramLabel = "HOST",
-      description = "The own address; by default the one that leads to the first member.")
+      description = "The address of this tool; by default the one that leads to the first member.")
   private @Nullable String bind;
 
   @Mixin private TlsOptions tls = new TlsOptions();

@@ -25,7 +25,7 @@ final class JobsCommand {
     }
   }
 
-  @Command(description = "Lets the running program pause a job. A run that has begun finishes.")
+  @Command(description = "Pauses a job. A run that has begun finishes.")
   int pause(
       @Parameters(paramLabel = "NAME") String name,
       @Mixin Database database,
@@ -36,7 +36,7 @@ final class JobsCommand {
   }
 
   @Command(
-      description = "Lets the running program resume a job. The first missed run comes at once.")
+      description = "Resumes a job. The first missed run comes at once.")
   int resume(
       @Parameters(paramLabel = "NAME") String name,
       @Mixin Database database,
@@ -46,7 +46,7 @@ final class JobsCommand {
     return make(Intervention.resumeJob(name, Requests.BY), database, requests, output);
   }
 
-  @Command(description = "Lets the running program run a job one more time, also if it is paused.")
+  @Command(description = "Runs a job one more time, also if it is paused.")
   int run(
       @Parameters(paramLabel = "NAME") String name,
       @Mixin Database database,

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 final class Limit {
   private static final int MOST = 1_000_000;
 
-  @Option(names = "--limit", paramLabel = "N", description = "The most rows; 100 by default.")
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum rows; 100 by default.")
   private int limit = 100;
 
   /// {@return the first rows} Remarks if there are more.

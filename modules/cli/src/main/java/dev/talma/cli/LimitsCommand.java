@@ -41,17 +41,17 @@ final class LimitsCommand {
     return fields.and("asInCode", limit.bounds().equals(limit.declared()));
   }
 
-  @Command(description = "Lets the running program change some bounds. The value none removes one.")
+  @Command(description = "Changes the bounds of a limit. The value none removes one.")
   int set(
       @Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--running", paramLabel = "N", description = "The most at once; 0 pauses.")
+      @Option(names = "--running", paramLabel = "N", description = "Concurrency limit; 0 pauses.")
           Optional<String> running,
       @Option(names = "--running-per-key", paramLabel = "N", description = "The same for each key.")
           Optional<String> runningPerKey,
       @Option(
               names = "--rate",
               paramLabel = "N/TIME",
-              description = "The most begins, such as 100/1m.")
+              description = "Rate limit, such as 100/1m.")
           Optional<String> rate,
       @Option(
               names = "--rate-per-key",

@@ -33,7 +33,7 @@ final class Matches {
   @Option(
       names = "--name",
       paramLabel = "TEXT",
-      description = "The beginning of the name; * stands for any text.")
+      description = "The beginning of the name; * matches any string.")
   private String name = "";
 
   @Option(

@@ -106,7 +106,7 @@ final class MessagesCommand {
     report(true, output);
   }
 
-  @Command(description = "Gives a workflow a message.")
+  @Command(description = "Delivers a message to a workflow.")
   void deliver(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,

@@ -66,7 +66,7 @@ final class ParkedCommand {
     }
   }
 
-  @Command(description = "Lets the running program try parked work again.")
+  @Command(description = "Retries parked work.")
   int retry(
       @Parameters(paramLabel = "ID", arity = "1..*") List<String> ids,
       @Mixin Database database,
@@ -93,7 +93,7 @@ final class ParkedCommand {
     }
   }
 
-  @Command(name = "retry-all", description = "Lets the running program try all parked work again.")
+  @Command(name = "retry-all", description = "Retries all parked work.")
   int retryAll(
       @Parameters(paramLabel = "TYPE", arity = "0..1", description = "Only for these receivers.")
           Optional<String> type,
@@ -101,7 +101,7 @@ final class ParkedCommand {
               names = "--error",
               paramLabel = "TEXT",
               defaultValue = "",
-              description = "Only if the error contains this text.")
+              description = "Only if the error contains this string.")
           String error,
       @Option(names = "--force", description = "Also retries work that is partly done.")
           boolean isForced,
@@ -132,7 +132,7 @@ final class ParkedCommand {
     }
   }
 
-  @Command(description = "Lets the running program delete parked work for good.")
+  @Command(description = "Deletes parked work permanently.")
   int discard(
       @Parameters(paramLabel = "ID", arity = "1..*") List<String> ids,
       @Mixin Database database,

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "projections", description = "Skips the failing event of a projection.")
 final class ProjectionsCommand {
 
-  @Command(description = "Lets the running program pass the event at which a projection fails.")
+  @Command(description = "Skips the event at which a projection fails.")
   int skip(
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "POSITION", description = "The problem in the log names it.")

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 final class RetriesCommand {
 
   @Command(
-      description = "Lets the running program start all retries of a type that wait for a lane.")
+      description = "Starts all retries of a type that wait for a lane.")
   int release(
       @Parameters(paramLabel = "TYPE") String type,
       @Mixin Database database,

@@ -132,7 +132,7 @@ final class StateCommand {
   }
 
   @Command(
-      description = "Lets the running program delete all data of an actor or a workflow, for good.")
+      description = "Deletes all data of an actor or a workflow permanently.")
   int erase(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,

@@ -20,7 +20,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /// program, and need none of its classes.
 @Command(
     name = "talma",
-    description = "Looks at a cluster of Talma and at its database.",
+    description = "Inspects and repairs a Talma cluster and its stored work.",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     versionProvider = TalmaCli.Version.class,

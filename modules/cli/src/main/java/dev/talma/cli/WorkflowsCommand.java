@@ -78,7 +78,7 @@ final class WorkflowsCommand {
         .and("detail", WorkflowFilter.detail(store, row));
   }
 
-  @Command(description = "Shows where a workflow stands, and its timeline.")
+  @Command(description = "Shows the status and the timeline of a workflow.")
   void show(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -153,7 +153,7 @@ final class WorkflowsCommand {
         .and("value", Optional.of(value).filter(_ -> !event.value().isEmpty()));
   }
 
-  @Command(description = "Lets the running program cancel a workflow, whose undos then run.")
+  @Command(description = "Cancels a workflow, whose undos then run.")
   int cancel(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -170,7 +170,7 @@ final class WorkflowsCommand {
     }
   }
 
-  @Command(description = "Lets the running program end a workflow at once, without its undos.")
+  @Command(description = "Ends a workflow at once, without its undos.")
   int abandon(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -190,7 +190,7 @@ final class WorkflowsCommand {
 
   @Command(
       name = "skip-undo",
-      description = "Lets the running program skip the undo at which a workflow is stuck.")
+      description = "Skips the undo at which a workflow is stuck.")
   int skipUndo(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -207,7 +207,7 @@ final class WorkflowsCommand {
     }
   }
 
-  @Command(description = "Lets the running program try the failed steps of a workflow again now.")
+  @Command(description = "Retries the failed steps of a workflow now.")
   int retry(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -226,7 +226,7 @@ final class WorkflowsCommand {
   @Command(
       name = "start-over",
       description =
-          "Lets the running program run a failed or cancelled workflow again, under a new name.")
+          "Runs a failed or cancelled workflow again, under a new name.")
   int startOver(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -264,7 +264,7 @@ final class WorkflowsCommand {
     }
   }
 
-  @Command(description = "Lets the running program go on from a step, in a new workflow.")
+  @Command(description = "Continues from a step, in a new workflow.")
   int fork(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -284,7 +284,7 @@ final class WorkflowsCommand {
     }
   }
 
-  @Command(description = "Lets the running program change all workflows that match.")
+  @Command(description = "Changes all workflows that match.")
   int all(
       @Parameters(
               paramLabel = "ACTION",
@@ -302,7 +302,7 @@ final class WorkflowsCommand {
               names = "--suffix",
               paramLabel = "TEXT",
               defaultValue = "",
-              description = "A fork or a new start gets the name of its origin and this text.")
+              description = "A fork or a new start gets the name of its origin and this string.")
           String suffix,
       @Option(names = "--confirm", description = CONFIRM) boolean isConfirmed,
       @Mixin Answers answers,

@@ -130,7 +130,7 @@ export function rerunDialog(act) {
       ? null
       : [
           h3(null, "What Talma cannot know"),
-          p({ class: "soft" }, "Look up each key at the other service. Does the effect stand, or is it undone?"),
+          p({ class: "soft" }, "Look up each key at the external service. Does the side effect remain, or was it undone?"),
           ul({ class: "questions" }, [...questions.values()].map((each) => asking(act, form, each))),
         ],
     h3({ class: preview?.isPossible === false ? "error" : "" }, left > 0 ? `${count(left, "question is", "questions are")} open` : (preview?.summary ?? "Asking…")),

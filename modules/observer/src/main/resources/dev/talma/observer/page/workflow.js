@@ -48,7 +48,7 @@ const KINDS = {
 export const ACTIONS = {
   retry: { title: "Retry now", effect: "Each failed step makes its next attempt now." },
   "start-over": { title: "Start over", effect: "A failed or cancelled workflow runs again under a new name, with the same input and new keys." },
-  fork: { title: "Fork", effect: "A new workflow keeps the earlier steps, and goes on in the place of its origin.", question: "Fork from which step?" },
+  fork: { title: "Fork", effect: "A new workflow keeps the earlier steps, and continues in place of its origin.", question: "Fork from which step?" },
   restart: { title: "Restart", effect: "The journal is cleared, and all steps run again. Retrying or starting over is safer." },
   "skip-undo": { title: "Skip undo", effect: "This one undo is given up, and the others run.", question: "Skip which undo?" },
   cancel: { title: "Cancel workflow", effect: "The undos run, unless the code differs from the journal." },
@@ -108,7 +108,7 @@ function head({ state, node, shown: { stored, timeline, facts } }, now, last) {
       null,
       strong({ class: `state phase ${phase.toLowerCase()}` }, phase.toLowerCase()),
       facts.isOpen && isCancelled ? span({ class: "note" }, "asked to cancel") : null,
-      until === null ? null : span({ class: "note" }, `${phase === "STUCK" ? "next try" : "goes on"} within ${duration(Math.max(0, Date.parse(until) - now))}`),
+      until === null ? null : span({ class: "note" }, `${phase === "STUCK" ? "next try" : "continues"} within ${duration(Math.max(0, Date.parse(until) - now))}`),
     ),
     detail === "" ? null : p({ class: "cause" }, detail),
     facts.running.map((step) => [p(null, span({ class: "soft" }, "Now: "), strong({ class: "cause" }, attempt(step))), idempotencyKey(step)]),

@@ -150,7 +150,7 @@ function filters(state, act) {
       { class: "filters" },
       label(null, "Type", select(field("actorType"), any(), types().map((type) => option({ value: type }, type)))),
       label(null, "Phase", select(field("phase"), any(), outline?.phases.map((phase) => option({ value: phase }, phase.toLowerCase())))),
-      label(null, "Name begins with", input({ ...field("name"), placeholder: "* stands for any text" })),
+      label(null, "Name begins with", input({ ...field("name"), placeholder: "* matches any string" })),
       label(null, "Key", input({ ...field("key"), placeholder: "tenant=acme" })),
       label(null, "Cause contains", input({ ...field("cause"), placeholder: "a part of the error" })),
       label(null, `Changed since (${ZONE})`, input({ ...field("since"), type: "datetime-local" })),
