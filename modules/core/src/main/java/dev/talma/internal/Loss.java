@@ -18,7 +18,7 @@ enum Loss {
               timer -> timer.isLostAtMove() && !isOfProtocol(cell, timer) && timer.hasDelay())),
   KEY(
       "a timer whose key no other node can recognise",
-      "Use a text, a number, an enum, a named actor, or a record of those as the key",
+      "Use a string, a number, an enum, a named actor, or a record of those as the key",
       cell ->
           cell.resources().keyedTimers().keySet().stream()
               .anyMatch(key -> TimerKeys.text(key).isEmpty())),

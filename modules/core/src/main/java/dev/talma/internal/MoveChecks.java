@@ -102,7 +102,7 @@ public final class MoveChecks {
       RuntimeLog.moveWouldLose(
           cell,
           known.type,
-          "its timer for %s, because its start code sets the same key with another delay or message. Let the start code choose the timer by the saved state, or use two keys"
+          "its timer for %s, because its initialization code sets the same key with another delay or message. Let that code choose the timer by the saved state, or use two keys"
               .formatted(timer.message().getClass().getSimpleName()));
     }
   }

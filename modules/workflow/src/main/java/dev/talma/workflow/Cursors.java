@@ -45,7 +45,7 @@ record Cursors(String type, String order) {
               OffsetDateTime.parse(parts[1]).toInstant(), new ActorId(type, parts[3]), parts[2]));
     } catch (IOException | IllegalArgumentException | DateTimeException wrong) {
       throw new IllegalArgumentException(
-          "The cursor does not belong to this query of the workflow type %s. Pass the next() of the page before, or the empty text"
+          "The cursor does not belong to this query of the workflow type %s. Pass the next() of the page before, or the empty string"
               .formatted(type),
           wrong);
     }

@@ -134,7 +134,7 @@ public final class WorkflowQuery {
   ///
   /// @param cursor the [WorkflowPage#next()] of the same query; the empty string for the first page
   public WorkflowQuery withCursor(String cursor) {
-    Objects.requireNonNull(cursor, "cursor; for the first page, pass the empty text");
+    Objects.requireNonNull(cursor, "cursor; for the first page, pass the empty string");
     return with(copy -> copy.cursor = cursor);
   }
 }

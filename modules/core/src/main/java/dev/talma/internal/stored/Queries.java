@@ -102,7 +102,7 @@ public final class Queries {
   }
 
   private static String checked(String after) {
-    return Objects.requireNonNull(after, "after; for the first page, pass the empty text");
+    return Objects.requireNonNull(after, "after; for the first page, pass the empty string");
   }
 
   private void begin(ActorType<?> type, int limit) {

@@ -121,7 +121,7 @@ final class RowValues<V> implements StoredMap<V> {
   private V read(String key, String json) {
     if (held.isFull()) {
       throw new IllegalStateException(
-          "One message has read more changeable values of %s than Talma can watch in this heap. Read fewer in one message, or make %s immutable, as with List.copyOf"
+          "One message has read more mutable values of %s than Talma can watch in this heap. Read fewer in one message, or make %s immutable, as with List.copyOf"
               .formatted(this, rows.values()));
     }
     HeldValue known = held.latest(key);

@@ -240,7 +240,7 @@ public final class Sqlite implements Database {
         ? failure
         : new SQLException(
             failure.getMessage()
-                + ". A transaction of SQLite that reads before it writes has to take the write lock at its begin: call setTransactionMode(\"IMMEDIATE\") on a SQLiteDataSource, or add ?transaction_mode=IMMEDIATE&busy_timeout=30000 to the URL of a pool",
+                + ". A transaction of SQLite that reads before it writes has to take the write lock when it begins: call setTransactionMode(\"IMMEDIATE\") on a SQLiteDataSource, or add ?transaction_mode=IMMEDIATE&busy_timeout=30000 to the URL of a pool",
             failure.getSQLState(),
             failure.getErrorCode(),
             failure);
