@@ -1,5 +1,6 @@
 package com.example;
 
+import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.TalmaException;
 import dev.talma.cluster.Cluster;
@@ -7,11 +8,22 @@ import java.time.Duration;
 
 final class Blog {
   static final ActorType<Post> POST =
-      ActorType.of(
-              "post",
-              Post.class,
-              name -> Post.actor(likes -> IO.println(name + " lives here, with " + likes)))
-          .withState(Integer.class);
+      ActorType.of("post", Post.class, name -> post(name)).withState(Integer.class);
+
+  static Actor<Post> post(String name) {
+    return (mailbox, ctx) -> {
+      int likes = ctx.saved(Integer.class).orElse(0);
+      for (Post message : mailbox) {
+        if (message instanceof Post.Like) {
+          likes++;
+          ctx.save(likes);
+          IO.println(name + " lives here, with " + likes);
+        } else if (message instanceof Post.Count count) {
+          ctx.reply(count, likes);
+        }
+      }
+    };
+  }
 
   static void main(String[] args) {
     if (args.length != 1) {

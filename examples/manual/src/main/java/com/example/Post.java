@@ -17,14 +17,12 @@ sealed interface Post {
     return (mailbox, ctx) -> {
       var display = ctx.spawn("display", display(screen).supervised(Restart.always()));
 
-      ctx.onRestore(Integer.class, saved -> saved);
-      int likes = ctx.saved(Integer.class).orElse(0);
+      int likes = 0;
       for (Post message : mailbox) {
         try {
           switch (message) {
             case Like _ -> {
               likes++;
-              ctx.save(likes);
               if (!ctx.timers().isActive("refresh")) {
                 ctx.timers().start("refresh", new Refresh(), Duration.ofSeconds(1));
               }
