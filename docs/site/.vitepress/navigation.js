@@ -145,6 +145,7 @@ const PARTS = {
       Data: 'docs/contributors/specification/data.md',
       'SQL functions': 'docs/contributors/specification/sql.md',
       Overload: 'docs/contributors/specification/overload.md',
+      Classes: 'docs/contributors/specification/classes.md',
       'The cluster': 'docs/contributors/specification/cluster.md',
       Servers: 'docs/contributors/specification/servers.md',
       'State machines': 'docs/contributors/specification/machines.md',
