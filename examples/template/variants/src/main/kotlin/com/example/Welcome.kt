@@ -7,7 +7,7 @@ import java.time.Duration
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.runBlocking
 
-/** A workflow: it calls other services, and goes on after a crash. */
+/** A workflow: it calls other services, and resumes after a crash. */
 val WELCOME: WorkflowType<String, Done> =
     WorkflowType.resilient("welcome", String::class.java, Done::class.java, ::welcome)
 

@@ -28,8 +28,8 @@ public interface Journal {
   /// {@return the number of entries, with those of the current message}
   long size();
 
-  /// {@return a page of the entries, in their order} Waits for the store, and does not end the
-  /// current message.
+  /// {@return a page of the entries, in their order} Waits for the store, and does not commit the
+  /// changes of the current message.
   ///
   /// @param after the page begins after the entry with this number; 0 for the first page
   /// @param limit the greatest number of entries; positive

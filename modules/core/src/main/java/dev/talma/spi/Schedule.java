@@ -20,7 +20,7 @@ public interface Schedule {
   /// Reads stored schedules. A module provides this interface as a service: see
   /// [java.util.ServiceLoader].
   interface Reader {
-    /// {@return the schedule of a string; empty if the text belongs to another reader}
+    /// {@return the schedule of a string; empty if the string belongs to another reader}
     ///
     /// @param text a result of [Schedule#text()]
     Optional<Schedule> read(String text);

@@ -59,10 +59,10 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
     return new Retry(attempts, delays, value);
   }
 
-  /// {@return the options of a step that waits for help after these attempts} The workflow is then
-  /// [stuck][WorkflowStatus.Phase#STUCK], and nothing is undone. [WorkflowHandle#retry()] makes a
-  /// further attempt. A [WorkflowFailedException] in the step, or a request that the asked actor
-  /// fails, still fails the step at once.
+  /// {@return the options of a step that waits for an operator after these attempts} The workflow
+  /// is then [stuck][WorkflowStatus.Phase#STUCK], and nothing is undone. [WorkflowHandle#retry()]
+  /// makes a further attempt. A [WorkflowFailedException] in the step, or a request that the asked
+  /// actor fails, still fails the step at once.
   ///
   /// @param <T> the type of the step's result
   public <T> StepOptions<T> thenWaitForHelp() {

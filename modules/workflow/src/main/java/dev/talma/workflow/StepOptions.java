@@ -136,9 +136,10 @@ public final class StepOptions<T> {
 
   /// {@return a copy for a service that forgets an idempotency key after a time} Shortly before the
   /// key of the step or of its undo is that old, the workflow [waits for
-  /// help][Retry#thenWaitForHelp()] instead of trying again. This also holds after a pivot, a downtime
-  /// and a restart. [WorkflowHandle#retry()] then makes one attempt, unless the step has succeeded in an
-  /// earlier run. Such a step gets its earlier result instead, if it has an undo and a short result.
+  /// an operator][Retry#thenWaitForHelp()] instead of trying again. This also holds after a pivot,
+  /// a downtime and a restart. [WorkflowHandle#retry()] then makes one attempt, unless the step has
+  /// succeeded in an earlier run. Such a step gets its earlier result instead, if it has an undo
+  /// and a short result.
   ///
   /// @param value a positive duration, counted from the first attempt
   public StepOptions<T> withKeyLife(Duration value) {

@@ -132,8 +132,9 @@ public interface Workflow {
   /// is stored. So it gets an idempotency key, which is the same in each attempt: pass that key to
   /// external services.
   ///
-  /// If the code throws, Talma retries it with the [standard attempts][Retry#standard()]. If Talma
-  /// interrupts the code, as at a timeout, it ignores whatever the code returns or throws.
+  /// If the code throws, Talma retries it with the [standard attempts][Retry#standard()], or for as
+  /// long as the type [keeps trying][WorkflowType#withKeepTrying]. If Talma interrupts the code, as
+  /// at a timeout, it ignores whatever the code returns or throws.
   ///
   /// @param name names the step in the journal. In a loop over items, put the item into the name
   /// @param type the class of the result
@@ -216,8 +217,9 @@ public interface Workflow {
   /// stored before the code begins. The code can run again until its success is stored. So it gets
   /// an idempotency key, which is the same in each attempt: pass that key to external services.
   ///
-  /// If the code throws, Talma retries it with the [standard attempts][Retry#standard()]. If Talma
-  /// interrupts the code, as at a timeout, it ignores whatever the code returns or throws.
+  /// If the code throws, Talma retries it with the [standard attempts][Retry#standard()], or for as
+  /// long as the type [keeps trying][WorkflowType#withKeepTrying]. If Talma interrupts the code, as
+  /// at a timeout, it ignores whatever the code returns or throws.
   ///
   /// @param name names the step in the journal. In a loop over items, put the item into the name
   /// @param code the code
@@ -394,8 +396,8 @@ public interface Workflow {
   /// - [StepOptions#undo]: this workflow compensates the child. A failure or a cancellation cancels
   ///   the child, waits for its end, and runs the undo, which has the name `type:name`. Without a
   ///   result, the child has run its own undos. If the child has failed past its own pivot, a strict
-  ///   workflow waits for help instead. A strict workflow ends only after such a child, and is
-  ///   stuck if it starts that child a second time: put the number of the try into the name.
+  ///   workflow waits for an operator instead. A strict workflow ends only after such a child, and
+  ///   is stuck if it starts that child a second time: put the number of the try into the name.
   /// - [StepOptions#independent()]: the child continues whatever happens to this workflow.
   /// - [StepOptions#pointOfNoReturn()]: as independent, after a [#pivot] of this workflow.
   ///

@@ -26,8 +26,8 @@ public record WorkflowStatus(Phase phase, String detail, Optional<Instant> until
     /// has thrown an unexpected exception, or its calls differ from the journal.
     ///
     /// Talma tries again about each minute, with two exceptions. A step that [waits for
-    /// help][Retry#thenWaitForHelp()] needs [WorkflowHandle#retry()]. A step whose outcome cannot
-    /// be stored needs that call, or a restart of the application.
+    /// an operator][Retry#thenWaitForHelp()] needs [WorkflowHandle#retry()]. A step whose outcome
+    /// cannot be stored needs that call, or a restart of the application.
     STUCK,
     /// The function has returned its result.
     DONE,

@@ -285,8 +285,8 @@ public final class WorkflowType<I, R> {
   /// {@return a copy of this type whose new workflows are strict} The factory `resilient` includes
   /// this call.
   ///
-  /// 1. A step that has used up its attempts [waits for help][#withWaitingForHelp()]. To outlast
-  ///    an outage without an operator, add [#withKeepTrying].
+  /// 1. A step that has used up its attempts [waits for an operator][#withWaitingForHelp()]. To
+  /// outlast an outage without an operator, add [#withKeepTrying].
   /// 2. A call that has failed, or whose promise was cancelled, is compensated by its tied undo
   ///    before the next [pivot][Workflow#pivot] or the return.
   /// 3. Each [child][Workflow#child(WorkflowType, String, Object, StepOptions)] declares its meaning.
@@ -302,7 +302,7 @@ public final class WorkflowType<I, R> {
 
   /// {@return a copy of this type whose steps outlast an outage without an operator} A step that has
   /// used up its attempts leaves the workflow [stuck][Phase#STUCK], and is tried again every 30 to 90
-  /// seconds. When the time is over, the step [waits for help][Retry#thenWaitForHelp()].
+  /// seconds. When the time is over, the step [waits for an operator][Retry#thenWaitForHelp()].
   ///
   /// This includes parallel steps, but no step with [Retry#thenFail()] or [Retry#thenWaitForHelp()].
   /// Undos, and steps after a pivot, are tried without a time limit. The type of a child needs its own
@@ -327,8 +327,8 @@ public final class WorkflowType<I, R> {
     return with(copy -> copy.retryLanes = Optional.of(value));
   }
 
-  /// {@return a copy of this type whose steps [wait for help][Retry#thenWaitForHelp()] when they
-  /// have no attempts left} So the outage of an external service fails no workflow.
+  /// {@return a copy of this type whose steps [wait for an operator][Retry#thenWaitForHelp()] when
+  /// they have no attempts left} So the outage of an external service fails no workflow.
   public WorkflowType<I, R> withWaitingForHelp() {
     return with(copy -> copy.waitsForHelp = true);
   }
