@@ -286,7 +286,7 @@ public final class WorkflowType<I, R> {
   /// this call.
   ///
   /// 1. A step that has used up its attempts [waits for an operator][#withWaitingForHelp()]. To
-  /// outlast an outage without an operator, add [#withKeepTrying].
+  ///    outlast an outage without an operator, add [#withKeepTrying].
   /// 2. A call that has failed, or whose promise was cancelled, is compensated by its tied undo
   ///    before the next [pivot][Workflow#pivot] or the return.
   /// 3. Each [child][Workflow#child(WorkflowType, String, Object, StepOptions)] declares its meaning.
