@@ -87,6 +87,58 @@ public final class ActorType<M> {
         new Options());
   }
 
+  /// {@return a type of named actors whose state is one value, which moves with them or is stored} This
+  /// is [#of(String, Class, Supplier)] with [Actor#stateful(Supplier, Actor.Step)],
+  /// [Supervision#resume()] and [#withState(Class)]. A type can change between the two forms in a
+  /// rolling deploy. To store the state, add [#durable()].
+  ///
+  /// Use the long form for a state with type arguments, for another supervision, and for other
+  /// options of the [Actor].
+  ///
+  /// @param name the name of the type, as for [#of(String, Class, Supplier)]
+  /// @param protocol the class of the messages
+  /// @param state the class of the state
+  /// @param initial returns the state of an actor that has no stored or moved state
+  /// @param step takes the state and a message, and returns the next state. If it throws, the actor
+  ///   continues with its next message
+  /// @param <M> the type of the messages
+  /// @param <S> the type of the state
+  /// @throws IllegalArgumentException if the name is not legal
+  public static <M, S> ActorType<M> stateful(
+      String name,
+      Class<M> protocol,
+      Class<S> state,
+      Supplier<? extends S> initial,
+      Actor.Step<M, S> step) {
+    Objects.requireNonNull(initial, "initial");
+    return stateful(name, protocol, state, (Context<M> _) -> initial.get(), step);
+  }
+
+  /// {@return a type of named actors whose state is one value, and whose initial function gets the
+  /// context} That function can read the actor's name, or set a timer. Otherwise, this is
+  /// [#stateful(String, Class, Class, Supplier, Actor.Step)].
+  ///
+  /// @param name the name of the type, as for [#of(String, Class, Supplier)]
+  /// @param protocol the class of the messages
+  /// @param state the class of the state
+  /// @param initial runs at each start, and returns the initial state. A stored or moved state
+  ///   replaces its result
+  /// @param step takes the state and a message, and returns the next state
+  /// @param <M> the type of the messages
+  /// @param <S> the type of the state
+  /// @throws IllegalArgumentException if the name is not legal
+  public static <M, S> ActorType<M> stateful(
+      String name,
+      Class<M> protocol,
+      Class<S> state,
+      Function<? super Context<M>, ? extends S> initial,
+      Actor.Step<M, S> step) {
+    Objects.requireNonNull(initial, "initial");
+    Objects.requireNonNull(step, "step");
+    Actor<M> actor = Actor.<M, S>stateful(protocol, initial, step).supervised(Supervision.resume());
+    return of(name, protocol, () -> actor).withState(state);
+  }
+
   /// {@return the name of the type}
   public String name() {
     return name;
