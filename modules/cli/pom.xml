@@ -106,6 +106,13 @@
           <include>variants/**</include>
         </includes>
       </resource>
+      <resource>
+        <directory>../../docs/manual</directory>
+        <targetPath>dev/talma/cli/manual</targetPath>
+        <includes>
+          <include>*.md</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -2,6 +2,7 @@ import { cpSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { checkLinks } from './check.js'
+import { writeMarkdown } from './markdown.js'
 import { drawDiagrams } from './mermaid.js'
 import { home, nav, sidebar } from './navigation.js'
 import { JAVADOC, PAGES, ROOT, siteLink } from './repository.js'
@@ -53,6 +54,7 @@ export default {
   },
   buildEnd({ outDir, site, pages, rewrites }) {
     cpSync(JAVADOC, join(outDir, 'api'), { recursive: true })
+    writeMarkdown(outDir, site.base)
     checkLinks(outDir, site.base, pages.map((page) => (rewrites.map[page] ?? page).replace(/\.md$/, '.html')))
   },
   vite: {

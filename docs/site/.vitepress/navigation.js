@@ -3,6 +3,7 @@ import { PAGES } from './repository.js'
 const PARTS = {
   Actors: {
     'First actors': 'docs/manual/first-actors.md',
+    'Talma on one page': 'docs/manual/one-page.md',
     Concepts: 'docs/manual/concepts.md',
     'Write an actor': 'docs/manual/actors.md',
     'Ask and reply': 'docs/manual/asks.md',
@@ -196,6 +197,7 @@ export const home = {
     tagline: 'State without locks, and methods that resume after a crash, on the PostgreSQL that you already have.',
     actions: [
       { text: 'Get started', link: '/manual/first-actors' },
+      { text: 'On one page', link: '/manual/one-page', theme: 'alt' },
       { text: 'Concepts', link: '/manual/concepts', theme: 'alt' },
       { text: 'Coming from Akka', link: '/reference/coming-from/akka', theme: 'alt' },
     ],

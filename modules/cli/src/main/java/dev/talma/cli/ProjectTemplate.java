@@ -49,7 +49,7 @@ record ProjectTemplate(
     gaps.put("com.example", packageName);
     gaps.put("<groupId>com.example", "<groupId>" + group);
     versions.forEach((key, version) -> gaps.put("@" + key + "@", version.toString()));
-    Map<String, String> files = new HashMap<>();
+    Map<String, String> files = new HashMap<>(ManualCopy.files());
     for (String source : Stream.concat(buildFiles(), sources()).toList()) {
       files.put(
           pathOf(source),
@@ -113,7 +113,7 @@ record ProjectTemplate(
         .replaceAll(".*" + OWN_BUILD + ".*\n", "");
   }
 
-  private static String resource(String path) throws IOException {
+  static String resource(String path) throws IOException {
     try (var in = Objects.requireNonNull(ProjectTemplate.class.getResourceAsStream(path), path)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
     }

@@ -39,6 +39,9 @@ class NewCommandTest {
               "--gradle=" + (kind > 3))
           .prints("is ready");
       for (Path file : files(project)) {
+        if (file.getParent().endsWith("talma-manual")) {
+          continue; // its tutorials have a project of their own
+        }
         used.add(file.getFileName());
         String text = file + Files.readString(file);
         assertFalse(
@@ -53,6 +56,31 @@ class NewCommandTest {
         assertTrue(used.contains(file.getFileName()), file.toString());
       }
     }
+  }
+
+  @Test
+  void projectHasTheOnePageAndEachLinkLeadsToAFile() throws IOException {
+    Path project = folder.resolve("shop");
+    Run.of("new", project).prints("is ready");
+    assertEquals(
+        Files.readAllLines(Path.of("../../docs/manual/one-page.md")),
+        Files.readString(project.resolve("AGENTS.md"))
+            .replace("talma-manual/", "")
+            .lines()
+            .toList());
+    for (Path page : files(project).stream().filter(it -> it.toString().endsWith(".md")).toList()) {
+      Pattern.compile("]\\(([^)#:]+)[)#]")
+          .matcher(Files.readString(page))
+          .results()
+          .forEach(
+              link ->
+                  assertTrue(
+                      Files.exists(page.resolveSibling(link.group(1))),
+                      page + ": " + link.group()));
+    }
+    assertTrue(
+        Files.readString(project.resolve("talma-manual/durable.md"))
+            .contains("(Talma's `docs/reference/artifacts.md`)"));
   }
 
   @Test

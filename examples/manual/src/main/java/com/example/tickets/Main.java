@@ -1,0 +1,52 @@
+package com.example.tickets;
+
+import com.sun.net.httpserver.HttpServer;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.talma.Done;
+import dev.talma.cluster.Cluster;
+import dev.talma.store.Projection;
+import dev.talma.store.Stores;
+import dev.talma.workflow.WorkflowType;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+final class Main {
+  static void main(String[] args) throws IOException { // a JDBC URL, the node's name, an HTTP port
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(args[0]);
+    pool.setMaximumPoolSize(16); // six for Talma, and ten for projections and your queries
+    WorkflowType<Purchase, Done> purchases = Purchase.type(new FakeBank());
+    Projection sales = Sales.projection(pool);
+    HttpServer web =
+        HttpServer.create(new InetSocketAddress("127.0.0.1", Integer.parseInt(args[2])), 0);
+
+    // Join after all slow parts of the start, because actors move here at once.
+    Cluster node =
+        Cluster.join(
+            c ->
+                c.withClusterName("tickets-dev")
+                    .withNode(args[1])
+                    .withPostgres(pool) // keeps the members
+                    .withSystem(s -> s.withStore(Stores.postgres(pool))) // keeps the states
+                    .withTypes(
+                        Show.TYPE,
+                        Points.TYPE,
+                        Lobby.TYPE,
+                        Countdown.TYPE,
+                        purchases.actors(),
+                        sales.actors()));
+    Runnable shutdown =
+        () -> {
+          web.stop(5); // takes no more requests, and gives the open ones 5 s
+          node.close(); // lets steps finish, and moves the actors away
+          pool.close();
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(shutdown));
+
+    web.createContext("/", new Routes(node, purchases));
+    web.setExecutor(Thread::startVirtualThread); // or one slow request blocks the probes
+    web.start();
+  }
+
+  private Main() {}
+}

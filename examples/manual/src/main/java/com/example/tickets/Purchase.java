@@ -1,0 +1,45 @@
+package com.example.tickets;
+
+import dev.talma.Done;
+import dev.talma.workflow.NothingToUndoException;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowType;
+
+record Purchase(String show, String order) {
+  static WorkflowType<Purchase, Done> type(Bank bank) {
+    return WorkflowType.resilient(
+        "purchase", Purchase.class, Done.class, (input, flow) -> input.run(flow, bank));
+  }
+
+  private Done run(Workflow flow, Bank bank) {
+    boolean isHeld =
+        flow.ask(
+            "keep",
+            Show.TYPE,
+            show,
+            new Show.Keep(order),
+            StepOptions.undo(
+                (_, _) -> flow.ask("release", Show.TYPE, show, new Show.Release(order))));
+    if (!isHeld) {
+      throw new WorkflowFailedException("no seat is held");
+    }
+    flow.run(
+        "charge",
+        key -> {
+          if (!bank.charge(key, order)) {
+            throw new StepRejectedException("the card was declined"); // no retry
+          }
+        },
+        StepOptions.undo(
+            (key, _) -> {
+              if (!bank.refund(key, flow.attempt().stepKey())) { // the key of the charge
+                throw new NothingToUndoException("no such charge"); // looks again ten minutes later
+              }
+            }));
+    flow.pivot("paid"); // from here on, no cancellation and no undo
+    return flow.ask("sell", Show.TYPE, show, new Show.Sell(order));
+  }
+}
