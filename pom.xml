@@ -332,7 +332,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <showDeprecation>true</showDeprecation>
             <compilerArgs>
               <arg>-Xlint:${talma.lint}</arg>
             </compilerArgs>

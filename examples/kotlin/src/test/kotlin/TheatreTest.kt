@@ -50,7 +50,7 @@ class TheatreTest {
         val calls = CopyOnWriteArrayList<String>()
         val bank = Limit.of("bank").withMaxRunning(1)
         val payment =
-            WorkflowType.of("payment", String::class.java, String::class.java) { _, flow ->
+            WorkflowType.resilient("payment", String::class.java, String::class.java) { _, flow ->
                 flow.run("charge", { _ -> calls.add("charge") },
                     StepOptions.limit<Any>(bank).withUndo { _, _ -> calls.add("refund") })
                 flow.step("book", String::class.java, { _ -> "room" },
@@ -78,7 +78,7 @@ class TheatreTest {
                 }
             }.withState(Int::class.java).durable()
         val sum =
-            WorkflowType.of("sum", Unit::class.java, Int::class.java) { _, flow ->
+            WorkflowType.resilient("sum", Unit::class.java, Int::class.java) { _, flow ->
                 flow.progress(50)
                 flow.step("one", Int::class.java) { 1 } + flow.receive(Int::class.java, Duration.ofDays(1)).get()
             }.withMessages(Int::class.java).withProgress(Int::class.java)

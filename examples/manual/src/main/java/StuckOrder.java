@@ -20,7 +20,7 @@ void ship(String item) throws IOException {
 }
 
 void main() throws InterruptedException {
-  var orders = WorkflowType.of("order", String.class, String.class, this::order).strict();
+  var orders = WorkflowType.resilient("order", String.class, String.class, this::order);
   var store = Stores.sqlite(Path.of("shop.db"));
   try (var system =
       ActorSystem.create("shop", s -> s.withStore(store).withTypes(orders.actors()))) {

@@ -23,6 +23,7 @@ import org.springframework.context.annotation.Configuration;
 
 /// A job starts, signals and cancels workflows, which are killed at each step.
 @TalmaTest(properties = "talma.test.crashing=true")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class CrashingSliceTest {
   private static final List<String> KEYS = new CopyOnWriteArrayList<>();
 

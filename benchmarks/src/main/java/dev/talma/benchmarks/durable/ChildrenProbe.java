@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 ///
 /// Ten parents of 1,000 children take turns with one of 10,000. Prints `sample METRIC N` for `small`
 /// and `large` (milliseconds for each child), and for their ratio `growth`.
+@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class ChildrenProbe {
   private static final int SMALL = 1_000;
   private static final int LARGE = 10_000;

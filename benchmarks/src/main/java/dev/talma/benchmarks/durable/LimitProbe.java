@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 /// Without arguments, it prints the steps per second of `plain`, `roomy` and `full`. With two sizes
 /// of a backlog, it prints the ends per second of `small` and `large`, their `growth`, and the
 /// `heap` (MB).
+@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class LimitProbe {
   private static final int CALLERS = 200;
   private static final int STEPS = 10;

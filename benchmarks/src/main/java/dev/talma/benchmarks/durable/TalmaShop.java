@@ -12,6 +12,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// A shop on Talma, with the default settings. It uses only the API of release 5, and shows only
 /// interfaces of the JDK. So [ShopProbe] can load it a second time, with the jars of another version.
+@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class TalmaShop implements BiConsumer<String, String>, AutoCloseable {
   /// The operation that uses all parts of the shop.
   static final String VISIT = "visit";

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /// Workflows of Talma, with the default settings.
+@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 final class TalmaWorkflows implements WorkflowEngine {
   private static final WorkflowType<String, String> THREE =
       WorkflowType.of(

@@ -67,9 +67,9 @@ public class AgentApplication {
 
   @Bean
   WorkflowType<Turn.Input, Done> turns(Turn turn) {
-    return WorkflowType.of("turn", Turn.Input.class, Done.class, turn::run)
+    return WorkflowType.resilient("turn", Turn.Input.class, Done.class, turn::run)
         .withMessages(Turn.Approval.class)
         .withStopTimeout(Turn.MODEL_TIMEOUT) // a deploy lets running model calls finish
-        .strict();
+        .withKeepTrying(Duration.ofMinutes(1));
   }
 }

@@ -110,9 +110,8 @@ class AiServicesTest {
   void waitForApproval() {
     AgentApplication.storeAsJson(AiMessage.class);
     var turns =
-        WorkflowType.of("turn", String.class, String.class, this::answer)
-            .withMessages(Approved.class)
-            .strict();
+        WorkflowType.resilient("turn", String.class, String.class, this::answer)
+            .withMessages(Approved.class);
     system =
         TestSystem.create(
             "agent",

@@ -35,8 +35,7 @@ final class JobsCommand {
     return make(Intervention.pauseJob(name, Requests.BY), database, requests, output);
   }
 
-  @Command(
-      description = "Resumes a job. The first missed run comes at once.")
+  @Command(description = "Resumes a job. The first missed run comes at once.")
   int resume(
       @Parameters(paramLabel = "NAME") String name,
       @Mixin Database database,

@@ -48,10 +48,7 @@ final class LimitsCommand {
           Optional<String> running,
       @Option(names = "--running-per-key", paramLabel = "N", description = "The same for each key.")
           Optional<String> runningPerKey,
-      @Option(
-              names = "--rate",
-              paramLabel = "N/TIME",
-              description = "Rate limit, such as 100/1m.")
+      @Option(names = "--rate", paramLabel = "N/TIME", description = "Rate limit, such as 100/1m.")
           Optional<String> rate,
       @Option(
               names = "--rate-per-key",

@@ -30,7 +30,8 @@ final class Requests {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "How long to wait for your application, which must be running to make the change; 20 by default.")
+      description =
+          "How long to wait for your application, which must be running to make the change; 20 by default.")
   private int seconds = 20;
 
   @Option(

@@ -10,8 +10,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "retries", description = "Releases the retries that wait for a lane.")
 final class RetriesCommand {
 
-  @Command(
-      description = "Starts all retries of a type that wait for a lane.")
+  @Command(description = "Starts all retries of a type that wait for a lane.")
   int release(
       @Parameters(paramLabel = "TYPE") String type,
       @Mixin Database database,

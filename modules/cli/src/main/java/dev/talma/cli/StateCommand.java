@@ -131,8 +131,7 @@ final class StateCommand {
     }
   }
 
-  @Command(
-      description = "Deletes all data of an actor or a workflow permanently.")
+  @Command(description = "Deletes all data of an actor or a workflow permanently.")
   int erase(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,

@@ -188,9 +188,7 @@ final class WorkflowsCommand {
     }
   }
 
-  @Command(
-      name = "skip-undo",
-      description = "Skips the undo at which a workflow is stuck.")
+  @Command(name = "skip-undo", description = "Skips the undo at which a workflow is stuck.")
   int skipUndo(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -225,8 +223,7 @@ final class WorkflowsCommand {
 
   @Command(
       name = "start-over",
-      description =
-          "Runs a failed or cancelled workflow again, under a new name.")
+      description = "Runs a failed or cancelled workflow again, under a new name.")
   int startOver(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,

@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class ExportTest {
   private static final String NAME = " o\\1=\né😀";
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class KeyOptionTest {
   private static final Duration LONG = Duration.ofDays(1_000);
   private static final Index<String> TENANT = Index.of("tenant", String.class, Set::of);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /// Mends a shop on PostgreSQL. Its clock is virtual, so no command waits 5 s for the program.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class MendingCommandsTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Limit DEPOT = Limit.of("depot").withMaxRunning(10);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class MessagesCommandTest {
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 

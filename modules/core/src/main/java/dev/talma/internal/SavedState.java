@@ -65,7 +65,8 @@ final class SavedState {
     Objects.requireNonNull(restore, "restore");
     if (cell.latest() != null) {
       throw new IllegalStateException(
-          cell + " has called onRestore while it handles a message. Call it in the initialization code");
+          cell
+              + " has called onRestore while it handles a message. Call it in the initialization code");
     }
     ActorResources has = cell.resources();
     has.hasRestoreHook = true;

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /// Compares the page `docs/reference/metrics.md` with the metrics of a node that has a store.
 @org.junit.jupiter.api.Tag("gate")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class MetricsPageTest {
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(talma\\.[a-z.]+)` \\| (\\w+) \\| [^|]* \\| ([^|]*)\\|");

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class TalmaMetricsTest {
   sealed interface Order {
     record Add(String item) implements Order, Request<Order, Integer> {}

@@ -43,6 +43,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// An operator's bad day with two nodes and PostgreSQL, in a real browser. Leaves pictures of the
 /// page in `target/screenshots`.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class DurableBrowserTest extends OperatorDesk {
 
   /// This text becomes code if the page does not escape it, and forges a line of the log.

@@ -29,6 +29,7 @@ import org.openqa.selenium.WebElement;
 
 /// An operator finds the sessions of a tenant, and the idempotency keys of their steps.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class KeysBrowserTest extends OperatorDesk {
   private static final String ODD = "<b>a/b?c=d&e</b>";
   private static final Index<String> TENANT = Index.of("tenant", String.class, Set::of);

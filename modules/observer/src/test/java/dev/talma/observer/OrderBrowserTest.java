@@ -27,6 +27,7 @@ import org.openqa.selenium.By;
 
 /// Among 100,000 orders, an operator finds out what has happened to a few, with only the page.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class OrderBrowserTest extends OperatorDesk {
   record Order(String item, long customer, String note) {}
 

@@ -21,6 +21,7 @@ import org.openqa.selenium.By;
 
 /// An operator who does not know the shop opens the page during the outage of a supplier.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class OverviewBrowserTest extends OperatorDesk {
   private final WorkflowType<String, String> orders =
       WorkflowType.of("order", String.class, String.class, this::order);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// An operator runs failed strict orders again, with only the page.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class StartOverBrowserTest extends OperatorDesk {
   private volatile boolean isSoldOut = true;
 

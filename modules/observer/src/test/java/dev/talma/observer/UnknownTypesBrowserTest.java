@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class UnknownTypesBrowserTest extends OperatorDesk {
   private static final String TITLE = "Open workflows of unregistered types";
 

@@ -40,6 +40,7 @@ import org.openqa.selenium.Keys;
 
 /// An operator mends a shop on the page.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class WorkflowsBrowserTest extends OperatorDesk {
   private static final String GO = "//dialog//button[not(@disabled) and . != 'Close']";
   private static final Limit DEPOT =

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Tests the traces of real systems.
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class TalmaTracingTest {
   private static final String TREE =
       """

@@ -31,6 +31,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// The application names a database that the test must not use.
 @TalmaTest(properties = "spring.config.name=application,shop")
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class ShopTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -15,6 +15,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class RefusedStartTest {
   static class Cycle {
     @Bean

@@ -29,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The application is a process of its own, because a rehearsal ends its process.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class RehearsalPropertyTest {
   @EnableAutoConfiguration
   @EnableScheduling

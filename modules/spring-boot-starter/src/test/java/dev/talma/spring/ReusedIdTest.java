@@ -22,6 +22,7 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.web.server.ResponseStatusException;
 
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class ReusedIdTest {
   record Pay(int amount) implements Request<Pay, Done> {}
 

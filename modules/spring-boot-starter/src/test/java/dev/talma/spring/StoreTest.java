@@ -20,6 +20,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class StoreTest {
   private static final String H2 = "jdbc:h2:mem:store";
 

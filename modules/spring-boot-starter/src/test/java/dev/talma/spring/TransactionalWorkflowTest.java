@@ -49,6 +49,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// The function of a workflow is a method of a bean with `@Transactional`. The store and the bean
 /// share a small pool without auto-commit.
 @Tag("long")
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class TransactionalWorkflowTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Retry QUICK =

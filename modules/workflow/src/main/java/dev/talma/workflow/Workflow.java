@@ -389,6 +389,10 @@ public interface Workflow {
   /// @param <I> the type of the input
   /// @param <R> the type of its result
   /// @return the promise of its result
+  /// @deprecated Use [#child(WorkflowType, String, Object, StepOptions)]. This method leaves a workflow of a
+  ///   `resilient` or strict type stuck. For a type that has stored workflows, follow
+  ///   [the steps for an existing type][WorkflowType#strict()].
+  @Deprecated
   <I, R> Promise<R> child(WorkflowType<I, R> type, String name, I input);
 
   /// Starts another workflow as a *child*. The options declare what the child means to this workflow:

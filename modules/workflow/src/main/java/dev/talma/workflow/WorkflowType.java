@@ -185,8 +185,7 @@ public final class WorkflowType<I, R> {
     return of(name, input, result, body).strict().withKeepTrying(Duration.ofHours(12));
   }
 
-  /// {@return a type of workflows that is not strict, and does not keep trying} For a new type, use
-  /// [#resilient(String, Class, Class, Workflow.Body)].
+  /// {@return a type of workflows that is not strict, and does not keep trying}
   ///
   /// @param name the name of the type, as for an [ActorType]; no actor type has the same name
   /// @param input the class of the input
@@ -195,6 +194,15 @@ public final class WorkflowType<I, R> {
   /// @param <I> the type of the input
   /// @param <R> the type of the result
   /// @throws IllegalArgumentException if the name is not legal
+  /// @deprecated For a new type, use [#resilient(String, Class, Class, Workflow.Body)]. With this method,
+  ///   a step fails after about 15 s of an outage, and the workflow then runs its undos.
+  ///
+  ///   Do not simply switch a type that has stored workflows. With `resilient`, steps keep trying for 12
+  ///   hours and then wait for an operator, each child needs a declaration, no step runs after a
+  ///   cancellation, and the undo of a failed step also runs if the function catches the failure. Follow
+  ///   [the steps for an existing type][#strict()], or suppress this warning: the method stays.
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // the other overload is no replacement
   public static <I, R> WorkflowType<I, R> of(
       String name, Class<I> input, Class<R> result, Workflow.Body<I, R> body) {
     return of(name, ValueType.of(input), ValueType.of(result), body);
@@ -208,6 +216,10 @@ public final class WorkflowType<I, R> {
   /// @param body the function
   /// @param <I> the type of the input
   /// @param <R> the type of the result
+  /// @deprecated For a new type, use [#resilient(String, ValueType, ValueType, Workflow.Body)]. Before you
+  ///   switch a type that has stored workflows, read
+  ///   [what that changes][#of(String, Class, Class, Workflow.Body)].
+  @Deprecated
   public static <I, R> WorkflowType<I, R> of(
       String name, ValueType<I> input, ValueType<R> result, Workflow.Body<I, R> body) {
     return new WorkflowType<>(name, input, result, body, new Options<>());
@@ -293,6 +305,9 @@ public final class WorkflowType<I, R> {
   /// 4. A cancellation stays: if the function catches it, the next step or wait throws it again.
   /// 5. An operator [resumes][WorkflowHandle#retry()] or [starts over][WorkflowHandle#startOver]. A
   ///    restart or a fork needs an [override][WorkflowHandle#withOverride()].
+  ///
+  /// Before you make a type strict that has stored workflows, follow the steps in
+  /// `docs/reference/non-strict-workflows.md#make-a-type-strict`.
   ///
   /// A workflow keeps the mode with which it has started. On a node with an older Talma, a strict
   /// workflow is stuck and runs no code, until that node is upgraded.

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 @QuarkusTestResource(OrdersTest.Server.class)
+@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class OrdersTest {
   @Inject Orders orders;
   @Inject Careless careless;

@@ -310,7 +310,10 @@ class LinkTest extends StyledContract {
     ActorRef<Cue> one = watched("one");
     IllegalStateException refused =
         in(one, ctx -> assertThrows(IllegalStateException.class, ctx::trapExits));
-    assertSays(refused, "contract:/one", "use trapExits(onExit), or first set one with BehaviourContext.onSignal");
+    assertSays(
+        refused,
+        "contract:/one",
+        "use trapExits(onExit), or first set one with BehaviourContext.onSignal");
   }
 
   @Test

@@ -99,7 +99,10 @@ class MonitorTest extends StyledContract {
     ActorRef<Cue> target = start("target");
     IllegalStateException refused =
         in(watcher, ctx -> assertThrows(IllegalStateException.class, () -> ctx.monitor(target)));
-    assertSays(refused, "contract:/watcher", "use monitor(target, onDown), or first set one with BehaviourContext.onSignal");
+    assertSays(
+        refused,
+        "contract:/watcher",
+        "use monitor(target, onDown), or first set one with BehaviourContext.onSignal");
   }
 
   @Test
