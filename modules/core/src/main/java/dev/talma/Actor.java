@@ -236,7 +236,9 @@ public interface Actor<M> {
   /// }
   ///
   /// If the actor has to do something before its first message, or if you call another method on
-  /// the result, use [#stateful(Class, Function, Step)].
+  /// the result, use [#stateful(Class, Function, Step)]. For a named actor whose state moves or is
+  /// stored, prefer [ActorType#stateful(String, Class, Class, Supplier, Actor.Step)], which also
+  /// sets the supervision and the class of the state.
   ///
   /// @param initial returns the first state, at each start and restart
   /// @param step takes the state and a message, and returns the next state
