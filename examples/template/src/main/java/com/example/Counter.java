@@ -1,9 +1,7 @@
 package com.example;
 
-import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import java.time.Duration;
 
 /// Counts the visits of a page. After a day without a visit, the count begins again.
@@ -13,21 +11,17 @@ sealed interface Counter {
   record Reset() implements Counter {} // comes a day after the last visit
 
   ActorType<Counter> TYPE =
-      ActorType.of("counter", Counter.class, () -> counter().supervised(Supervision.resume()))
-          .withState(Integer.class)
+      ActorType.stateful(
+              "counter", Counter.class, Integer.class,
+              () -> 0,
+              (count, message, ctx) ->
+                  switch (message) {
+                    case Visit visit -> {
+                      ctx.remind("reset", Duration.ofDays(1), new Reset()); // replaces the last one
+                      ctx.reply(visit, count + 1);
+                      yield count + 1;
+                    }
+                    case Reset() -> 0;
+                  })
           .durable(); // keeps the count and the reminder on disk
-
-  private static Actor<Counter> counter() {
-    return Actor.stateful(
-        () -> 0,
-        (count, message, ctx) ->
-            switch (message) {
-              case Visit visit -> {
-                ctx.remind("reset", Duration.ofDays(1), new Reset()); // replaces the last one
-                ctx.reply(visit, count + 1);
-                yield count + 1;
-              }
-              case Reset() -> 0;
-            });
-  }
 }

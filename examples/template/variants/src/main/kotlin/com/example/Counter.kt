@@ -1,10 +1,8 @@
 package com.example
 
-import dev.talma.Actor
 import dev.talma.ActorType
 import dev.talma.Context
 import dev.talma.Request
-import dev.talma.Supervision
 import java.time.Duration
 
 /** Counts the visits of a page. After a day without a visit, the count begins again. */
@@ -17,10 +15,7 @@ sealed interface Counter {
 data class Visits(val count: Int = 0)
 
 val COUNTER: ActorType<Counter> =
-    ActorType.of("counter", Counter::class.java) { ->
-        Actor.stateful({ Visits() }, ::count).supervised(Supervision.resume())
-    }
-        .withState(Visits::class.java)
+    ActorType.stateful("counter", Counter::class.java, Visits::class.java, { -> Visits() }, ::count)
         .durable() // keeps the count and the reminder on disk
 
 private fun count(visits: Visits, message: Counter, ctx: Context<Counter>): Visits =
