@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
@@ -10,8 +9,9 @@ import java.time.Duration;
 
 record Add(int amount) implements Request<Add, Integer> {} // the reply is the new count
 
-Actor<Add> counter(int initial) {
-  return Actor.stateful(
+ActorType<Add> counter(String name, int initial) {
+  return ActorType.stateful(
+      name, Add.class, Integer.class,
       () -> initial,
       (count, add, ctx) -> {
         ctx.reply(add, count + add.amount());
@@ -20,11 +20,10 @@ Actor<Add> counter(int initial) {
 }
 
 // An actor: its count is lost when the JVM ends.
-final ActorType<Add> views = ActorType.of("views", Add.class, () -> counter(0));
+final ActorType<Add> views = counter("views", 0);
 
 // A durable actor: its count is in the store.
-final ActorType<Add> stock =
-    ActorType.of("stock", Add.class, () -> counter(3)).withState(Integer.class).durable();
+final ActorType<Add> stock = counter("stock", 3).durable();
 
 // A workflow: it takes one piece from the stock, and calls an external service.
 String order(String item, Workflow flow) {

@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
@@ -21,15 +20,15 @@ interface Version2 {
 record Show() implements Request<Show, String> {}
 
 <S> void run(Class<S> stateClass, S initial) {
-  Actor<Show> customer =
-      Actor.stateful(
-          () -> initial,
-          (state, show, ctx) -> {
-            ctx.reply(show, state.toString());
-            return state;
-          });
   var customers =
-      ActorType.of("customer", Show.class, () -> customer).withState(stateClass).durable();
+      ActorType.stateful(
+              "customer", Show.class, stateClass,
+              () -> initial,
+              (state, show, ctx) -> {
+                ctx.reply(show, state.toString());
+                return state;
+              })
+          .durable();
   var store = Stores.sqlite(Path.of("customers.db"));
   try (var system = ActorSystem.create("shop", s -> s.withStore(store).withTypes(customers))) {
     IO.println(system.actor(customers, "ada").ask(new Show()));

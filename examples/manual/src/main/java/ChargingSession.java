@@ -1,9 +1,7 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.Retry;
@@ -106,13 +104,9 @@ Charger handle(Charger charger, Event event, Context<Event> ctx) {
 
 void main() throws InterruptedException {
   var chargers =
-      ActorType.of(
-              "charger",
-              Event.class,
-              name ->
-                  Actor.stateful(Event.class, _ -> new Charger(name, 0, false), this::handle)
-                      .supervised(Supervision.resume()))
-          .withState(Charger.class)
+      ActorType.stateful(
+              "charger", Event.class, Charger.class,
+              ctx -> new Charger(ctx.self().name(), 0, false), this::handle)
           .durable();
   try (var system =
       ActorSystem.create(

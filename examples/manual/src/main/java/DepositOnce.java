@@ -1,27 +1,21 @@
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 
 record Deposit(long cents) implements Request<Deposit, Long> {}
 
-Actor<Deposit> wallet() {
-  return Actor.stateful(
-      () -> 0L,
-      (balance, deposit, ctx) -> {
-        ctx.reply(deposit, balance + deposit.cents());
-        return balance + deposit.cents();
-      });
-}
-
 final ActorType<Deposit> wallets =
-    ActorType.of("wallet", Deposit.class, () -> wallet().supervised(Supervision.resume()))
-        .withState(Long.class)
+    ActorType.stateful(
+            "wallet", Deposit.class, Long.class,
+            () -> 0L,
+            (balance, deposit, ctx) -> {
+              ctx.reply(deposit, balance + deposit.cents());
+              return balance + deposit.cents();
+            })
         .durable()
         .withRequestComparison();
 

@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
@@ -15,8 +14,7 @@ String move(String address, MoveTo move, Context<MoveTo> ctx) {
 
 void main() {
   var customers =
-      ActorType.of("customer", MoveTo.class, () -> Actor.stateful(() -> "nowhere", this::move))
-          .withState(String.class)
+      ActorType.stateful("customer", MoveTo.class, String.class, () -> "nowhere", this::move)
           .durable();
   var store = Stores.sqlite(Path.of("customers.db"));
   try (var system = ActorSystem.create("shop", s -> s.withStore(store).withTypes(customers))) {

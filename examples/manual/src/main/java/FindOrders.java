@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.Index;
@@ -16,14 +15,10 @@ record Order(String status, long cents) {}
 
 final Index<Order> byStatus = Index.of("status", Order.class, order -> Set.of(order.status()));
 
-Actor<Place> order() {
-  return Actor.stateful(
-      () -> new Order("NEW", 0), (_, place, _) -> new Order("OPEN", place.cents()));
-}
-
 final ActorType<Place> orders =
-    ActorType.of("order", Place.class, () -> order())
-        .withState(Order.class)
+    ActorType.stateful(
+            "order", Place.class, Order.class,
+            () -> new Order("NEW", 0), (_, place, _) -> new Order("OPEN", place.cents()))
         .durable()
         .withIndex(byStatus);
 

@@ -1,25 +1,19 @@
-import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 
 record Visit() implements Request<Visit, Integer> {}
 
-Actor<Visit> counter() {
-  return Actor.stateful(
-      () -> 0,
-      (count, visit, ctx) -> {
-        ctx.reply(visit, count + 1);
-        return count + 1;
-      });
-}
-
 void main() {
   var type =
-      ActorType.of("counter", Visit.class, () -> counter().supervised(Supervision.resume()))
-          .withState(Integer.class);
+      ActorType.stateful(
+          "counter", Visit.class, Integer.class,
+          () -> 0,
+          (count, visit, ctx) -> {
+            ctx.reply(visit, count + 1);
+            return count + 1;
+          });
   try (var cluster = DevelopmentCluster.start(3, type)) {
     for (Cluster node : cluster.nodes()) { // all nodes reach the same actor
       IO.println("Visits: " + node.actor(type, "home").ask(new Visit()));

@@ -38,17 +38,15 @@ final ActorType<Sale> ledgers =
         .durable()
         .withRetries(new Retries(3, Backoff.fixed(Duration.ofMillis(100))));
 
-Actor<Place> order() {
-  return Actor.stateful(
-      () -> "",
-      (_, place, ctx) -> {
-        ctx.system().actor(ledgers, "shop").send(new Sale(place.item())); // is stored
-        return place.item();
-      });
-}
-
 final ActorType<Place> orders =
-    ActorType.of("order", Place.class, () -> order()).withState(String.class).durable();
+    ActorType.stateful(
+            "order", Place.class, String.class,
+            () -> "",
+            (_, place, ctx) -> {
+              ctx.system().actor(ledgers, "shop").send(new Sale(place.item())); // is stored
+              return place.item();
+            })
+        .durable();
 
 void main() throws InterruptedException {
   var store = Stores.sqlite(Path.of("sales.db"));

@@ -1,11 +1,9 @@
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,18 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 record Deposit(long cents) implements Request<Deposit, Long> {}
 
 final AtomicBoolean crashes = new AtomicBoolean(true);
-
-Actor<Deposit> wallet() {
-  return Actor.stateful(
-      () -> 0L,
-      (balance, deposit, ctx) -> {
-        if (crashes.getAndSet(false)) {
-          throw new IllegalStateException("The first request fails");
-        }
-        ctx.reply(deposit, balance + deposit.cents());
-        return balance + deposit.cents();
-      });
-}
 
 long deposit(ActorRef<Deposit> wallet, String id, long cents) throws InterruptedException {
   for (int attempt = 1; ; attempt++) {
@@ -44,8 +30,16 @@ long deposit(ActorRef<Deposit> wallet, String id, long cents) throws Interrupted
 
 void main() throws InterruptedException {
   var wallets =
-      ActorType.of("wallet", Deposit.class, () -> wallet().supervised(Supervision.resume()))
-          .withState(Long.class)
+      ActorType.stateful(
+              "wallet", Deposit.class, Long.class,
+              () -> 0L,
+              (balance, deposit, ctx) -> {
+                if (crashes.getAndSet(false)) {
+                  throw new IllegalStateException("The first request fails");
+                }
+                ctx.reply(deposit, balance + deposit.cents());
+                return balance + deposit.cents();
+              })
           .durable();
   var store = Stores.sqlite(Path.of("repeats.db"));
   try (var system = ActorSystem.create("bank", s -> s.withStore(store).withTypes(wallets))) {

@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
@@ -13,26 +12,26 @@ import java.time.ZoneId;
 
 record CleanUp() {}
 
-Actor<CleanUp> archive() {
-  return Actor.stateful(
-      CleanUp.class,
-      ctx -> { // runs at each start, and returns the initial state
-        ctx.remindEvery("clean-up", Duration.ofDays(30), new CleanUp());
-        return 0;
-      },
-      (runs, message, ctx) -> runs + 1);
-}
+final ActorType<CleanUp> archives =
+    ActorType.stateful(
+            "archive", CleanUp.class, Integer.class,
+            ctx -> { // runs at each start, and returns the initial state
+              ctx.remindEvery("clean-up", Duration.ofDays(30), new CleanUp());
+              return 0;
+            },
+            (runs, message, ctx) -> runs + 1)
+        .durable();
 
-Actor<CleanUp> monthly() {
-  return Actor.stateful(
-      CleanUp.class,
-      ctx -> {
-        ctx.remindOn("clean-up", Cron.of("0 9 1 * *", ZoneId.of("Europe/Berlin")), new CleanUp());
-        IO.println("Has a reminder: " + ctx.reminder("clean-up").isPresent());
-        return 0;
-      },
-      (runs, message, ctx) -> runs + 1);
-}
+final ActorType<CleanUp> monthlies =
+    ActorType.stateful(
+            "monthly", CleanUp.class, Integer.class,
+            ctx -> {
+              ctx.remindOn("clean-up", Cron.of("0 9 1 * *", ZoneId.of("Europe/Berlin")), new CleanUp());
+              IO.println("Has a reminder: " + ctx.reminder("clean-up").isPresent());
+              return 0;
+            },
+            (runs, message, ctx) -> runs + 1)
+        .durable();
 
 interface Reports { // your code
   void write(Instant due) throws IOException;
@@ -45,11 +44,6 @@ static ActorType<?> report(Reports reports) {
 }
 
 void main() {
-  var archives =
-      ActorType.of("archive", CleanUp.class, () -> archive()).withState(Integer.class).durable();
-  var monthlies =
-      ActorType.of("monthly", CleanUp.class, () -> monthly()).withState(Integer.class).durable();
-
   ActorType<?> report = report(this::writeReport);
 
   var store = Stores.sqlite(Path.of("jobs.db"));

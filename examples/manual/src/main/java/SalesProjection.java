@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Done;
@@ -16,19 +15,15 @@ record Sell(int pieces) implements Request<Sell, Done> {}
 
 record Sold(int pieces) {}
 
-Actor<Sell> product() {
-  return Actor.stateful(
-      () -> 100, // the pieces in stock
-      (stock, sell, ctx) -> {
-        ctx.emit(new Sold(sell.pieces()));
-        ctx.reply(sell);
-        return stock - sell.pieces();
-      });
-}
-
 final ActorType<Sell> products =
-    ActorType.of("product", Sell.class, () -> product())
-        .withState(Integer.class)
+    ActorType.stateful(
+            "product", Sell.class, Integer.class,
+            () -> 100, // the pieces in stock
+            (stock, sell, ctx) -> {
+              ctx.emit(new Sold(sell.pieces()));
+              ctx.reply(sell);
+              return stock - sell.pieces();
+            })
         .durable()
         .withEvents(Sold.class);
 

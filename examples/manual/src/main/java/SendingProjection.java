@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Done;
@@ -14,33 +13,27 @@ record Sold(int pieces) {}
 
 final CountDownLatch received = new CountDownLatch(1);
 
-Actor<Sell> product() {
-  return Actor.stateful(
-      () -> 100,
-      (stock, sell, ctx) -> {
-        ctx.emit(new Sold(sell.pieces()));
-        ctx.reply(sell);
-        return stock - sell.pieces();
-      });
-}
-
-Actor<Sold> buyer() {
-  return Actor.stateful(
-      () -> 0,
-      (missing, sold, ctx) -> {
-        IO.println("Reorder " + (missing + sold.pieces()) + " of " + ctx.self().name());
-        received.countDown();
-        return missing + sold.pieces();
-      });
-}
-
 void main() throws InterruptedException {
   var products =
-      ActorType.of("product", Sell.class, () -> product())
-          .withState(Integer.class)
+      ActorType.stateful(
+              "product", Sell.class, Integer.class,
+              () -> 100,
+              (stock, sell, ctx) -> {
+                ctx.emit(new Sold(sell.pieces()));
+                ctx.reply(sell);
+                return stock - sell.pieces();
+              })
           .durable()
           .withEvents(Sold.class);
-  var buyers = ActorType.of("buyer", Sold.class, () -> buyer()).withState(Integer.class).durable();
+  var buyers = ActorType.stateful(
+          "buyer", Sold.class, Integer.class,
+          () -> 0,
+          (missing, sold, ctx) -> {
+            IO.println("Reorder " + (missing + sold.pieces()) + " of " + ctx.self().name());
+            received.countDown();
+            return missing + sold.pieces();
+          })
+      .durable();
   var reorders =
       Projection.sending(
           "reorders",

@@ -11,18 +11,14 @@ import java.time.Duration;
 
 record Add(long cents) implements Request<Add, Long> {}
 
-Actor<Add> account() {
-  return Actor.stateful(
-      () -> 0L,
-      (balance, add, ctx) -> {
-        ctx.reply(add, balance + add.cents());
-        return balance + add.cents();
-      });
-}
-
 final ActorType<Add> accounts =
-    ActorType.of("account", Add.class, () -> account().supervised(Supervision.resume()))
-        .withState(Long.class)
+    ActorType.stateful(
+            "account", Add.class, Long.class,
+            () -> 0L,
+            (balance, add, ctx) -> {
+              ctx.reply(add, balance + add.cents());
+              return balance + add.cents();
+            })
         .durable();
 
 record Transfer(String id, String from, String to, long cents) implements Request<Transfer, Done> {}

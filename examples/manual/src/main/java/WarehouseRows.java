@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -18,28 +17,24 @@ record Item(int pieces) {}
 
 final Rows<Item> itemRows = Rows.of("items", Item.class);
 
-Actor<Warehouse> warehouse() {
-  return Actor.stateful(
-      () -> 0, // the state stays small: the total of all pieces
-      (total, message, ctx) -> {
-        StoredMap<Item> items = ctx.rows(itemRows);
-        return switch (message) {
-          case Warehouse.Add(String sku, int pieces) -> {
-            int before = items.get(sku).map(Item::pieces).orElse(0);
-            items.put(sku, new Item(before + pieces));
-            yield total + pieces;
-          }
-          case Warehouse.Report report -> {
-            ctx.reply(report, total + " pieces: " + items.after("", 50)); // the first 50 rows
-            yield total;
-          }
-        };
-      });
-}
-
 final ActorType<Warehouse> warehouses =
-    ActorType.of("warehouse", Warehouse.class, () -> warehouse())
-        .withState(Integer.class)
+    ActorType.stateful(
+            "warehouse", Warehouse.class, Integer.class,
+            () -> 0, // the state stays small: the total of all pieces
+            (total, message, ctx) -> {
+              StoredMap<Item> items = ctx.rows(itemRows);
+              return switch (message) {
+                case Warehouse.Add(String sku, int pieces) -> {
+                  int before = items.get(sku).map(Item::pieces).orElse(0);
+                  items.put(sku, new Item(before + pieces));
+                  yield total + pieces;
+                }
+                case Warehouse.Report report -> {
+                  ctx.reply(report, total + " pieces: " + items.after("", 50)); // the first 50 rows
+                  yield total;
+                }
+              };
+            })
         .durable()
         .withRows(itemRows);
 

@@ -1,4 +1,3 @@
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
@@ -15,8 +14,7 @@ import java.util.concurrent.CountDownLatch;
 record Withdraw(int cents) implements Request<Withdraw, Integer> {}
 
 final ActorType<Withdraw> accounts =
-    ActorType.of("account", Withdraw.class, () -> Actor.stateful(() -> 100, this::withdraw))
-        .withState(Integer.class)
+    ActorType.stateful("account", Withdraw.class, Integer.class, () -> 100, this::withdraw)
         .durable();
 
 int withdraw(int balance, Withdraw withdraw, Context<Withdraw> ctx) {
@@ -68,8 +66,7 @@ String report(String status, OrderMessage message, Context<OrderMessage> ctx) {
 
 void main() throws InterruptedException {
   var orders =
-      ActorType.of("order", OrderMessage.class, () -> Actor.stateful(() -> "new", this::report))
-          .withState(String.class)
+      ActorType.stateful("order", OrderMessage.class, String.class, () -> "new", this::report)
           .durable();
   try (var system =
       ActorSystem.create(

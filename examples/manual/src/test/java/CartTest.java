@@ -1,6 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
@@ -22,22 +21,20 @@ class CartTest {
   }
 
   // The code under test: a cart is emptied one hour after the last Add.
-  static Actor<Cart> cart() {
-    return Actor.stateful(
-        () -> 0,
-        (count, message, ctx) ->
-            switch (message) {
-              case Cart.Add add -> {
-                ctx.remind("expire", Duration.ofHours(1), new Cart.Expire());
-                ctx.reply(add, count + add.items());
-                yield count + add.items();
-              }
-              case Cart.Expire _ -> 0;
-            });
-  }
-
   static final ActorType<Cart> CART =
-      ActorType.of("cart", Cart.class, () -> cart()).withState(Integer.class).durable();
+      ActorType.stateful(
+              "cart", Cart.class, Integer.class,
+              () -> 0,
+              (count, message, ctx) ->
+                  switch (message) {
+                    case Cart.Add add -> {
+                      ctx.remind("expire", Duration.ofHours(1), new Cart.Expire());
+                      ctx.reply(add, count + add.items());
+                      yield count + add.items();
+                    }
+                    case Cart.Expire _ -> 0;
+                  })
+          .durable();
 
   @RegisterExtension
   final TalmaExtension talma =

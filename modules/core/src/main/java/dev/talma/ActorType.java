@@ -257,8 +257,7 @@ public final class ActorType<M> {
   ///
   /// {@snippet :
   /// static final ActorType<Counter> COUNTER =
-  ///     ActorType.of("counter", Counter.class, DurableCounter::counter)
-  ///         .withState(Integer.class)
+  ///     ActorType.stateful("counter", Counter.class, Integer.class, () -> 0, DurableCounter::next)
   ///         .durable();
   /// }
   ///

@@ -1,9 +1,7 @@
 package com.example;
 
-import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Supervision;
 
 /// The actor of the tutorial: the number of pieces of one item.
 sealed interface Stock {
@@ -12,27 +10,23 @@ sealed interface Stock {
   record Take() implements Stock, Request<Stock, Integer> {}
 
   ActorType<Stock> TYPE =
-      ActorType.of("stock", Stock.class, () -> actor().supervised(Supervision.resume()))
-          .withState(Integer.class)
+      ActorType.stateful(
+              "stock", Stock.class, Integer.class,
+              () -> 0, // the first state
+              (count, message, ctx) ->
+                  switch (message) {
+                    case Add add -> {
+                      ctx.reply(add, count + add.pieces());
+                      yield count + add.pieces(); // the next state
+                    }
+                    case Take take when count > 0 -> {
+                      ctx.reply(take, count - 1);
+                      yield count - 1;
+                    }
+                    case Take take -> {
+                      ctx.fail(take, new IllegalStateException("sold out"));
+                      yield count;
+                    }
+                  })
           .durable();
-
-  static Actor<Stock> actor() {
-    return Actor.stateful(
-        () -> 0, // the first state
-        (count, message, ctx) ->
-            switch (message) {
-              case Add add -> {
-                ctx.reply(add, count + add.pieces());
-                yield count + add.pieces(); // the next state
-              }
-              case Take take when count > 0 -> {
-                ctx.reply(take, count - 1);
-                yield count - 1;
-              }
-              case Take take -> {
-                ctx.fail(take, new IllegalStateException("sold out"));
-                yield count;
-              }
-            });
-  }
 }

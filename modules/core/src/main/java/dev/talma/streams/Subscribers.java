@@ -34,11 +34,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /// }
 ///
 /// Call [#of] wherever you need this object: all calls in one run of an actor return the same
-/// object. So it also works in the code of [Actor#stateful][dev.talma.Actor#stateful]:
+/// object. So it also works in the code of [ActorType#stateful][dev.talma.ActorType#stateful]:
 ///
 /// {@snippet :
-/// static Actor<Device> device() {
-///   return Actor.stateful(
+/// static final ActorType<Device> DEVICE =
+///   ActorType.stateful(
+///       "device", Device.class, Double.class,
 ///       () -> 20.0,
 ///       (celsius, message, ctx) -> {
 ///         var readings = Subscribers.of(ctx, Device.Watch.class);
@@ -53,7 +54,6 @@ import java.util.concurrent.ConcurrentHashMap;
 ///           }
 ///         };
 ///       });
-/// }
 /// }
 ///
 /// *Threading*: only the actor itself may use this object. A child of the actor passes the events

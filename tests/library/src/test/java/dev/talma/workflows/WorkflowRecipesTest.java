@@ -2,12 +2,10 @@ package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -70,13 +68,9 @@ class WorkflowRecipesTest extends PaymentTestBase {
   }
 
   final ActorType<SyncEvent> syncs =
-      ActorType.of(
-              "sync",
-              SyncEvent.class,
-              () ->
-                  Actor.stateful(SyncEvent.class, _ -> new Sync(0, false, false), this::debounce)
-                      .supervised(Supervision.resume()))
-          .withState(Sync.class)
+      ActorType.stateful(
+              "sync", SyncEvent.class, Sync.class,
+              () -> new Sync(0, false, false), this::debounce)
           .withIdleTimeout(Duration.ofMinutes(2))
           .durable();
 
@@ -103,13 +97,7 @@ class WorkflowRecipesTest extends PaymentTestBase {
   }
 
   final ActorType<DeskEvent> desks =
-      ActorType.of(
-              "desk",
-              DeskEvent.class,
-              () ->
-                  Actor.stateful(DeskEvent.class, _ -> 0L, this::react)
-                      .supervised(Supervision.resume()))
-          .withState(Long.class)
+      ActorType.stateful("desk", DeskEvent.class, Long.class, () -> 0L, this::react)
           .durable();
 
   WorkflowRecipesTest() {

@@ -5,7 +5,6 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.Restart;
-import dev.talma.Supervision;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.examples.basics.Quickstart.Counter;
 import dev.talma.store.Stores;
@@ -20,22 +19,18 @@ final class Tour {
   private static final List<String> STEPS =
       List.of("supervision", "cluster", "durable", "workflow");
 
-  static Actor<Counter> counter() {
-    return Actor.stateful(
-        () -> 0, // the initial state
-        (count, msg, ctx) ->
-            switch (msg) {
-              case Counter.Increment(int amount) -> Math.addExact(count, amount); // the next state
-              case Counter.Get get -> {
-                ctx.reply(get, count);
-                yield count;
-              }
-            });
-  }
-
   static final ActorType<Counter> COUNTER =
-      ActorType.of("counter", Counter.class, () -> counter().supervised(Supervision.resume()))
-          .withState(Integer.class);
+      ActorType.stateful(
+          "counter", Counter.class, Integer.class,
+          () -> 0, // the initial state
+          (count, msg, ctx) ->
+              switch (msg) {
+                case Counter.Increment(int amount) -> Math.addExact(count, amount); // the next state
+                case Counter.Get get -> {
+                  ctx.reply(get, count);
+                  yield count;
+                }
+              });
 
   private Tour() {}
 

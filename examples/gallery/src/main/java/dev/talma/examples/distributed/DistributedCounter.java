@@ -4,11 +4,9 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.examples.cluster.ExampleTypes;
 import dev.talma.examples.cluster.Nodes;
@@ -43,27 +41,23 @@ public final class DistributedCounter {
   /// A counter that keeps its count when the counter moves to another node. With `durable()` and a
   /// store, the count also survives the crash of a node.
   public static final ActorType<Counter> COUNTER =
-      ActorType.of("counter", Counter.class, () -> counter().supervised(Supervision.resume()))
-          .withState(Integer.class)
+      ActorType.stateful(
+              "counter", Counter.class, Integer.class,
+              () -> 0,
+              (count, message, ctx) ->
+                  switch (message) {
+                    case Counter.Increment increment -> {
+                      int next = Math.addExact(count, increment.amount());
+                      ctx.reply(increment, new Reading(next, ctx.system().name()));
+                      yield next;
+                    }
+                    case Counter.Get get -> {
+                      ctx.reply(get, new Reading(count, ctx.system().name()));
+                      yield count;
+                    }
+                  })
           .withConstantInitialState() // so a durable counter stores nothing for a Get
           .withRole(ExampleTypes.ROLE);
-
-  static Actor<Counter> counter() {
-    return Actor.stateful(
-        () -> 0,
-        (count, message, ctx) ->
-            switch (message) {
-              case Counter.Increment increment -> {
-                int next = Math.addExact(count, increment.amount());
-                ctx.reply(increment, new Reading(next, ctx.system().name()));
-                yield next;
-              }
-              case Counter.Get get -> {
-                ctx.reply(get, new Reading(count, ctx.system().name()));
-                yield count;
-              }
-            });
-  }
 
   private static final int COUNTERS = 60;
   private static final int CLIENTS = 4;

@@ -2,11 +2,9 @@ package dev.talma.examples.distributed;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.examples.cluster.ExampleTypes;
 import dev.talma.examples.cluster.Nodes;
@@ -59,31 +57,27 @@ public final class ShardedCache {
 
   /// The type of the shards, which have the names `shard-0`, `shard-1` and so on.
   public static final ActorType<Shard> SHARD =
-      ActorType.of("cache", Shard.class, () -> shard().supervised(Supervision.resume()))
-          .withState(Contents.class)
+      ActorType.stateful(
+              "cache", Shard.class, Contents.class,
+              () -> new Contents(new HashMap<>(), 0, 0),
+              (contents, message, ctx) ->
+                  switch (message) {
+                    case Shard.Get get -> {
+                      var value = Optional.ofNullable(contents.values().get(get.key()));
+                      ctx.reply(get, value);
+                      yield contents.afterRead(value.isPresent());
+                    }
+                    case Shard.Put put -> {
+                      contents.values().put(put.key(), put.value());
+                      ctx.reply(put, contents.stats(ctx.system().name()));
+                      yield contents;
+                    }
+                    case Shard.GetStats get -> {
+                      ctx.reply(get, contents.stats(ctx.system().name()));
+                      yield contents;
+                    }
+                  })
           .withRole(ExampleTypes.ROLE);
-
-  static Actor<Shard> shard() {
-    return Actor.stateful(
-        () -> new Contents(new HashMap<>(), 0, 0),
-        (contents, message, ctx) ->
-            switch (message) {
-              case Shard.Get get -> {
-                var value = Optional.ofNullable(contents.values().get(get.key()));
-                ctx.reply(get, value);
-                yield contents.afterRead(value.isPresent());
-              }
-              case Shard.Put put -> {
-                contents.values().put(put.key(), put.value());
-                ctx.reply(put, contents.stats(ctx.system().name()));
-                yield contents;
-              }
-              case Shard.GetStats get -> {
-                ctx.reply(get, contents.stats(ctx.system().name()));
-                yield contents;
-              }
-            });
-  }
 
   static void main(String[] args) throws Exception {
     try (var nodes = Nodes.start(3, args, SHARD)) {

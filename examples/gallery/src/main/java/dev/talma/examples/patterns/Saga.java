@@ -56,27 +56,23 @@ final class Saga {
   }
 
   static ActorType<Trip> trips(ActorType<Service> services) {
-    return ActorType.of("trip", Trip.class, () -> trip(services))
-        .withState(Progress.class)
+    return ActorType.stateful(
+            "trip", Trip.class, Progress.class,
+            () -> new Progress(-1, false),
+            (progress, message, ctx) ->
+                switch (message) {
+                  case Trip.Book book -> {
+                    ctx.reply(book, progress);
+                    yield progress.booked() < 0
+                        ? next(new Progress(0, false), services, ctx)
+                        : progress;
+                  }
+                  case Trip.Booked() -> next(new Progress(progress.booked() + 1, false), services, ctx);
+                  case Trip.Refused() -> next(new Progress(progress.booked(), true), services, ctx);
+                  case Trip.Cancelled() ->
+                      next(new Progress(progress.booked() - 1, true), services, ctx);
+                })
         .durable();
-  }
-
-  private static Actor<Trip> trip(ActorType<Service> services) {
-    return Actor.stateful(
-        () -> new Progress(-1, false),
-        (progress, message, ctx) ->
-            switch (message) {
-              case Trip.Book book -> {
-                ctx.reply(book, progress);
-                yield progress.booked() < 0
-                    ? next(new Progress(0, false), services, ctx)
-                    : progress;
-              }
-              case Trip.Booked() -> next(new Progress(progress.booked() + 1, false), services, ctx);
-              case Trip.Refused() -> next(new Progress(progress.booked(), true), services, ctx);
-              case Trip.Cancelled() ->
-                  next(new Progress(progress.booked() - 1, true), services, ctx);
-            });
   }
 
   /// Sends the message for the next step. The store saves this message together with the progress.

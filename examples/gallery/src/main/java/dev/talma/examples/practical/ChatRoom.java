@@ -1,11 +1,9 @@
 package dev.talma.examples.practical;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
-import dev.talma.Supervision;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -38,14 +36,8 @@ final class ChatRoom {
   /// The type of the rooms. The first message to the name of a room starts the room. A room keeps its
   /// members if a message throws, and if the room moves to another node.
   static final ActorType<Room> ROOM =
-      ActorType.of("room", Room.class, ChatRoom::room)
-          .withState(Members.class)
+      ActorType.stateful("room", Room.class, Members.class, ChatRoom::open, ChatRoom::next)
           .withIdleTimeout(Duration.ofMinutes(10));
-
-  static Actor<Room> room() {
-    return Actor.stateful(Room.class, ChatRoom::open, ChatRoom::next)
-        .supervised(Supervision.resume());
-  }
 
   /// Monitors do not move with an actor, so the room sets them again.
   private static Members open(Context<Room> ctx) {

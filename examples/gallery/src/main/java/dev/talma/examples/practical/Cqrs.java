@@ -1,13 +1,11 @@
 package dev.talma.examples.practical;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import dev.talma.Supervision;
 import dev.talma.durable.Event;
 import dev.talma.store.Projection;
 import dev.talma.store.Stores;
@@ -33,27 +31,21 @@ final class Cqrs {
 
   /// One actor for each item. Its state has only what the checks need: the stock.
   static final ActorType<Move> ITEM =
-      ActorType.of("item", Move.class, Cqrs::item)
-          .withState(Integer.class)
+      ActorType.stateful(
+              "item", Move.class, Integer.class,
+              () -> 0,
+              (stock, move, ctx) -> {
+                int next = Math.addExact(stock, move.count());
+                if (next < 0) {
+                  ctx.fail(move, new IllegalStateException("not enough " + ctx.self().name()));
+                  return stock;
+                }
+                ctx.emit(new Moved(move.count()));
+                ctx.reply(move);
+                return next;
+              })
           .durable()
           .withEvents(Moved.class);
-
-  static Actor<Move> item(String name) {
-    return Actor.stateful(
-            Move.class,
-            _ -> 0,
-            (stock, move, ctx) -> {
-              int next = Math.addExact(stock, move.count());
-              if (next < 0) {
-                ctx.fail(move, new IllegalStateException("not enough " + name));
-                return stock;
-              }
-              ctx.emit(new Moved(move.count()));
-              ctx.reply(move);
-              return next;
-            })
-        .supervised(Supervision.resume());
-  }
 
   static void addSale(Event<Moved> event, Connection connection) throws SQLException {
     if (event.value().count() < 0) {

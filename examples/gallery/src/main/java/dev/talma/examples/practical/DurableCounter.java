@@ -1,11 +1,10 @@
 package dev.talma.examples.practical;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Context;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 
@@ -19,22 +18,16 @@ final class DurableCounter {
   }
 
   static final ActorType<Counter> COUNTER =
-      ActorType.of("counter", Counter.class, DurableCounter::counter)
-          .withState(Integer.class)
+      ActorType.stateful("counter", Counter.class, Integer.class, () -> 0, DurableCounter::next)
           .durable();
 
-  static Actor<Counter> counter() {
-    return Actor.stateful(
-            Counter.class,
-            _ -> 0,
-            (count, message, ctx) ->
-                switch (message) {
-                  case Counter.Increment increment -> {
-                    ctx.reply(increment, count + 1); // sent when the new state is on disk
-                    yield count + 1;
-                  }
-                })
-        .supervised(Supervision.resume());
+  private static int next(int count, Counter message, Context<Counter> ctx) {
+    return switch (message) {
+      case Counter.Increment increment -> {
+        ctx.reply(increment, count + 1);
+        yield count + 1;
+      }
+    };
   }
 
   private DurableCounter() {}

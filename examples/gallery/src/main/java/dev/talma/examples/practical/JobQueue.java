@@ -56,24 +56,22 @@ final class JobQueue {
   static final ActorType<Job> JOB = jobs(JobQueue::work);
 
   static ActorType<Job> jobs(Work work) {
-    return ActorType.of("job", Job.class, () -> job(work)).withState(Status.class).durable();
-  }
-
-  static Actor<Job> job(Work work) {
-    return Actor.stateful(
-        () -> Status.NEW,
-        (status, message, ctx) ->
-            switch (message) {
-              case Job.Submit submit -> {
-                ctx.reply(submit);
-                if (status != Status.NEW) {
-                  yield status;
-                }
-                ctx.remind("run", Duration.ZERO, new Job.Run(1));
-                yield Status.OPEN;
-              }
-              case Job.Run(int attempt) -> run(work, attempt, ctx);
-            });
+    return ActorType.stateful(
+            "job", Job.class, Status.class,
+            () -> Status.NEW,
+            (status, message, ctx) ->
+                switch (message) {
+                  case Job.Submit submit -> {
+                    ctx.reply(submit);
+                    if (status != Status.NEW) {
+                      yield status;
+                    }
+                    ctx.remind("run", Duration.ZERO, new Job.Run(1));
+                    yield Status.OPEN;
+                  }
+                  case Job.Run(int attempt) -> run(work, attempt, ctx);
+                })
+        .durable();
   }
 
   /// Makes one attempt at the job. Then the store saves the new status, the next reminder and the
@@ -148,20 +146,18 @@ final class JobQueue {
   }
 
   static final ActorType<Report> REPORT =
-      ActorType.of("report", Report.class, JobQueue::report).withState(Results.class).durable();
-
-  static Actor<Report> report() {
-    return Actor.stateful(
-        () -> new Results(List.of()),
-        (results, message, ctx) ->
-            switch (message) {
-              case Report.Ended(String result) -> results.with(result);
-              case Report.Read read -> {
-                ctx.reply(read, results);
-                yield results;
-              }
-            });
-  }
+      ActorType.stateful(
+              "report", Report.class, Results.class,
+              () -> new Results(List.of()),
+              (results, message, ctx) ->
+                  switch (message) {
+                    case Report.Ended(String result) -> results.with(result);
+                    case Report.Read read -> {
+                      ctx.reply(read, results);
+                      yield results;
+                    }
+                  })
+          .durable();
 
   /// Submits four jobs, and waits until they have ended.
   ///

@@ -4,11 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.Supervision;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
@@ -42,26 +40,22 @@ final class LivePage {
   }
 
   static final ActorType<Device> DEVICE =
-      ActorType.of("device", Device.class, () -> device().supervised(Supervision.resume()))
-          .withState(Double.class);
-
-  static Actor<Device> device() {
-    return Actor.stateful(
-        () -> 20.0,
-        (celsius, message, ctx) -> {
-          var readings = Subscribers.of(ctx, Device.Watch.class);
-          return switch (message) {
-            case Device.Watch watch -> {
-              readings.add(watch, new Reading(celsius));
-              yield celsius;
-            }
-            case Device.Heat(double degrees) -> {
-              readings.send(new Reading(celsius + degrees));
-              yield celsius + degrees;
-            }
-          };
-        });
-  }
+      ActorType.stateful(
+          "device", Device.class, Double.class,
+          () -> 20.0,
+          (celsius, message, ctx) -> {
+            var readings = Subscribers.of(ctx, Device.Watch.class);
+            return switch (message) {
+              case Device.Watch watch -> {
+                readings.add(watch, new Reading(celsius));
+                yield celsius;
+              }
+              case Device.Heat(double degrees) -> {
+                readings.send(new Reading(celsius + degrees));
+                yield celsius + degrees;
+              }
+            };
+          });
 
   private static final String PAGE =
       """

@@ -1,11 +1,9 @@
 package dev.talma.examples.practical;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.store.Stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,42 +54,38 @@ final class SessionManager {
   }
 
   static final ActorType<User> USER =
-      ActorType.of("user", User.class, () -> user().supervised(Supervision.resume()))
-          .withState(Sessions.class)
+      ActorType.stateful(
+              "user", User.class, Sessions.class,
+              () -> Sessions.NONE,
+              (sessions, message, ctx) ->
+                  switch (message) {
+                    case User.LogIn login -> {
+                      String token = UUID.randomUUID().toString();
+                      ctx.remind(token, login.idleTime(), new User.Idle(token));
+                      ctx.reply(login, token);
+                      yield sessions.with(token, login.idleTime());
+                    }
+                    case User.Visit visit -> {
+                      Duration idleTime = sessions.open().get(visit.token());
+                      if (idleTime != null) { // replaces the former reminder of the session
+                        ctx.remind(visit.token(), idleTime, new User.Idle(visit.token()));
+                      }
+                      ctx.reply(visit, idleTime != null);
+                      yield sessions;
+                    }
+                    case User.LogOutEverywhere logout -> {
+                      sessions.open().keySet().forEach(ctx::cancelReminder);
+                      ctx.reply(logout, sessions.open().size());
+                      yield Sessions.NONE;
+                    }
+                    case User.CountSessions count -> {
+                      ctx.reply(count, sessions.open().size());
+                      yield sessions;
+                    }
+                    case User.Idle(String token) -> sessions.without(token);
+                  })
           .durable()
           .withConstantInitialState(); // a visit with an unknown user name stores nothing
-
-  static Actor<User> user() {
-    return Actor.stateful(
-        () -> Sessions.NONE,
-        (sessions, message, ctx) ->
-            switch (message) {
-              case User.LogIn login -> {
-                String token = UUID.randomUUID().toString();
-                ctx.remind(token, login.idleTime(), new User.Idle(token));
-                ctx.reply(login, token);
-                yield sessions.with(token, login.idleTime());
-              }
-              case User.Visit visit -> {
-                Duration idleTime = sessions.open().get(visit.token());
-                if (idleTime != null) { // replaces the former reminder of the session
-                  ctx.remind(visit.token(), idleTime, new User.Idle(visit.token()));
-                }
-                ctx.reply(visit, idleTime != null);
-                yield sessions;
-              }
-              case User.LogOutEverywhere logout -> {
-                sessions.open().keySet().forEach(ctx::cancelReminder);
-                ctx.reply(logout, sessions.open().size());
-                yield Sessions.NONE;
-              }
-              case User.CountSessions count -> {
-                ctx.reply(count, sessions.open().size());
-                yield sessions;
-              }
-              case User.Idle(String token) -> sessions.without(token);
-            });
-  }
 
   /// Ada and Grace log in. Grace is idle for too long, and Ada logs out everywhere.
   ///

@@ -2,7 +2,6 @@ package dev.talma.examples.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
@@ -31,11 +30,9 @@ final class Accounts {
   record Deposited(long balance) {}
 
   static final ActorType<Message> ACCOUNT =
-      ActorType.of(
-              "account",
-              Message.class,
-              () -> Actor.stateful(() -> new Account(0, Offsets.NONE), Accounts::handle))
-          .withState(Account.class)
+      ActorType.stateful(
+              "account", Message.class, Account.class,
+              () -> new Account(0, Offsets.NONE), Accounts::handle)
           .withConstantInitialState()
           .durable()
           .withEvents(Deposited.class);

@@ -1,6 +1,5 @@
 package dev.talma.examples.kafka;
 
-import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Request;
@@ -15,9 +14,7 @@ final class Positions {
   record Advance(long expected, long next) implements Request<Advance, Long> {}
 
   static final ActorType<Advance> TYPE =
-      ActorType.of(
-              "kafka-position", Advance.class, () -> Actor.stateful(() -> 0L, Positions::handle))
-          .withState(Long.class)
+      ActorType.stateful("kafka-position", Advance.class, Long.class, () -> 0L, Positions::handle)
           .withConstantInitialState()
           .durable();
 

@@ -74,8 +74,8 @@ final class Shop {
       new Retries(2, new Backoff(Duration.ofMillis(1), Duration.ofMillis(1), 1, 0));
 
   static final ActorType<Account> ACCOUNT =
-      ActorType.of("account", Account.class, Shop::account)
-          .withState(Ledger.class)
+      ActorType.stateful(
+            "account", Account.class, Ledger.class, () -> new Ledger(List.of()), Shop::handle)
           .durable()
           .withSqlMessages(Deposit.class, Paperwork.class);
 
@@ -124,10 +124,6 @@ final class Shop {
       return new Receipt(order.item(), by);
     }
     throw new WorkflowFailedException("rejected \0 \ud83d");
-  }
-
-  private static Actor<Account> account() {
-    return Actor.stateful(() -> new Ledger(List.of()), Shop::handle);
   }
 
   private static Actor<Account> loop() {

@@ -1,12 +1,10 @@
 package dev.talma.examples.practical.devices;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
 import java.time.Duration;
@@ -20,8 +18,9 @@ sealed interface Device {
   int MAX_COMMANDS = 20;
 
   ActorType<Device> TYPE =
-      ActorType.of("device", Device.class, () -> actor().supervised(Supervision.resume()))
-          .withState(State.class)
+      ActorType.stateful(
+              "device", Device.class, State.class,
+              () -> new State(new Status(Optional.empty(), false), 0, new ArrayList<>()), Device::handle)
           .withConstantInitialState()
           .durable()
           .withRequestComparison();
@@ -44,11 +43,6 @@ sealed interface Device {
   record Status(Optional<Double> lastReading, boolean isOnline) {}
 
   record State(Status status, long readingTime, List<Command> commands) {}
-
-  private static Actor<Device> actor() {
-    return Actor.stateful(
-        () -> new State(new Status(Optional.empty(), false), 0, new ArrayList<>()), Device::handle);
-  }
 
   private static State handle(State state, Device message, Context<Device> ctx) {
     Subscribers<Pending> connections = Subscribers.of(ctx, Watch.class);
