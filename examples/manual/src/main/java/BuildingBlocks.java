@@ -11,7 +11,9 @@ record Add(int amount) implements Request<Add, Integer> {} // the reply is the n
 
 ActorType<Add> counter(String name, int initial) {
   return ActorType.stateful(
-      name, Add.class, Integer.class,
+      name,
+      Add.class,
+      Integer.class,
       () -> initial,
       (count, add, ctx) -> {
         ctx.reply(add, count + add.amount());

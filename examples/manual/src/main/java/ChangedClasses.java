@@ -22,7 +22,9 @@ record Show() implements Request<Show, String> {}
 <S> void run(Class<S> stateClass, S initial) {
   var customers =
       ActorType.stateful(
-              "customer", Show.class, stateClass,
+              "customer",
+              Show.class,
+              stateClass,
               () -> initial,
               (state, show, ctx) -> {
                 ctx.reply(show, state.toString());

@@ -105,8 +105,11 @@ Charger handle(Charger charger, Event event, Context<Event> ctx) {
 void main() throws InterruptedException {
   var chargers =
       ActorType.stateful(
-              "charger", Event.class, Charger.class,
-              ctx -> new Charger(ctx.self().name(), 0, false), this::handle)
+              "charger",
+              Event.class,
+              Charger.class,
+              ctx -> new Charger(ctx.self().name(), 0, false),
+              this::handle)
           .durable();
   try (var system =
       ActorSystem.create(

@@ -8,7 +8,9 @@ record Deposit(long cents) implements Request<Deposit, Long> {}
 
 final ActorType<Deposit> wallets =
     ActorType.stateful(
-            "wallet", Deposit.class, Long.class,
+            "wallet",
+            Deposit.class,
+            Long.class,
             () -> 0L, // the state of a name that the store does not have yet
             (balance, deposit, ctx) -> {
               ctx.reply(deposit, balance + deposit.cents());

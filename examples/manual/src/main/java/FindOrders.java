@@ -17,8 +17,11 @@ final Index<Order> byStatus = Index.of("status", Order.class, order -> Set.of(or
 
 final ActorType<Place> orders =
     ActorType.stateful(
-            "order", Place.class, Order.class,
-            () -> new Order("NEW", 0), (_, place, _) -> new Order("OPEN", place.cents()))
+            "order",
+            Place.class,
+            Order.class,
+            () -> new Order("NEW", 0),
+            (_, place, _) -> new Order("OPEN", place.cents()))
         .durable()
         .withIndex(byStatus);
 

@@ -8,7 +8,9 @@ record Visit() implements Request<Visit, Integer> {}
 void main() {
   var type =
       ActorType.stateful(
-          "counter", Visit.class, Integer.class,
+          "counter",
+          Visit.class,
+          Integer.class,
           () -> 0,
           (count, visit, ctx) -> {
             ctx.reply(visit, count + 1);

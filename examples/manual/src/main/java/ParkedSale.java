@@ -40,7 +40,9 @@ final ActorType<Sale> ledgers =
 
 final ActorType<Place> orders =
     ActorType.stateful(
-            "order", Place.class, String.class,
+            "order",
+            Place.class,
+            String.class,
             () -> "",
             (_, place, ctx) -> {
               ctx.system().actor(ledgers, "shop").send(new Sale(place.item())); // is stored

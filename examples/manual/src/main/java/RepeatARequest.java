@@ -31,7 +31,9 @@ long deposit(ActorRef<Deposit> wallet, String id, long cents) throws Interrupted
 void main() throws InterruptedException {
   var wallets =
       ActorType.stateful(
-              "wallet", Deposit.class, Long.class,
+              "wallet",
+              Deposit.class,
+              Long.class,
               () -> 0L,
               (balance, deposit, ctx) -> {
                 if (crashes.getAndSet(false)) {

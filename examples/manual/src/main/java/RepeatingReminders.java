@@ -14,7 +14,9 @@ record CleanUp() {}
 
 final ActorType<CleanUp> archives =
     ActorType.stateful(
-            "archive", CleanUp.class, Integer.class,
+            "archive",
+            CleanUp.class,
+            Integer.class,
             ctx -> { // runs at each start, and returns the initial state
               ctx.remindEvery("clean-up", Duration.ofDays(30), new CleanUp());
               return 0;
@@ -24,9 +26,12 @@ final ActorType<CleanUp> archives =
 
 final ActorType<CleanUp> monthlies =
     ActorType.stateful(
-            "monthly", CleanUp.class, Integer.class,
+            "monthly",
+            CleanUp.class,
+            Integer.class,
             ctx -> {
-              ctx.remindOn("clean-up", Cron.of("0 9 1 * *", ZoneId.of("Europe/Berlin")), new CleanUp());
+              ctx.remindOn(
+                  "clean-up", Cron.of("0 9 1 * *", ZoneId.of("Europe/Berlin")), new CleanUp());
               IO.println("Has a reminder: " + ctx.reminder("clean-up").isPresent());
               return 0;
             },

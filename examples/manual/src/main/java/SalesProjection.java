@@ -17,7 +17,9 @@ record Sold(int pieces) {}
 
 final ActorType<Sell> products =
     ActorType.stateful(
-            "product", Sell.class, Integer.class,
+            "product",
+            Sell.class,
+            Integer.class,
             () -> 100, // the pieces in stock
             (stock, sell, ctx) -> {
               ctx.emit(new Sold(sell.pieces()));

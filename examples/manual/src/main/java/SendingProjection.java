@@ -16,7 +16,9 @@ final CountDownLatch received = new CountDownLatch(1);
 void main() throws InterruptedException {
   var products =
       ActorType.stateful(
-              "product", Sell.class, Integer.class,
+              "product",
+              Sell.class,
+              Integer.class,
               () -> 100,
               (stock, sell, ctx) -> {
                 ctx.emit(new Sold(sell.pieces()));
@@ -25,15 +27,18 @@ void main() throws InterruptedException {
               })
           .durable()
           .withEvents(Sold.class);
-  var buyers = ActorType.stateful(
-          "buyer", Sold.class, Integer.class,
-          () -> 0,
-          (missing, sold, ctx) -> {
-            IO.println("Reorder " + (missing + sold.pieces()) + " of " + ctx.self().name());
-            received.countDown();
-            return missing + sold.pieces();
-          })
-      .durable();
+  var buyers =
+      ActorType.stateful(
+              "buyer",
+              Sold.class,
+              Integer.class,
+              () -> 0,
+              (missing, sold, ctx) -> {
+                IO.println("Reorder " + (missing + sold.pieces()) + " of " + ctx.self().name());
+                received.countDown();
+                return missing + sold.pieces();
+              })
+          .durable();
   var reorders =
       Projection.sending(
           "reorders",

@@ -13,7 +13,9 @@ record Add(long cents) implements Request<Add, Long> {}
 
 final ActorType<Add> accounts =
     ActorType.stateful(
-            "account", Add.class, Long.class,
+            "account",
+            Add.class,
+            Long.class,
             () -> 0L,
             (balance, add, ctx) -> {
               ctx.reply(add, balance + add.cents());

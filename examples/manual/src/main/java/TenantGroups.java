@@ -9,7 +9,9 @@ record Deposit(long cents) implements Request<Deposit, Long> {}
 
 final ActorType<Deposit> wallets =
     ActorType.stateful(
-            "wallet", Deposit.class, Long.class,
+            "wallet",
+            Deposit.class,
+            Long.class,
             () -> 0L,
             (balance, deposit, ctx) -> {
               ctx.reply(deposit, balance + deposit.cents());

@@ -19,7 +19,9 @@ final Rows<Item> itemRows = Rows.of("items", Item.class);
 
 final ActorType<Warehouse> warehouses =
     ActorType.stateful(
-            "warehouse", Warehouse.class, Integer.class,
+            "warehouse",
+            Warehouse.class,
+            Integer.class,
             () -> 0, // the state stays small: the total of all pieces
             (total, message, ctx) -> {
               StoredMap<Item> items = ctx.rows(itemRows);

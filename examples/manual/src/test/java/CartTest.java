@@ -23,7 +23,9 @@ class CartTest {
   // The code under test: a cart is emptied one hour after the last Add.
   static final ActorType<Cart> CART =
       ActorType.stateful(
-              "cart", Cart.class, Integer.class,
+              "cart",
+              Cart.class,
+              Integer.class,
               () -> 0,
               (count, message, ctx) ->
                   switch (message) {

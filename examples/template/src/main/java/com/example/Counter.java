@@ -12,7 +12,9 @@ sealed interface Counter {
 
   ActorType<Counter> TYPE =
       ActorType.stateful(
-              "counter", Counter.class, Integer.class,
+              "counter",
+              Counter.class,
+              Integer.class,
               () -> 0,
               (count, message, ctx) ->
                   switch (message) {

@@ -11,7 +11,9 @@ sealed interface Stock {
 
   ActorType<Stock> TYPE =
       ActorType.stateful(
-              "stock", Stock.class, Integer.class,
+              "stock",
+              Stock.class,
+              Integer.class,
               () -> 0, // the first state
               (count, message, ctx) ->
                   switch (message) {

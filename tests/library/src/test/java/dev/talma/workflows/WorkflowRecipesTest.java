@@ -69,8 +69,7 @@ class WorkflowRecipesTest extends PaymentTestBase {
 
   final ActorType<SyncEvent> syncs =
       ActorType.stateful(
-              "sync", SyncEvent.class, Sync.class,
-              () -> new Sync(0, false, false), this::debounce)
+              "sync", SyncEvent.class, Sync.class, () -> new Sync(0, false, false), this::debounce)
           .withIdleTimeout(Duration.ofMinutes(2))
           .durable();
 
@@ -97,8 +96,7 @@ class WorkflowRecipesTest extends PaymentTestBase {
   }
 
   final ActorType<DeskEvent> desks =
-      ActorType.stateful("desk", DeskEvent.class, Long.class, () -> 0L, this::react)
-          .durable();
+      ActorType.stateful("desk", DeskEvent.class, Long.class, () -> 0L, this::react).durable();
 
   WorkflowRecipesTest() {
     otherTypes.addAll(List.of(exports.actors(), tickets.actors(), syncs, desks));

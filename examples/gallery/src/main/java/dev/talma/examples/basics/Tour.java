@@ -21,11 +21,14 @@ final class Tour {
 
   static final ActorType<Counter> COUNTER =
       ActorType.stateful(
-          "counter", Counter.class, Integer.class,
+          "counter",
+          Counter.class,
+          Integer.class,
           () -> 0, // the initial state
           (count, msg, ctx) ->
               switch (msg) {
-                case Counter.Increment(int amount) -> Math.addExact(count, amount); // the next state
+                case Counter.Increment(int amount) ->
+                    Math.addExact(count, amount); // the next state
                 case Counter.Get get -> {
                   ctx.reply(get, count);
                   yield count;

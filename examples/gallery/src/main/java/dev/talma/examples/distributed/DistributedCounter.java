@@ -42,7 +42,9 @@ public final class DistributedCounter {
   /// store, the count also survives the crash of a node.
   public static final ActorType<Counter> COUNTER =
       ActorType.stateful(
-              "counter", Counter.class, Integer.class,
+              "counter",
+              Counter.class,
+              Integer.class,
               () -> 0,
               (count, message, ctx) ->
                   switch (message) {

@@ -58,7 +58,9 @@ public final class ShardedCache {
   /// The type of the shards, which have the names `shard-0`, `shard-1` and so on.
   public static final ActorType<Shard> SHARD =
       ActorType.stateful(
-              "cache", Shard.class, Contents.class,
+              "cache",
+              Shard.class,
+              Contents.class,
               () -> new Contents(new HashMap<>(), 0, 0),
               (contents, message, ctx) ->
                   switch (message) {

@@ -57,7 +57,9 @@ final class Saga {
 
   static ActorType<Trip> trips(ActorType<Service> services) {
     return ActorType.stateful(
-            "trip", Trip.class, Progress.class,
+            "trip",
+            Trip.class,
+            Progress.class,
             () -> new Progress(-1, false),
             (progress, message, ctx) ->
                 switch (message) {
@@ -67,7 +69,8 @@ final class Saga {
                         ? next(new Progress(0, false), services, ctx)
                         : progress;
                   }
-                  case Trip.Booked() -> next(new Progress(progress.booked() + 1, false), services, ctx);
+                  case Trip.Booked() ->
+                      next(new Progress(progress.booked() + 1, false), services, ctx);
                   case Trip.Refused() -> next(new Progress(progress.booked(), true), services, ctx);
                   case Trip.Cancelled() ->
                       next(new Progress(progress.booked() - 1, true), services, ctx);

@@ -32,7 +32,9 @@ final class Cqrs {
   /// One actor for each item. Its state has only what the checks need: the stock.
   static final ActorType<Move> ITEM =
       ActorType.stateful(
-              "item", Move.class, Integer.class,
+              "item",
+              Move.class,
+              Integer.class,
               () -> 0,
               (stock, move, ctx) -> {
                 int next = Math.addExact(stock, move.count());

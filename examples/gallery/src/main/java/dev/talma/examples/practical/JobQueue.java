@@ -57,7 +57,9 @@ final class JobQueue {
 
   static ActorType<Job> jobs(Work work) {
     return ActorType.stateful(
-            "job", Job.class, Status.class,
+            "job",
+            Job.class,
+            Status.class,
             () -> Status.NEW,
             (status, message, ctx) ->
                 switch (message) {
@@ -147,7 +149,9 @@ final class JobQueue {
 
   static final ActorType<Report> REPORT =
       ActorType.stateful(
-              "report", Report.class, Results.class,
+              "report",
+              Report.class,
+              Results.class,
               () -> new Results(List.of()),
               (results, message, ctx) ->
                   switch (message) {

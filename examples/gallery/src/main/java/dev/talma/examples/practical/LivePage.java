@@ -41,7 +41,9 @@ final class LivePage {
 
   static final ActorType<Device> DEVICE =
       ActorType.stateful(
-          "device", Device.class, Double.class,
+          "device",
+          Device.class,
+          Double.class,
           () -> 20.0,
           (celsius, message, ctx) -> {
             var readings = Subscribers.of(ctx, Device.Watch.class);

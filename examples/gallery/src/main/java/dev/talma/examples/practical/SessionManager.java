@@ -55,7 +55,9 @@ final class SessionManager {
 
   static final ActorType<User> USER =
       ActorType.stateful(
-              "user", User.class, Sessions.class,
+              "user",
+              User.class,
+              Sessions.class,
               () -> Sessions.NONE,
               (sessions, message, ctx) ->
                   switch (message) {

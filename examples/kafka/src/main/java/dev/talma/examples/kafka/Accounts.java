@@ -31,8 +31,11 @@ final class Accounts {
 
   static final ActorType<Message> ACCOUNT =
       ActorType.stateful(
-              "account", Message.class, Account.class,
-              () -> new Account(0, Offsets.NONE), Accounts::handle)
+              "account",
+              Message.class,
+              Account.class,
+              () -> new Account(0, Offsets.NONE),
+              Accounts::handle)
           .withConstantInitialState()
           .durable()
           .withEvents(Deposited.class);

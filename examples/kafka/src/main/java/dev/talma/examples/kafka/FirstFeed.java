@@ -28,8 +28,11 @@ final class FirstFeed {
 
   static final ActorType<Message> ACCOUNT =
       ActorType.stateful(
-              "account", Message.class, Account.class,
-              () -> new Account(0, Offsets.NONE), FirstFeed::handle)
+              "account",
+              Message.class,
+              Account.class,
+              () -> new Account(0, Offsets.NONE),
+              FirstFeed::handle)
           .durable();
 
   private FirstFeed() {}

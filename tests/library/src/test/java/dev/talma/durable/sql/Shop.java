@@ -75,7 +75,7 @@ final class Shop {
 
   static final ActorType<Account> ACCOUNT =
       ActorType.stateful(
-            "account", Account.class, Ledger.class, () -> new Ledger(List.of()), Shop::handle)
+              "account", Account.class, Ledger.class, () -> new Ledger(List.of()), Shop::handle)
           .durable()
           .withSqlMessages(Deposit.class, Paperwork.class);
 

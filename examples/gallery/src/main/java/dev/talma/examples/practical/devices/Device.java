@@ -19,8 +19,11 @@ sealed interface Device {
 
   ActorType<Device> TYPE =
       ActorType.stateful(
-              "device", Device.class, State.class,
-              () -> new State(new Status(Optional.empty(), false), 0, new ArrayList<>()), Device::handle)
+              "device",
+              Device.class,
+              State.class,
+              () -> new State(new Status(Optional.empty(), false), 0, new ArrayList<>()),
+              Device::handle)
           .withConstantInitialState()
           .durable()
           .withRequestComparison();
