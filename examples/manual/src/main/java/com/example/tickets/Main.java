@@ -8,6 +8,7 @@ import dev.talma.store.Projection;
 import dev.talma.store.Stores;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 final class Main {
@@ -18,7 +19,8 @@ final class Main {
     WorkflowType<Purchase, Done> purchases = Purchase.type(new FakeBank());
     Projection sales = Sales.projection(pool);
     HttpServer web =
-        HttpServer.create(new InetSocketAddress("127.0.0.1", Integer.parseInt(args[2])), 0);
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[2])), 0);
 
     // Join after all slow parts of the start, because actors move here at once.
     Cluster node =
