@@ -114,19 +114,6 @@ public final class LeaseGate implements EffectGate {
     return lease == null || lease.node.hasLease();
   }
 
-  /// As [ActorRef#trySend], but waits for the lease if the calling actor needs one. So the caller
-  /// does not mistake a lost lease for a full mailbox.
-  public static <M> boolean trySendWithLease(ActorRef<M> to, M message) {
-    ActorCell<?> self = Runner.currentCell();
-    if (self == null || !(self.gate instanceof LeaseGate lease)) {
-      return to.trySend(message);
-    }
-    lease.await(self);
-    return to instanceof AbstractActorRef<M> target
-        ? target.offer(Envelope.sent(target.system, message, self, self, false))
-        : to.trySend(message);
-  }
-
   /// Pauses the named actor, and each of its descendants before its next message.
   ///
   /// @return true when the lease is back; false when the pause is over without it
@@ -157,7 +144,7 @@ public final class LeaseGate implements EffectGate {
     LockSupport.parkNanos(actor, 20 * PAUSE_NANOS);
   }
 
-  private void await(ActorCell<?> self) {
+  void await(ActorCell<?> self) {
     if (!awaitOpen(self, null)) {
       throw new SendInterruptedException(
           "The thread was interrupted while "

@@ -10,7 +10,20 @@ import java.util.function.LongFunction;
 /// @param gap makes the event that tells the subscriber how many events were dropped
 /// @param <E> the type of the events
 record Buffering<E>(int capacity, boolean drops, Optional<LongFunction<? extends E>> gap) {
+  private static final int MIN_BURST = 1_000;
+
   static <E> Buffering<E> standard() {
     return new Buffering<>(1_000, false, Optional.empty());
+  }
+
+  /// {@return how many events may wait for the [Follower] without using the room of the buffer}
+  int burst() {
+    return Math.max(capacity, MIN_BURST);
+  }
+
+  /// {@return how many events the mailbox of the [Follower] holds} A follower that cannot run does
+  /// not fill the buffer, so its mailbox has the room of the buffer, too.
+  int mailboxCapacity() {
+    return (int) Math.min(Integer.MAX_VALUE, (long) burst() + capacity);
   }
 }

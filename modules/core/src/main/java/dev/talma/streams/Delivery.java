@@ -12,12 +12,11 @@ import dev.talma.internal.StreamInbox;
 import dev.talma.internal.observe.OpenStreams;
 import dev.talma.spi.DirectSubscriber;
 import dev.talma.spi.TimeSource;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +32,6 @@ import org.slf4j.LoggerFactory;
 final class Delivery<E> implements Flow.Subscription {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
-  /// How many events may wait in the mailbox of the follower, at least. If there are more, the
-  /// source ends the subscription, see [Subscribe.End#MISSED].
-  private static final int BURST = 1_000;
-
   /// A subscriber counts as slow when its buffer has not been empty for this time.
   private static final long SLOW_NANOS = 1_000_000_000;
 
@@ -50,14 +45,11 @@ final class Delivery<E> implements Flow.Subscription {
   /// Null when the stream is over.
   private Flow.@Nullable Subscriber<? super E> subscriber;
 
-  private final Deque<E> waiting = new ArrayDeque<>();
+  private final EventBuffer<E> waiting;
   private long requested;
 
   /// When [#waiting] was last empty.
   private long waitingSince;
-
-  /// How many events the subscriber has lost since its last event.
-  private long lost;
 
   /// The last call of the subscriber, after the waiting events; null while the stream goes on.
   private @Nullable Consumer<Flow.Subscriber<?>> last;
@@ -70,6 +62,7 @@ final class Delivery<E> implements Flow.Subscription {
   Delivery(Flow.Subscriber<? super E> subscriber, Buffering<E> buffer, TimeSource time) {
     this.subscriber = subscriber;
     this.buffer = buffer;
+    this.waiting = new EventBuffer<>(buffer);
     this.time = time;
     this.isDirect = subscriber instanceof DirectSubscriber;
   }
@@ -82,11 +75,10 @@ final class Delivery<E> implements Flow.Subscription {
       ActorOwner owner,
       String type,
       Function<Delivery<E>, Follower<?, E>> code) {
-    Actor<Object> actor = Actor.handler(() -> code.apply(this));
-    // A full mailbox would lose the latest event, which a stream without gap events must keep.
-    if (!buffer.drops() || buffer.gap().isPresent()) {
-      actor = actor.bounded(Math.max(buffer.capacity(), BURST), Overflow.DROP_NEWEST);
-    }
+    // A source on another node cannot see a full mailbox, so the follower finds the gaps itself.
+    Actor<Object> actor =
+        Actor.<Object>handler(() -> code.apply(this))
+            .bounded(buffer.mailboxCapacity(), Overflow.DROP_OLDEST);
     try {
       ActorRef<?> started = owner.spawn(OpenStreams.newFollowerName(), actor);
       Runnable uncount = OpenStreams.add(started, type, this::isSlow);
@@ -172,34 +164,57 @@ final class Delivery<E> implements Flow.Subscription {
   // --- for the follower
 
   /// Adds an event. {@return whether the subscriber wants more events}
-  boolean add(E event) {
+  ///
+  /// @param gap how many events the mailbox of the follower has dropped directly before this one
+  /// @param backlog how many events the follower has, including this one
+  boolean add(E event, long gap, int backlog) {
     long now = time.nanoTime();
     boolean goesOn;
     synchronized (this) {
-      boolean isFull = waiting.size() == buffer.capacity();
-      goesOn = isOpen() && (!isFull || lose());
-      if (goesOn) {
-        if (isFull) {
-          waiting.removeFirst();
-        } else if (waiting.isEmpty()) {
-          waitingSince = now;
+      if (isOpen()) {
+        beginWait(now);
+        waiting.expect(backlog);
+        if ((gap > 0 && !waiting.addGap(gap)) || !waiting.add(event)) {
+          endNow(tooSlow());
         }
-        waiting.addLast(event);
       }
+      goesOn = isOpen();
     }
     wake();
     return goesOn;
   }
 
-  /// Called when the source could not send an event. {@return whether the subscriber wants more
-  /// events}
+  /// Called when the source could not send an event, and has ended the subscription. {@return
+  /// whether the subscriber wants more events}
   boolean miss() {
+    long now = time.nanoTime();
     boolean goesOn;
     synchronized (this) {
-      goesOn = isOpen() && lose();
+      if (isOpen()) {
+        beginWait(now);
+        if (!waiting.addGap(1)) { // nobody counts the events until the next subscription
+          endNow(notSent());
+        }
+      }
+      goesOn = isOpen();
     }
     wake();
     return goesOn;
+  }
+
+  private SlowSubscriberException tooSlow() {
+    return new SlowSubscriberException(
+        "The subscriber is too slow: more than "
+            + buffer.capacity()
+            + " events wait for it. Give the stream a larger buffer, or let it drop events with"
+            + " droppingOldest or latestOnly");
+  }
+
+  private static SlowSubscriberException notSent() {
+    return new SlowSubscriberException(
+        "The subscriber has missed an event, because the connection to its node was full or lost."
+            + " Raise the limits with withOutbound, or let the stream drop events with"
+            + " droppingOldest or latestOnly");
   }
 
   /// Completes the stream after the events that wait.
@@ -227,35 +242,20 @@ final class Delivery<E> implements Flow.Subscription {
     return subscriber != null && last == null;
   }
 
-  /// Called when the subscriber loses an event: counts the event, or ends the stream. {@return
-  /// whether the stream goes on}
-  private boolean lose() {
-    if (buffer.drops()) {
-      lost += buffer.gap().isPresent() ? 1 : 0;
-      return true;
+  private void beginWait(long now) {
+    if (waiting.isEmpty()) {
+      waitingSince = now;
     }
-    endNow(
-        new SlowSubscriberException(
-            "The subscriber is too slow: more than "
-                + buffer.capacity()
-                + " events wait for it. Give the stream a larger buffer, or let it drop events with"
-                + " droppingOldest or latestOnly"));
-    return false;
   }
 
   /// Ends the stream with an error, and drops the events that wait.
   private void endNow(RuntimeException cause) {
     waiting.clear();
-    lost = 0;
     last = receiver -> receiver.onError(cause);
   }
 
   private boolean hasCall() {
-    return subscriber != null && (hasEvent() ? requested > 0 : last != null);
-  }
-
-  private boolean hasEvent() {
-    return lost > 0 || !waiting.isEmpty();
+    return subscriber != null && (waiting.isEmpty() ? last != null : requested > 0);
   }
 
   // --- the thread that calls the subscriber
@@ -311,7 +311,7 @@ final class Delivery<E> implements Flow.Subscription {
       isCalling = false;
       return null;
     }
-    if (!hasEvent()) {
+    if (waiting.isEmpty()) {
       Consumer<Flow.Subscriber<?>> end = Objects.requireNonNull(last);
       return () -> {
         cancel(); // the follower may still run
@@ -319,12 +319,7 @@ final class Delivery<E> implements Flow.Subscription {
       };
     }
     requested--;
-    if (lost > 0) {
-      long count = lost;
-      lost = 0;
-      return () -> receiver.onNext(buffer.gap().orElseThrow().apply(count));
-    }
-    E event = waiting.removeFirst();
-    return () -> receiver.onNext(event);
+    Supplier<E> event = waiting.take();
+    return () -> receiver.onNext(event.get());
   }
 }

@@ -12,6 +12,7 @@ import dev.talma.NotAnsweredException;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
 import dev.talma.internal.Conveyors;
+import dev.talma.internal.FollowerMailbox;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.ThreadLocalRandom;
@@ -89,7 +90,7 @@ final class Follower<M, E> implements Handler<Object> {
       case Cue.SUBSCRIBE -> subscribe(ctx);
       case Cue.LASTS -> failures = 0;
       default -> {
-        if (!delivery.add((E) received)) {
+        if (!delivery.add((E) received, FollowerMailbox.gap(ctx), FollowerMailbox.backlog(ctx))) {
           end(ctx);
         }
       }

@@ -9,7 +9,7 @@ import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.SendInterruptedException;
 import dev.talma.TalmaException;
-import dev.talma.internal.LeaseGate;
+import dev.talma.internal.StreamOutlet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,12 +38,14 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
   /// hub for its first subscriber, so the number begins with one.
   private final AtomicInteger members = new AtomicInteger(1);
 
-  private final Map<ActorRef<E>, Member> subscribers = new LinkedHashMap<>();
+  private final Map<ActorRef<E>, Member<E>> subscribers = new LinkedHashMap<>();
 
+  /// @param outlet sends the events
   /// @param end ends the ask of the subscriber, see [Subscribe]
   /// @param monitor watches the actor of the subscriber
   /// @param onLeave tells the [Subscribers] that the subscription has ended
-  private record Member(ReplyTo<Subscribe.End> end, Cancellable monitor, Runnable onLeave) {}
+  private record Member<E>(
+      StreamOutlet<E> outlet, ReplyTo<Subscribe.End> end, Cancellable monitor, Runnable onLeave) {}
 
   sealed interface Message<E> {}
 
@@ -77,7 +79,9 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
     switch (message) {
       case Add<E>(ActorRef<E> to, List<E> first, ReplyTo<Subscribe.End> end, Runnable onLeave) -> {
         remove(to, Subscribe.End.MISSED, ctx);
-        Member member = new Member(end, ctx.monitor(to, _ -> new Left<>(to)), onLeave);
+        Member<E> member =
+            new Member<>(
+                new StreamOutlet<>(to), end, ctx.monitor(to, _ -> new Left<>(to)), onLeave);
         subscribers.put(to, member);
         if (!first.stream().allMatch(event -> pass(event, to, member, ctx))) {
           remove(to, Subscribe.End.MISSED, ctx);
@@ -101,13 +105,13 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
   }
 
   /// Sends an event to a subscriber, and waits only for the lease of the node. {@return false if
-  /// the subscriber has not got the event}
-  private boolean pass(E event, ActorRef<E> to, Member member, Context<?> ctx) {
+  /// the subscriber misses an event}
+  private boolean pass(E event, ActorRef<E> to, Member<E> member, Context<?> ctx) {
     if (to.isEnding()) {
       return true; // a `Left` follows
     }
     try {
-      return LeaseGate.trySendWithLease(to, event);
+      return member.outlet.send(event);
     } catch (ActorStoppingException | SendInterruptedException killed) {
       throw killed; // the actor ends, too, so the stream subscribes again
     } catch (TalmaException refused) { // the event cannot be sent to the node of the subscriber
@@ -118,7 +122,7 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
   }
 
   private void remove(ActorRef<E> to, Subscribe.End why, Context<Message<E>> ctx) {
-    Member member = subscribers.remove(to);
+    Member<E> member = subscribers.remove(to);
     if (member == null) {
       return;
     }

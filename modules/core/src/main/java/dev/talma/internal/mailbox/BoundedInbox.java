@@ -48,6 +48,14 @@ public final class BoundedInbox<E extends Entry<E>> extends Inbox<E> {
   @GuardedBy("lock")
   private int overdue;
 
+  /// How many messages have lost their room to newer ones since [#leaveFirst] last kept a message.
+  @GuardedBy("lock")
+  private long displaced;
+
+  // Only the receiver uses these two fields.
+  private long gapBeforeCurrent;
+  private int backlogAtCurrent;
+
   @GuardedBy("lock")
   private boolean asleep;
 
@@ -90,6 +98,9 @@ public final class BoundedInbox<E extends Entry<E>> extends Inbox<E> {
         return overflow == Overflow.DROP_NEWEST ? Push.DROPPED : Push.REJECTED;
       }
       add(entry);
+      if (drops) {
+        displaced++;
+      }
       if (drops && overdue < listed) {
         overdue++;
       } else if (drops) {
@@ -263,11 +274,27 @@ public final class BoundedInbox<E extends Entry<E>> extends Inbox<E> {
         overdue--;
         return false;
       }
+      gapBeforeCurrent = displaced;
+      displaced = 0;
+      backlogAtCurrent = 1 + listed + queued;
       room.signal();
       return true;
     } finally {
       lock.unlock();
     }
+  }
+
+  /// {@return how many messages `DROP_OLDEST` has dropped directly before the current one} The
+  /// *current* message is the last one that [#leaveFirst] has kept, and that is not exempt. Only a
+  /// receiver that takes all messages in their order may call this.
+  public long gapBeforeCurrent() {
+    return gapBeforeCurrent;
+  }
+
+  /// {@return how many messages waited when the receiver took the current one, including that
+  /// message} Only the receiver may call this.
+  public int backlogAtCurrent() {
+    return backlogAtCurrent;
   }
 
   @Override
