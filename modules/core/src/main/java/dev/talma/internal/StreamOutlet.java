@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.internal.observe.OpenStreams;
+import dev.talma.observation.DeadLetter;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
 
@@ -41,14 +42,34 @@ public final class StreamOutlet<E> {
     if (hasGap) {
       return false;
     }
-    return target.offer(new Tracked(event, self, Instruments.current(target.system))) && !hasGap;
+    return target.offer(new Tracked(event, Instruments.current(target.system))) && !hasGap;
   }
 
+  /// Whether an undelivered message is an event of a stream, and so no dead letter: either the reader
+  /// has left, as with a closed browser tab, or the policy of the stream applies.
+  static boolean isExpectedLoss(
+      AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason reason) {
+    return switch (reason) {
+      case NO_PROCESS, STOPPED, OVERFLOW ->
+          OpenStreams.isFollower(target) || isFromOutlet(envelope);
+      default -> false;
+    };
+  }
+
+  private static boolean isFromOutlet(Envelope envelope) {
+    return envelope instanceof Envelope.Received
+        && envelope.sender instanceof AbstractActorRef<?> sender
+        && OpenStreams.isFollower(sender);
+  }
+
+  /// An event for a follower on another node. It names the follower as its sender, because a frame
+  /// has the path of its sender, but only the number of its target. After the end of the follower,
+  /// that number tells its node nothing.
   private final class Tracked extends Envelope {
     private final Trace trace;
 
-    Tracked(Object event, ActorRef<?> sender, Trace trace) {
-      super(event, sender);
+    Tracked(Object event, Trace trace) {
+      super(event, to);
       this.trace = trace;
     }
 
