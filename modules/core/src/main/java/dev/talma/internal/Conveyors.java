@@ -58,6 +58,11 @@ public final class Conveyors {
     return cell.blueprint.code().equals("dev.talma.streams.Topic");
   }
 
+  /// Whether an actor is the child that passes the events of its parent on to the subscribers.
+  static boolean isHub(ActorCell<?> cell) {
+    return cell.blueprint.code().equals("dev.talma.streams.Hub");
+  }
+
   /// Called after a message was sent to the actor of a topic.
   public static void fed(ActorRef<?> topic) {
     LocalSystem system = AbstractActorRef.of(topic).system;

@@ -108,11 +108,18 @@ public record DurableGate(DurableActor steps, @Nullable LeaseGate lease) impleme
   public void replyLater(ActorCell<?> self, PendingAsk ask, Object value) {
     if (Runner.currentCell() == self) {
       reply(self, ask, value);
-    } else if (self.isAlive()) {
+    } else if (self.isAlive() && !endsSubscription(ask)) {
       self.deliver(new SystemSignal.LateReply(ask, value));
     } else {
       ask.answer(value);
     }
+  }
+
+  /// The hub of a stream learns only what the actor has stored, so its reply needs no commit. In the
+  /// mailbox of an actor that ends, that reply would be lost, and with it the report of a gap.
+  private static boolean endsSubscription(PendingAsk ask) {
+    ActorCell<?> caller = Runner.currentCell();
+    return caller != null && Conveyors.isHub(caller) && ask.storedFor == null;
   }
 
   @Override

@@ -17,33 +17,34 @@ final class EventBuffer<E> {
 
   private int events;
 
-  /// The room beyond the capacity, see [#expect].
-  private int extraRoom;
+  /// How many events may wait now, see [#expect].
+  private int limit;
 
   private record Gap(long lost) {}
 
   EventBuffer(Buffering<E> policy) {
     this.policy = policy;
+    this.limit = policy.capacity();
   }
 
   /// Makes room for events that have piled up while the follower could not run. The follower passes
   /// them on faster than even a quick subscriber reads, which would fail the stream.
   ///
-  /// For example, 1,800 events are 800 more than a [burst][Buffering#burst()]. So a buffer of 1,000
-  /// holds 1,800 events until the subscriber has caught up.
+  /// For example, 1,800 events are more than a [burst][Buffering#burst()]. So a buffer of 1,000
+  /// also gets the room of the mailbox, and holds 2,000 events until the subscriber has caught up.
   ///
   /// @param backlog how many events the follower has, including the one that it adds next
   void expect(int backlog) {
     if (backlog == 1 && events == 0) {
-      extraRoom = 0;
-    } else if (!policy.drops()) {
-      extraRoom = Math.max(extraRoom, backlog - policy.burst());
+      limit = policy.capacity();
+    } else if (backlog > policy.burst() && !policy.drops()) {
+      limit = policy.mailboxCapacity();
     }
   }
 
   /// Adds an event. {@return false if the stream has to fail instead}
   boolean add(E event) {
-    if (events - extraRoom >= policy.capacity()) {
+    if (events >= limit) {
       if (!policy.drops()) {
         return false;
       }
