@@ -1,0 +1,38 @@
+package dev.talma.actors.streams.generated;
+
+import java.io.IOException;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Generates readers, bursts and faults in a cluster. [Transcript] has the rules that must hold.
+@Tag("gate")
+@Tag("rounds")
+class GeneratedStreamsTest {
+  static LongStream seeds() {
+    long first = Long.getLong("talma.seed", 1);
+    return LongStream.range(first, first + 4L * Integer.getInteger("talma.rounds", 1));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("ST-23")
+  @Tag("DA-14")
+  void noReaderMissesAnEventSilently(long seed) throws IOException {
+    Plan plan = Plan.of(seed);
+    try (var scenario = new Scenario(plan)) {
+      scenario.run();
+    } catch (AssertionError | RuntimeException failure) {
+      throw new AssertionError(
+          "seed %d, with %d frames and %s, %s, then %s"
+              .formatted(
+                  seed,
+                  plan.outbound().frames(),
+                  plan.outbound().whenFull(),
+                  plan.steps(),
+                  plan.end()),
+          failure);
+    }
+  }
+}
