@@ -66,7 +66,7 @@ final class Feeds {
     }
   }
 
-  private void follow(Context<Reader> ctx) {
+  void follow(Context<Reader> ctx) {
     String name = ctx.self().name().replaceFirst("/.*", "");
     ActorStream.of(ctx.system(), source, name, Watch::new).subscribe(ctx, Seen::new, Ended::new);
   }

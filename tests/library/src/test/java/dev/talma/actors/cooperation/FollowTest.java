@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.Context;
@@ -21,9 +22,11 @@ import dev.talma.actors.cooperation.Feeds.Reader;
 import dev.talma.actors.cooperation.Feeds.Seen;
 import dev.talma.actors.cooperation.Feeds.Source;
 import dev.talma.actors.cooperation.Feeds.Watch;
+import dev.talma.actors.streams.Distance;
+import dev.talma.actors.streams.Ends;
 import dev.talma.streams.ActorStream;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
-import dev.talma.testkit.TestSystem;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,8 +45,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FollowTest {
   private final Variant variant;
   private final Feeds feeds;
-  private final TestSystem system;
+  private final Ends ends;
+  private final ActorSystem system;
   private final ActorType<Reader> readers;
+  private final ActorType<Reader> moving;
   private final ActorRef<Source> source;
   private final ActorStream<Integer> stream;
   private final CompletableFuture<Cancellable> subscription = new CompletableFuture<>();
@@ -52,37 +57,44 @@ class FollowTest {
     this.variant = variant;
     feeds = new Feeds(variant);
     readers = feeds.reader.withIdleTimeout(ofSeconds(2));
-    system = Variant.systemWith(feeds.source);
+    moving = variant.type("moving", Reader.class, feeds::follow, feeds::read).withTrialMoves();
+    ends = distance().open(true, List.of(feeds.source), List.of(readers, moving));
+    ends.tolerateCrashes();
+    system = ends.readers();
     source = system.actor(feeds.source, "a");
     stream = ActorStream.of(system, feeds.source, "a", Watch::new);
   }
 
+  Distance distance() {
+    return Distance.LOCAL;
+  }
+
   @AfterEach
   void close() {
-    system.close();
+    ends.close();
   }
 
   private ActorRef<Reader> start(ActorType<Reader> type) {
     ActorRef<Reader> reader = system.actor(type, "a");
     reader.ask(new Ping());
-    system.advanceThrough(ofSeconds(5));
+    ends.advance(ofSeconds(5));
     return reader;
   }
 
   private ActorRef<Reader> spawn(Consumer<Context<Reader>> start) {
     ActorRef<Reader> reader = system.spawn(variant.actor(start, feeds::read));
-    system.settle();
+    ends.settle();
     return reader;
   }
 
   private int emit(int from, int count) {
     int subscribers = source.ask(new Emit(from, count));
-    system.settle();
+    ends.settle();
     return subscribers;
   }
 
   private void assertSeen(ActorRef<Reader> reader, Object... expected) {
-    system.settle();
+    ends.settle();
     assertEquals(List.of(expected), feeds.seenBy(reader));
   }
 
@@ -90,10 +102,10 @@ class FollowTest {
     feeds.seenBy(reader).clear();
     emit(1, 2);
     source.send(Do.CRASH);
-    system.advanceThrough(ofSeconds(2));
+    ends.advance(ofSeconds(2));
     emit(3, 1);
     reader.send(new Crash());
-    system.advanceThrough(ofSeconds(2));
+    ends.advance(ofSeconds(2));
     assertEquals(1, emit(4, 1));
     source.send(Do.COMPLETE);
     assertSeen(reader, 1, 2, 0, 3, 0, 4, "end");
@@ -103,14 +115,14 @@ class FollowTest {
   @Tag("ST-20")
   void actorGetsEventsThroughCrashesAndIsIdleOnlyAfterTheEnd() {
     assertFollowsThroughCrashes(start(readers));
-    system.advanceThrough(ofSeconds(5));
+    ends.advance(ofSeconds(5));
     assertEquals(List.of(), system.runningNames(readers, "", 9));
   }
 
   @Test
   @Tag("ST-20")
   void subscriptionOfTheInitializationCodeIsNoLossAtAMove() {
-    assertFollowsThroughCrashes(start(feeds.reader.withTrialMoves()));
+    assertFollowsThroughCrashes(start(moving));
   }
 
   @Test
@@ -128,7 +140,7 @@ class FollowTest {
     ActorRef<Reader> reader = spawn(ctx -> stream.subscribe(ctx, Seen::new, Ended::new));
     assertEquals(1, emit(1, 0));
     reader.stop();
-    system.settle();
+    ends.settle();
     assertEquals(0, emit(1, 1));
     assertSeen(reader, 0);
   }
@@ -144,7 +156,7 @@ class FollowTest {
             });
     // If the kill meets the child while it subscribes, the cause is an ActorStoppingException.
     List<Object> seen = feeds.seenBy(reader);
-    system.await(
+    Await.until(
         "the failure",
         () -> seen.contains("IllegalStateException") || seen.contains("ActorStoppingException"));
   }
@@ -170,7 +182,7 @@ class FollowTest {
   /// {@return a reader with a tiny mailbox, which was busy with the first event during 100 others}
   private ActorRef<Reader> overrun(
       ActorStream<Integer> events, Function<Integer, Reader> toMessage, Runnable whileBusy) {
-    Gate busy = system.gate("busy");
+    Gate busy = ends.gate("busy");
     ActorRef<Reader> reader =
         system.spawn(
             variant
@@ -238,7 +250,7 @@ class FollowTest {
                       throw new IllegalStateException("planned");
                     }));
     source.send(Do.COMPLETE);
-    system.settle();
+    ends.settle();
     assertEquals(1, system.counters().restarts());
   }
 
@@ -263,7 +275,7 @@ class FollowTest {
                 feeds.read(message, ctx);
               }
             });
-    system.settle();
+    ends.settle();
     emit(1, 3);
     source.send(Do.COMPLETE);
     assertSeen(reader, 2, 0, 1, 3, "end");
@@ -291,9 +303,9 @@ class FollowTest {
                     stash.join().stash();
                   }
                 }));
-    system.settle();
+    ends.settle();
     source.send(Do.COMPLETE);
-    system.settle();
+    ends.settle();
     reader.send(new Crash());
     assertSeen(reader);
     assertEquals(1, system.counters().restarts());

@@ -17,34 +17,38 @@ import dev.talma.actors.streams.Reading.Degrees;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.support.FirstSetupIsQuick;
-import dev.talma.testkit.TestSystem;
-import dev.talma.testkit.junit.TalmaExtension;
+import dev.talma.testkit.Probe;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tests streams of the events of an actor on one machine, for all styles of actors.
+/// Tests streams of the events of an actor, for all styles of actors.
 @ParameterizedClass
-@MethodSource("types")
-@ExtendWith(TalmaExtension.class)
+@MethodSource("setups")
 @FirstSetupIsQuick
 class ActorStreamTest {
-  private final TestSystem system;
+  @AutoClose private final Ends ends;
+  private final ActorSystem system;
+  private final ActorType<Device> type;
 
-  @Parameter ActorType<Device> type;
-
-  ActorStreamTest(TestSystem system) {
-    this.system = system;
+  ActorStreamTest(Distance distance, ActorType<Device> type) {
+    ends = distance.open(type);
+    system = ends.readers();
+    this.type = type;
   }
 
-  static Stream<ActorType<Device>> types() {
-    return Stream.of(Device.LOOP, Device.STATEFUL, Device.HANDLER, Device.SERVER);
+  static Stream<Arguments> setups() {
+    return Stream.of(Distance.values())
+        .flatMap(
+            distance ->
+                Stream.of(Device.LOOP, Device.STATEFUL, Device.HANDLER, Device.SERVER)
+                    .map(type -> Arguments.of(distance, type)));
   }
 
   private ActorStream<Reading> stream() {
@@ -81,7 +85,7 @@ class ActorStreamTest {
     Viewer viewer = Viewer.of(stream());
     viewer.expect(20);
     door().send(new Device.Overheat(80));
-    system.crashes().expect(door(), IllegalStateException.class);
+    ends.expectCrash(door(), IllegalStateException.class);
     viewer.expect(100, 20);
     door().send(new Device.Heat(1));
     viewer.expect(21);
@@ -126,7 +130,7 @@ class ActorStreamTest {
   @Test
   @Tag("ST-5")
   void streamOfUnnamedActorEndsWithActor() {
-    ActorRef<Device> device = system.spawn(type.factory().apply(""));
+    ActorRef<Device> device = ends.spawnSource(type.factory().apply(""));
     ActorStream<Reading> stream = ActorStream.of(system, device, Device.Watch::new);
     Viewer first = Viewer.of(stream);
     Viewer second = Viewer.of(stream);
@@ -141,7 +145,7 @@ class ActorStreamTest {
   @Test
   @Tag("ST-5")
   void streamOfUnnamedActorFailsWhenActorWasKilled() {
-    ActorRef<Device> device = system.spawn(type.factory().apply(""));
+    ActorRef<Device> device = ends.spawnSource(type.factory().apply(""));
     Viewer viewer = Viewer.of(ActorStream.of(system, device, Device.Watch::new));
     viewer.expect(20);
     device.kill();
@@ -152,7 +156,7 @@ class ActorStreamTest {
   @Tag("ST-6")
   void subscriberGetsReasonWhyActorRefusesIt() {
     ActorRef<Device> strict =
-        system.spawn(
+        ends.spawnSource(
             Actor.of(
                 Device.class,
                 (mailbox, ctx) -> {
@@ -170,7 +174,7 @@ class ActorStreamTest {
   @Test
   @Tag("ST-6")
   void streamFailsIfActorDoesNotAddSubscriber() {
-    ActorRef<Device> forgetful = system.spawn(Actor.handler(() -> (message, ctx) -> {}));
+    ActorRef<Device> forgetful = ends.spawnSource(Actor.handler(() -> (message, ctx) -> {}));
     Viewer.of(ActorStream.of(system, forgetful, Device.Watch::new))
         .expectError(NotAnsweredException.class);
   }
@@ -193,11 +197,10 @@ class ActorStreamTest {
   @Test
   @Tag("ST-6")
   void endOfSystemEndsStreamWithError() {
-    ActorSystem other = ActorSystem.create("other");
-    ActorStream<Reading> stream = ActorStream.of(other, type, "door", Device.Watch::new);
+    ActorStream<Reading> stream = stream();
     Viewer viewer = Viewer.of(stream);
     viewer.expect(20);
-    other.close();
+    system.close();
     viewer.expectError(SystemClosedException.class);
     Viewer.of(stream).expectError(SystemClosedException.class);
   }
@@ -205,7 +208,7 @@ class ActorStreamTest {
   @Test
   @Tag("ST-12")
   void actorCanSubscribeWithMessage() {
-    var probe = system.<Reading>probe();
+    var probe = Probe.<Reading>in(system, "viewer");
     door().send(new Device.Watch(probe.ref()));
     door().send(new Device.Heat(1));
     probe.expect(new Degrees(20));
@@ -215,7 +218,7 @@ class ActorStreamTest {
   @Test
   @Tag("ST-12")
   void secondSubscriptionOfSameReferenceReplacesFirst() {
-    var probe = system.<Reading>probe();
+    var probe = Probe.<Reading>in(system, "viewer");
     var first = door().askAsync(new Device.Watch(probe.ref()));
     var second = door().askAsync(new Device.Watch(probe.ref()));
     assertEquals(Subscribe.End.MISSED, first.join());

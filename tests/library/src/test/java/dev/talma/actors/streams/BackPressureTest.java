@@ -4,26 +4,34 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.actors.streams.Reading.Lost;
+import dev.talma.observation.Counters;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.SlowSubscriberException;
+import dev.talma.support.FirstSetupIsQuick;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
-import dev.talma.testkit.TestSystem;
-import dev.talma.testkit.junit.TalmaExtension;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests slow subscribers, and subscribers that leave.
-@ExtendWith(TalmaExtension.class)
+@ParameterizedClass
+@EnumSource(Distance.class)
+@FirstSetupIsQuick
 class BackPressureTest {
-  private final TestSystem system;
+  @AutoClose private final Ends ends;
+  private final ActorSystem system;
   private final ActorStream<Reading> stream;
 
-  BackPressureTest(TestSystem system) {
-    this.system = system;
-    this.stream = ActorStream.of(system, Device.LOOP, "door", Device.Watch::new);
+  BackPressureTest(Distance distance) {
+    ends = distance.open(Device.LOOP);
+    system = ends.readers();
+    stream = ActorStream.of(system, Device.LOOP, "door", Device.Watch::new);
   }
 
   private ActorRef<Device> door() {
@@ -61,7 +69,7 @@ class BackPressureTest {
     viewer.expect(20);
     heat(5);
     viewer.expect(21);
-    system.settle();
+    ends.settle();
     assertEquals(0, viewer.unread());
     viewer.subscription().request(3);
     viewer.expect(22, 23, 24);
@@ -80,7 +88,7 @@ class BackPressureTest {
     Viewer fast = Viewer.of(stream);
     fast.expect(20);
     heat(10);
-    system.settle();
+    ends.settle();
     assertEquals(0, slow.unread());
     heat(1);
     slow.expectError(SlowSubscriberException.class);
@@ -93,7 +101,7 @@ class BackPressureTest {
     Viewer viewer = Viewer.of(stream.withBuffer(10).droppingOldest(Lost::new), 1);
     viewer.expect(20);
     heat(110);
-    system.settle();
+    ends.settle();
     viewer.subscription().request(2);
     viewer.expect(new Lost(100));
     viewer.expect(121);
@@ -103,7 +111,8 @@ class BackPressureTest {
 
   @Test
   @Tag("ST-8")
-  void blockedSubscriberBlocksNeitherActorNorOtherSubscribers(Gate gate) {
+  void blockedSubscriberBlocksNeitherActorNorOtherSubscribers() {
+    Gate gate = ends.gate("subscriber");
     Blocked blocked = new Blocked(gate);
     stream.subscribe(blocked);
     gate.awaitArrival();
@@ -125,9 +134,9 @@ class BackPressureTest {
     heat(5);
     viewer.subscription().request(5);
     viewer.subscription().cancel();
-    system.settle();
+    ends.settle();
     assertEquals(0, viewer.unread());
-    assertEquals(0, system.counters().deadLettersTotal());
+    assertEquals(0, ends.count(Counters::deadLettersTotal));
   }
 
   @Test
@@ -170,7 +179,7 @@ class BackPressureTest {
     Viewer viewer = Viewer.of(stream, 1);
     viewer.expect(20);
     heat(5);
-    system.settle();
+    ends.settle();
     viewer.subscription().request(0);
     viewer.expectError(IllegalArgumentException.class);
   }
@@ -178,7 +187,7 @@ class BackPressureTest {
   /// Waits until only the device lives: its hub, and the actors of all subscribers, have ended.
   private void awaitNoSubscribers() {
     ActorRef<Device> door = door();
-    system.await("only the device lives", () -> system.counters().live() == 1);
+    Await.until("only the device lives", () -> ends.count(Counters::live) == 1);
     assertTrue(door.isAlive());
   }
 }

@@ -6,31 +6,39 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.AskInterruptedException;
 import dev.talma.NotAnsweredException;
 import dev.talma.actors.streams.Reading.Degrees;
+import dev.talma.observation.Counters;
 import dev.talma.streams.ActorStream;
-import dev.talma.testkit.TestSystem;
-import dev.talma.testkit.junit.TalmaExtension;
+import dev.talma.support.FirstSetupIsQuick;
+import dev.talma.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests streams that a thread reads in a loop.
-@ExtendWith(TalmaExtension.class)
+@ParameterizedClass
+@EnumSource(Distance.class)
+@FirstSetupIsQuick
 class ForEachTest {
-  private final TestSystem system;
+  @AutoClose private final Ends ends;
+  private final ActorSystem system;
   private final ActorStream<Reading> stream;
 
-  ForEachTest(TestSystem system) {
-    this.system = system;
-    this.stream = ActorStream.of(system, Device.LOOP, "door", Device.Watch::new);
+  ForEachTest(Distance distance) {
+    ends = distance.open(Device.LOOP);
+    system = ends.readers();
+    stream = ActorStream.of(system, Device.LOOP, "door", Device.Watch::new);
   }
 
   private ActorRef<Device> door() {
@@ -62,7 +70,7 @@ class ForEachTest {
                       throw closed;
                     }));
     assertEquals(closed, thrown);
-    system.await("only the device lives", () -> system.counters().live() == 1);
+    Await.until("only the device lives", () -> ends.count(Counters::live) == 1);
   }
 
   @Test
@@ -84,7 +92,7 @@ class ForEachTest {
   @Test
   @Tag("ST-13")
   void errorOfStreamHasStackOfCaller() {
-    ActorRef<Device> forgetful = system.spawn(Actor.handler(() -> (message, ctx) -> {}));
+    ActorRef<Device> forgetful = ends.spawnSource(Actor.handler(() -> (message, ctx) -> {}));
     ActorStream<Reading> refused = ActorStream.of(system, forgetful, Device.Watch::new);
     var error = assertThrows(NotAnsweredException.class, () -> refused.forEach(_ -> {}));
     assertTrue(

@@ -3,35 +3,47 @@ package dev.talma.actors.streams;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.streams.ActorStream;
-import dev.talma.testkit.TestSystem;
-import dev.talma.testkit.junit.OnVirtualTime;
-import dev.talma.testkit.junit.TalmaExtension;
+import dev.talma.support.FirstSetupIsQuick;
+import dev.talma.testkit.Await;
 import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests that an actor with subscribers is not idle.
-@ExtendWith(TalmaExtension.class)
-@OnVirtualTime
+@ParameterizedClass
+@EnumSource(Distance.class)
+@FirstSetupIsQuick
 class IdleDeviceTest {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final ActorType<Device> IDLE = Device.STATEFUL.withIdleTimeout(LIMIT);
 
+  @AutoClose private final Ends ends;
+  private final ActorSystem system;
+
+  IdleDeviceTest(Distance distance) {
+    ends = distance.open(true, List.of(IDLE), List.of());
+    system = ends.readers();
+  }
+
   @Test
   @Tag("ST-10")
-  void actorEndsForIdlenessOnlyAfterItsLastSubscriberHasLeft(TestSystem system) {
+  void actorEndsForIdlenessOnlyAfterItsLastSubscriberHasLeft() {
     ActorRef<Device> door = system.actor(IDLE, "door");
     Viewer viewer = Viewer.of(ActorStream.of(system, IDLE, "door", Device.Watch::new));
     viewer.expect(20);
-    system.advance(LIMIT.multipliedBy(3));
-    assertTrue(door.isAlive());
+    ends.advance(LIMIT.multipliedBy(3));
+    assertTrue(ends.sources().find(door.path()).isPresent());
     door.send(new Device.Heat(1));
     viewer.expect(21);
     viewer.subscription().cancel();
-    system.advance(LIMIT.multipliedBy(3));
-    system.awaitStopped(door);
+    ends.advance(LIMIT.multipliedBy(3));
+    Await.until("the device has ended", () -> ends.sources().find(door.path()).isEmpty());
   }
 }

@@ -3,27 +3,36 @@ package dev.talma.actors.streams;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.RequestFailedException;
 import dev.talma.actors.streams.Reading.Degrees;
 import dev.talma.streams.ActorStream;
+import dev.talma.support.FirstSetupIsQuick;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.Probe;
-import dev.talma.testkit.TestSystem;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests the latest value for slow readers, and probes that read streams.
+@ParameterizedClass
+@EnumSource(Distance.class)
+@FirstSetupIsQuick
 class LivePageTest {
-  private final TestSystem system = TestSystem.create("home");
-  private final ActorRef<Device> door = system.actor(Device.LOOP, "door");
-  private final ActorStream<Reading> stream =
-      ActorStream.of(system, Device.LOOP, "door", Device.Watch::new);
+  @AutoClose private final Ends ends;
+  private final ActorSystem system;
+  private final ActorRef<Device> door;
+  private final ActorStream<Reading> stream;
 
-  @AfterEach
-  void close() {
-    system.close();
+  LivePageTest(Distance distance) {
+    ends = distance.open(Device.LOOP);
+    system = ends.readers();
+    door = system.actor(Device.LOOP, "door");
+    stream = ActorStream.of(system, Device.LOOP, "door", Device.Watch::new);
   }
 
   @Test
@@ -33,7 +42,7 @@ class LivePageTest {
     viewer.expect(20);
     IntStream.range(0, 5_000).forEach(_ -> door.send(new Device.Heat(1)));
     door.send(new Device.Complete());
-    system.settle();
+    ends.settle();
     viewer.subscription().request(10);
     viewer.expect(5_020);
     viewer.expectCompletion();
@@ -42,23 +51,27 @@ class LivePageTest {
   @Test
   @Tag("ST-18")
   void probeHasEachEventWhenActorsAreIdleAndStopsWithTheStream() {
-    Probe<Reading> viewer = system.probe(stream);
+    Probe<Reading> viewer = Probe.in(system, "viewer", stream);
     for (int degrees = 20; degrees < 70; degrees++) {
-      system.settle();
+      ends.settle();
       assertEquals(List.of(new Degrees(degrees)), viewer.drain());
       door.send(new Device.Heat(1));
     }
     door.send(new Device.Complete());
-    system.awaitStopped(viewer.ref());
+    Await.until("the probe has stopped", () -> !viewer.ref().isAlive());
     viewer.expect(new Degrees(70));
   }
 
   @Test
   @Tag("ST-18")
   void probeCrashesWithTheErrorOfTheStream() {
-    Probe<Device> device = system.probe();
-    Probe<Reading> viewer = system.probe(ActorStream.of(system, device.ref(), Device.Watch::new));
+    Probe<Device> device = Probe.in(ends.sources(), "device");
+    Probe<Reading> viewer =
+        Probe.in(
+            system,
+            "viewer",
+            ActorStream.of(system, ends.forReaders(device.ref()), Device.Watch::new));
     device.replyTo(device.expectType(Device.Watch.class)).fail(new SecurityException("private"));
-    system.crashes().expect(viewer.ref(), RequestFailedException.class);
+    ends.expectCrash(viewer.ref(), RequestFailedException.class);
   }
 }

@@ -10,27 +10,29 @@ import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.Restart;
-import dev.talma.cluster.Cluster;
-import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.store.MemoryStore;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.Probe;
-import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests a room that keeps the list of who is online.
+@ParameterizedClass
+@EnumSource(Distance.class)
+@FirstSetupIsQuick
 class PresenceTest {
   sealed interface Room {}
 
@@ -70,7 +72,9 @@ class PresenceTest {
   }
 
   private static final Actor<Room> ROOM = Actor.handler(Presence::new).supervised(Restart.always());
-  private static final ActorType<Room> ROOMS = ActorType.of("room", Room.class, () -> ROOM);
+  static final ActorType<Room> ROOMS = ActorType.of("room", Room.class, () -> ROOM);
+
+  @Parameter Distance distance;
 
   static List<ActorType<Room>> types() {
     Actor<Room> loop = (mailbox, ctx) -> ROOM.run(mailbox, ctx);
@@ -84,8 +88,8 @@ class PresenceTest {
   @MethodSource("types")
   @Tag("ST-16")
   void listFollowsViewersAlsoAfterRestart(ActorType<Room> type) {
-    try (var system =
-        TestSystem.create("chat", test -> test.withSystem(it -> it.withStore(new MemoryStore())))) {
+    try (Ends ends = distance.open(type)) {
+      ActorSystem system = ends.readers();
       ActorRef<Room> room = system.actor(type, "lobby");
       Probe<String> first = enter(system, type, "lobby", "first");
       Probe<String> second = enter(system, type, "lobby", "second");
@@ -93,7 +97,7 @@ class PresenceTest {
       first.stop();
       awaitList(room, "1 [second], left 1");
       room.send(new Crash());
-      system.crashes().expect(room, IllegalStateException.class);
+      ends.expectCrash(room, IllegalStateException.class);
       second.expect("welcome");
       assertEquals("1 [second], left 0", room.ask(new Who()));
       second.stop();
@@ -104,12 +108,13 @@ class PresenceTest {
   @Test
   @Tag("ST-16")
   void replacedSubscriptionGivesNoMessage() {
-    try (var system = TestSystem.create("chat")) {
-      ActorRef<Room> room = system.spawn(ROOM);
-      Probe<String> viewer = system.probe();
+    try (Ends ends = distance.open(ROOMS)) {
+      ActorSystem system = ends.readers();
+      ActorRef<Room> room = ends.spawnSource(ROOM);
+      Probe<String> viewer = Probe.in(system, "viewer");
       room.send(new Watch("old", viewer.ref()));
       room.send(new Watch("new", viewer.ref()));
-      system.settle();
+      ends.settle();
       assertEquals("1 [new], left 0", room.ask(new Who()));
       viewer.stop();
       awaitList(room, "0 [], left 1");
@@ -119,10 +124,11 @@ class PresenceTest {
   @Test
   @Tag("ST-16")
   void messageOfFormerRunIsDropped() {
-    try (var system = TestSystem.create("chat")) {
-      Gate gate = system.gate("crash");
+    try (Ends ends = distance.open(ROOMS)) {
+      ActorSystem system = ends.readers();
+      Gate gate = ends.gate("crash");
       ActorRef<Room> room =
-          system.spawn(
+          ends.spawnSource(
               Actor.<Room>handler(
                       () -> {
                         var presence = new Presence();
@@ -134,59 +140,26 @@ class PresenceTest {
                         };
                       })
                   .supervised(Restart.always()));
-      Probe<String> viewer = system.probe();
+      Probe<String> viewer = Probe.in(system, "viewer");
       room.send(new Watch("guest", viewer.ref()));
       room.send(new Crash());
-      system.settle();
+      ends.settle();
       viewer.stop();
-      system.settle();
+      ends.settle();
       gate.open();
-      system.crashes().expect(room, IllegalStateException.class);
+      ends.expectCrash(room, IllegalStateException.class);
       assertEquals("0 [], left 0", room.ask(new Who()));
     }
   }
 
-  @Test
-  @Tag("ST-17")
-  @Tag("ST-16")
-  void viewersOnOtherNodeLeaveWithoutDeadLettersAndWhenTheirNodeCrashes() {
-    try (var cluster = DevelopmentCluster.start(2, ROOMS)) {
-      Cluster home = cluster.node(0);
-      Cluster other = cluster.add();
-      String name =
-          IntStream.range(0, 200)
-              .mapToObj(i -> "room-" + i)
-              .filter(it -> runsOn(home, it))
-              .findFirst()
-              .orElseThrow();
-      ActorRef<Room> room = home.actor(ROOMS, name);
-      Probe<String> closing = enter(other, ROOMS, name, "closing");
-      ActorRef<String> closed = room.ask(new ListViewers()).all().getFirst();
-      closing.stop();
-      awaitList(room, "0 [], left 1");
-      closed.send("an event that was on its way");
-      enter(other, ROOMS, name, "far");
-      enter(home, ROOMS, name, "near");
-      assertEquals(0, home.counters().deadLettersTotal() + other.counters().deadLettersTotal());
-      cluster.crash(other);
-      awaitList(room, "1 [near], left 2");
-    }
-  }
-
-  private static boolean runsOn(Cluster node, String name) {
-    String _ = node.actor(ROOMS, name).ask(new Who());
-    return node.snapshot().children().stream().anyMatch(it -> it.path().equals("/room:" + name));
-  }
-
-  private static Probe<String> enter(
-      ActorSystem system, ActorType<Room> type, String room, String user) {
+  static Probe<String> enter(ActorSystem system, ActorType<Room> type, String room, String user) {
     ActorStream<String> stream = ActorStream.of(system, type, room, to -> new Watch(user, to));
     Probe<String> viewer = Probe.in(system, user, stream);
     viewer.expect("welcome");
     return viewer;
   }
 
-  private static void awaitList(ActorRef<Room> room, String expected) {
+  static void awaitList(ActorRef<Room> room, String expected) {
     Duration patience = Duration.ofSeconds(30);
     Await.untilPasses(patience, () -> assertEquals(expected, room.ask(new Who(), patience)));
   }

@@ -2,20 +2,24 @@ package dev.talma.actors.streams;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
-import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
+import dev.talma.support.FirstSetupIsQuick;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
 import org.reactivestreams.tck.TestEnvironment;
@@ -25,17 +29,26 @@ import org.testng.annotations.Test;
 
 /// Runs the tests that the makers of Reactive Streams offer for each publisher (the TCK). These
 /// tests are written for TestNG, so this class calls them one by one.
+@ParameterizedClass
+@EnumSource(Distance.class)
+@FirstSetupIsQuick
 class PublisherRulesTest {
-  private static ActorSystem system;
+  /// Registers the protocol with the nodes.
+  private static final ActorType<Rules.Count> COUNTERS =
+      ActorType.of("counter", Rules.Count.class, () -> Actor.handler(() -> (_, _) -> {}));
 
-  @BeforeAll
-  static void open() {
-    system = ActorSystem.create("rules");
+  private static Ends ends;
+
+  @Parameter Distance distance;
+
+  @BeforeParameterizedClassInvocation
+  static void open(Distance distance) {
+    ends = distance.open(COUNTERS);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void close() {
-    system.close();
+    ends.close();
   }
 
   static Stream<Named<Method>> rules() {
@@ -73,7 +86,7 @@ class PublisherRulesTest {
       int last = (int) Math.min(elements, 1_000); // no test takes more
       Integer[] numbers = IntStream.range(0, last).boxed().toArray(Integer[]::new);
       ActorRef<Count> counter =
-          system.spawn(
+          ends.spawnSource(
               Actor.of(
                   Count.class,
                   (mailbox, ctx) -> {
@@ -83,13 +96,13 @@ class PublisherRulesTest {
                       numbered.complete();
                     }
                   }));
-      return ActorStream.of(system, counter, Count::new);
+      return ActorStream.of(ends.readers(), counter, Count::new);
     }
 
     @Override
     public Flow.Publisher<Integer> createFailedFlowPublisher() {
-      ActorRef<Count> forgetful = system.spawn(Actor.handler(() -> (message, ctx) -> {}));
-      return ActorStream.of(system, forgetful, Count::new);
+      ActorRef<Count> forgetful = ends.spawnSource(Actor.handler(() -> (message, ctx) -> {}));
+      return ActorStream.of(ends.readers(), forgetful, Count::new);
     }
 
     @Override

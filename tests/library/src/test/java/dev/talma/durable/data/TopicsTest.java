@@ -3,7 +3,6 @@ package dev.talma.durable.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -16,15 +15,13 @@ import dev.talma.Done;
 import dev.talma.Overflow;
 import dev.talma.Request;
 import dev.talma.Restart;
-import dev.talma.cluster.Cluster;
-import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.cluster.NodeId;
+import dev.talma.actors.streams.Distance;
+import dev.talma.actors.streams.Ends;
+import dev.talma.observation.Counters;
 import dev.talma.store.MemoryStore;
-import dev.talma.streams.Topic;
 import dev.talma.streams.TopicType;
+import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Await;
-import dev.talma.testkit.TestSettings;
-import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,10 +34,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+/// Tests a topic whose actor runs beside its subscribers, or on another node.
+@ParameterizedClass
+@EnumSource(Distance.class)
+@FirstSetupIsQuick
 class TopicsTest {
-  private static final Duration PATIENCE = DataTestBase.PATIENCE;
-  private static final TopicType<Price> PRICES = TopicType.of("prices", Price.class);
+  static final Duration PATIENCE = DataTestBase.PATIENCE;
+  static final TopicType<Price> PRICES = TopicType.of("prices", Price.class);
+
+  @Parameter Distance distance;
 
   record Price(int cents) {}
 
@@ -50,7 +56,7 @@ class TopicsTest {
   record Quote(int cents) implements Request<Quote, Done> {}
 
   /// {@return the prices that a new loop actor gets, whose subscriptions are confirmed}
-  private static List<Seen> subscribe(ActorSystem system, String... topics) {
+  static List<Seen> subscribe(ActorSystem system, String... topics) {
     List<Seen> seen = Collections.synchronizedList(new ArrayList<>());
     var confirmed = new CompletableFuture<Done>();
     system.<Seen>spawn(
@@ -66,7 +72,7 @@ class TopicsTest {
     return seen;
   }
 
-  private static void awaitPrices(List<Integer> expected, List<Seen> seen) {
+  static void awaitPrices(List<Integer> expected, List<Seen> seen) {
     Await.untilPasses(
         PATIENCE,
         () ->
@@ -74,18 +80,11 @@ class TopicsTest {
                 expected, List.copyOf(seen).stream().map(each -> each.price.cents).toList()));
   }
 
-  private static Cluster ownerOf(DevelopmentCluster cluster, String topic) {
-    NodeId owner = cluster.node(0).owner(PRICES.actors(), topic).orElseThrow().id();
-    return cluster.nodes().stream()
-        .filter(node -> node.id().equals(owner))
-        .findFirst()
-        .orElseThrow();
-  }
-
   @Test
   @Tag("DA-13")
   void actorsAndStreamsGetLaterMessagesOfTheirTopics() throws InterruptedException {
-    try (TestSystem system = TestSystem.create("market", TestSettings::withVirtualTime)) {
+    try (Ends ends = distance.open(true, List.of(PRICES.actors()), List.of())) {
+      ActorSystem system = ends.readers();
       PRICES.on(system, "gold").publish(new Price(0));
       List<Seen> both = subscribe(system, "gold", "tin");
       var streamed = new LinkedBlockingQueue<Price>();
@@ -97,7 +96,7 @@ class TopicsTest {
                       () ->
                           PRICES.on(system, "gold").stream(new Price(-1)).forEach(streamed::add)));
       assertEquals(new Price(-1), streamed.take());
-      system.advance(Duration.ofDays(1));
+      ends.advance(Duration.ofDays(1));
       PRICES.on(system, "gold").publish(new Price(1));
       assertEquals(new Price(1), streamed.take());
       PRICES.on(system, "tin").publish(new Price(2));
@@ -115,9 +114,10 @@ class TopicsTest {
   @Test
   @Tag("DA-13")
   void subscriptionEndsWithItsRunAndLeavesNoActor() {
-    try (TestSystem system = TestSystem.create("market", TestSettings::withVirtualTime)) {
-      system.crashes().tolerateAll();
-      long live = system.counters().live();
+    try (Ends ends = distance.open(true, List.of(PRICES.actors()), List.of())) {
+      ActorSystem system = ends.readers();
+      ends.tolerateCrashes();
+      long live = ends.count(Counters::live);
       List<Price> seen = new CopyOnWriteArrayList<>();
       ActorRef<Price> actor =
           system.spawn(
@@ -130,15 +130,15 @@ class TopicsTest {
                         return subscription;
                       })
                   .supervised(_ -> Restart.always()));
-      system.settle();
+      ends.settle();
       PRICES.on(system, "gold").publish(new Price(0));
-      system.advance(Duration.ofMinutes(1));
+      ends.advance(Duration.ofMinutes(1));
       PRICES.on(system, "gold").publish(new Price(1));
-      system.settle();
+      ends.settle();
       assertEquals(List.of(new Price(0), new Price(1)), seen);
       actor.stop();
-      system.advance(Duration.ofMinutes(5));
-      assertEquals(live, system.counters().live(), () -> system.snapshot().toString());
+      ends.advance(Duration.ofMinutes(5));
+      assertEquals(live, ends.count(Counters::live), () -> system.snapshot().toString());
     }
   }
 
@@ -162,10 +162,12 @@ class TopicsTest {
                         }))
             .withState(Integer.class)
             .durable();
-    MemoryStore store = new MemoryStore();
-    try (var system = ActorSystem.create("market", s -> s.withStore(store))) {
+    try (Ends ends = distance.open(PRICES.actors(), dealer)) {
+      ActorSystem system = ends.readers();
+      MemoryStore store = ends.store();
       List<Seen> seen = subscribe(system, "gold");
       assertThrows(AskException.class, () -> system.actor(dealer, "1").ask(new Quote(1)));
+      ends.expectCrash(system.actor(dealer, "1"), IllegalStateException.class);
       system.actor(dealer, "1").ask(new Quote(2));
       awaitPrices(List.of(2), seen);
       store.hold();
@@ -180,59 +182,11 @@ class TopicsTest {
   }
 
   @Test
-  @Tag("DA-14")
-  void messageCrossesNetworkOnceForEachNode() {
-    try (var cluster = DevelopmentCluster.start(3, PRICES.actors())) {
-      Cluster owner = ownerOf(cluster, "gold");
-      Cluster other =
-          cluster.nodes().stream().filter(node -> node != owner).findFirst().orElseThrow();
-      List<List<Seen>> all =
-          IntStream.range(0, 20).mapToObj(_ -> subscribe(other, "gold")).toList();
-      long before = owner.clusterCounters().sent();
-      List<Integer> prices = IntStream.range(0, 200).boxed().toList();
-      prices.forEach(cents -> PRICES.on(owner, "gold").publish(new Price(cents)));
-      all.forEach(seen -> awaitPrices(prices, seen));
-      long sent = owner.clusterCounters().sent() - before;
-      assertTrue(sent >= 200 && sent < 220, () -> sent + " messages were sent");
-    }
-  }
-
-  @Test
-  @Tag("DA-14")
-  @Tag("long")
-  void moveLosesNothingAndSubscriptionOutlivesLostNode() throws Exception {
-    try (var cluster = DevelopmentCluster.start(4, PRICES.actors())) {
-      Cluster first = ownerOf(cluster, "gold");
-      Cluster client = cluster.add(node -> node.withClient());
-      List<Seen> seen = subscribe(client, "gold");
-      Topic<Price> gold = PRICES.on(client, "gold");
-      var leaving = CompletableFuture.runAsync(() -> cluster.leave(first));
-      List<Integer> prices = new ArrayList<>();
-      for (int afterwards = 0; afterwards < 100; afterwards += leaving.isDone() ? 1 : 0) {
-        gold.publish(new Price(prices.size()));
-        prices.add(prices.size());
-        if (prices.size() % 200 == 0) {
-          Await.until("the subscriber keeps up", PATIENCE, () -> seen.size() > prices.size() - 200);
-        }
-      }
-      leaving.get();
-      awaitPrices(prices, seen);
-
-      cluster.crash(ownerOf(cluster, "gold"));
-      Await.untilPasses(
-          PATIENCE,
-          () -> {
-            gold.publish(new Price(-1));
-            assertEquals(-1, seen.getLast().price.cents);
-          });
-    }
-  }
-
-  @Test
   @Tag("DA-13")
   @Tag("long")
   void subscriberThatStaysBehindLosesItsOldestMessagesAndDelaysNoOther() {
-    try (TestSystem system = TestSystem.create("market")) {
+    try (Ends ends = distance.open(PRICES.actors())) {
+      ActorSystem system = ends.readers();
       List<Seen> quick = subscribe(system, "gold");
       List<Integer> slow = Collections.synchronizedList(new ArrayList<>());
       var confirmed = new CompletableFuture<Done>();
@@ -249,7 +203,8 @@ class TopicsTest {
       List<Integer> all = IntStream.range(0, 3_000).boxed().toList();
       all.forEach(cents -> PRICES.on(system, "gold").publish(new Price(cents)));
       awaitPrices(all, quick);
-      Await.untilPasses(PATIENCE, () -> assertEquals(1_990, system.counters().deadLettersTotal()));
+      Await.untilPasses(
+          PATIENCE, () -> assertEquals(1_990, ends.count(Counters::deadLettersTotal)));
       release.complete(Done.DONE);
       var kept = all.stream().filter(cents -> cents < 10 || cents >= 2_000).toList();
       Await.untilPasses(PATIENCE, () -> assertEquals(kept, List.copyOf(slow)));
