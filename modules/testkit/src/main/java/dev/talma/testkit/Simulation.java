@@ -186,7 +186,7 @@ public final class Simulation {
       long seed, Failure first, Failure shortest, boolean isCutShort) {
     String faults =
         shortest.hits().isEmpty()
-            ? "It fails without any fault. Check that the scenario creates its own store and fakes, and calls settle() before it asserts.\n"
+            ? "It fails without any fault. Check that the scenario creates its own store and fakes, and calls settle() before it asserts. settle() does not wait for the timers of actors, which need trial.sleep.\n"
             : "The shortest list of faults found (%d of %d):\n"
                     .formatted(shortest.hits().size(), first.hits().size())
                 + shortest.hits().stream()

@@ -40,6 +40,10 @@ final class TrialClock implements TimeSource {
   private final Set<String> awaitedSearches = ConcurrentHashMap.newKeySet();
   private volatile boolean isOver;
 
+  /// The system sets the timer of its next search in the background. Without that timer, the clock
+  /// would jump to the end of a sleep, past all reminders.
+  private volatile boolean lacksSearchTimer;
+
   interface Task {
     void run() throws Exception;
   }
@@ -79,12 +83,16 @@ final class TrialClock implements TimeSource {
 
   @Override
   public Cancellable scheduleSearch(Duration period, Runnable task) {
-    return schedulePoll(
-        period,
-        () -> {
-          awaitedSearches.addAll(searchedTypes);
-          task.run();
-        });
+    Cancellable timer =
+        schedulePoll(
+            period,
+            () -> {
+              lacksSearchTimer = true;
+              awaitedSearches.addAll(searchedTypes);
+              task.run();
+            });
+    lacksSearchTimer = false;
+    return timer;
   }
 
   /// Called when the system has asked the store for the due actors of a type.
@@ -97,11 +105,12 @@ final class TrialClock implements TimeSource {
   void forgetSearchedTypes() {
     searchedTypes.clear();
     awaitedSearches.clear();
+    lacksSearchTimer = false;
   }
 
   /// A search runs outside of actors, so no snapshot shows it.
   boolean isSearching() {
-    return !awaitedSearches.isEmpty();
+    return lacksSearchTimer || !awaitedSearches.isEmpty();
   }
 
   @Override

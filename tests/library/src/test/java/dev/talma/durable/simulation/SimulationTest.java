@@ -149,6 +149,7 @@ class SimulationTest {
   @Test
   void misuseIsExplained() {
     assertFails("Call trial.start first", ONCE, Trial::settle);
+    assertFails("need trial.sleep", ONCE, _ -> assertEquals(1, 0));
     assertFails("without any fault", ONCE, trial -> trial.clients(2, i -> assertEquals(0, i)));
     assertFails("is no interface", ONCE, trial -> trial.service(FakeBank.class, new FakeBank()));
     assertFails(
