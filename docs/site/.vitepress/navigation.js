@@ -49,6 +49,7 @@ const PARTS = {
     'Find workflows': 'docs/guides/find-workflows.md',
     'Workflow recipes': 'docs/guides/workflow-recipes.md',
     'Cluster recipes': 'docs/guides/cluster-recipes.md',
+    'Recipes for live services': 'docs/guides/live-recipes.md',
     'Personal data': 'docs/guides/personal-data.md',
     Scaling: 'docs/guides/scaling.md',
     Quarkus: 'docs/guides/quarkus.md',

@@ -44,7 +44,8 @@ import java.util.function.Supplier;
 /// in a buffer, 1,000 by default. If the buffer is full, the stream ends with a
 /// [SlowSubscriberException], unless it [drops events][#droppingOldest] or keeps
 /// [only the latest one][#latestOnly]. Each subscriber has its own
-/// buffer, so a slow subscriber slows down neither the actor nor other subscribers.
+/// buffer, so a slow subscriber slows down neither the actor nor other subscribers. The same policy
+/// applies if the node of the subscriber, or the connection to it, has no room for an event.
 ///
 /// *Threading*: every thread may call every method. A virtual thread calls the subscriber, which
 /// may block. If a subscriber throws an exception, its stream ends, and the log has an error.
@@ -139,7 +140,8 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
   }
 
   /// {@return the same stream, which drops the oldest waiting events if a subscriber is too slow}
-  /// The subscriber gets one event that tells it how many events were dropped.
+  /// The subscriber gets one event that tells it how many events were dropped. Events that a full
+  /// connection has kept from the subscriber count as one.
   ///
   /// {@snippet :
   /// events.droppingOldest(lost -> new Event.Skipped(lost))
