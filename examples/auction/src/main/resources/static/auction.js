@@ -4,7 +4,7 @@
 /**
  * @typedef {{ bidder: string, euros: number }} Offer
  * @typedef {{ round: number, phase: "OPEN" | "SETTLING" | "SOLD" | "UNSOLD", end: string, offers: Offer[] }} Auction
- * @typedef {{ auction: Auction, now: string, viewers: number, names: string[] }} View
+ * @typedef {{ auction: Auction, now: string, viewers: number, names: string[], isCounting: boolean }} View
  */
 
 const STEP = 25;
@@ -55,15 +55,18 @@ function item(...texts) {
 }
 
 /** @param {View} view */
-function show({ auction, now, viewers, names }) {
+function show({ auction, now, viewers, names, isCounting }) {
   current = auction;
   end = Date.now() + Date.parse(auction.end) - Date.parse(now);
   element("round").textContent = `Round ${auction.round} · highest bid`;
   element("price").textContent = money(price(auction));
   element("bid").textContent = `Bid ${money(price(auction) + STEP)} as ${user}`;
-  element("viewers").textContent = String(viewers);
-  const others = viewers > names.length ? [`and ${viewers - names.length} more`] : [];
-  element("names").replaceChildren(...[...names, ...others].map((name) => item(name)));
+  // After a deploy, the other viewers are about to return, so the list must not shrink yet.
+  if (!isCounting || viewers > Number(element("viewers").textContent)) {
+    element("viewers").textContent = String(viewers);
+    const others = viewers > names.length ? [`and ${viewers - names.length} more`] : [];
+    element("names").replaceChildren(...[...names, ...others].map((name) => item(name)));
+  }
   element("offers").replaceChildren(...auction.offers.map((offer) => item(offer.bidder, money(offer.euros))));
   showConnection(true);
   showTime();

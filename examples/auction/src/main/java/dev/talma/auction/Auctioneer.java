@@ -30,6 +30,9 @@ final class Auctioneer implements Handler<Lot> {
   /// After each bid, the others have at least this time to answer.
   private static final Duration LAST_CALL = Duration.ofSeconds(10);
 
+  /// After a restart or a move, the viewers have this time to subscribe again.
+  private static final Duration GRACE = Duration.ofSeconds(5);
+
   private static final Duration BREAK = Duration.ofSeconds(10);
   private static final int SHOWN = 8;
 
@@ -44,6 +47,11 @@ final class Auctioneer implements Handler<Lot> {
     this.name = name;
     this.length = length;
     this.settlements = settlements;
+  }
+
+  @Override
+  public void init(Context<Lot> ctx) {
+    ctx.timers().start("grace", new Publish(), GRACE);
   }
 
   @Override
@@ -106,6 +114,10 @@ final class Auctioneer implements Handler<Lot> {
 
   private View view(Auction auction, Context<Lot> ctx) {
     return new View(
-        auction, ctx.now(), online.size(), online.values().stream().limit(SHOWN).toList());
+        auction,
+        ctx.now(),
+        online.size(),
+        online.values().stream().limit(SHOWN).toList(),
+        ctx.timers().isActive("grace"));
   }
 }

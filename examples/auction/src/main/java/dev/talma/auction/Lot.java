@@ -38,7 +38,8 @@ sealed interface Lot {
   ///
   /// @param now the time of the server, because the clock of a browser may be wrong
   /// @param names some of the viewers
-  record View(Auction auction, Instant now, int viewers, List<String> names) {}
+  /// @param isCounting whether viewers may be missing because the lot has just started or moved
+  record View(Auction auction, Instant now, int viewers, List<String> names, boolean isCounting) {}
 
   /// The reply is false if the bid is too low or too late.
   record Bid(int round, String bidder, int euros) implements Lot, Request<Lot, Boolean> {}

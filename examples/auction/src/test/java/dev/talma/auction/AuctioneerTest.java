@@ -38,7 +38,11 @@ class AuctioneerTest {
       ActorStream<View> views = ActorStream.of(system, lots, "vase", to -> new Watch("Heron", to));
       Probe<View> viewer = system.probe(views);
       assertEquals(List.of("Heron"), viewer.receive().names());
-      system.advanceThrough(Duration.ofSeconds(57));
+      system.advanceThrough(Duration.ofSeconds(4));
+      assertTrue(viewer.drain().getLast().isCounting());
+      system.advanceThrough(Duration.ofSeconds(2));
+      assertFalse(viewer.drain().getLast().isCounting());
+      system.advanceThrough(Duration.ofSeconds(51));
       assertTrue(vase.ask(new Bid(1, "Lynx", 100)));
       assertFalse(vase.ask(new Bid(1, "Otter", 100)));
       system.advanceThrough(Duration.ofSeconds(9));
