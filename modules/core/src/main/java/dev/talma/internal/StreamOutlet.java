@@ -49,11 +49,9 @@ public final class StreamOutlet<E> {
   /// has left, as with a closed browser tab, or the policy of the stream applies.
   static boolean isExpectedLoss(
       AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason reason) {
-    return switch (reason) {
-      case NO_PROCESS, STOPPED, OVERFLOW ->
-          OpenStreams.isFollower(target) || isFromOutlet(envelope);
-      default -> false;
-    };
+    boolean hasLeft = reason == DeadLetter.Reason.NO_PROCESS || reason == DeadLetter.Reason.STOPPED;
+    return (hasLeft || reason == DeadLetter.Reason.OVERFLOW)
+        && (OpenStreams.isFollower(target) || isFromOutlet(envelope));
   }
 
   private static boolean isFromOutlet(Envelope envelope) {

@@ -8,6 +8,8 @@ import dev.talma.Context;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
+import dev.talma.testkit.Probe;
+import dev.talma.testkit.TestSystem;
 import java.util.concurrent.Flow;
 
 /// The examples in the documentation of streams that are not in the example `live-page`.
@@ -68,5 +70,9 @@ final class StreamSnippets {
 
   static ActorStream<Event> withLosses(ActorStream<Event> events) {
     return events.droppingOldest(lost -> new Event.Skipped(lost));
+  }
+
+  static void probe(TestSystem system, ActorStream<Reading> stream) {
+    Probe<Reading> viewer = system.probe(stream);
   }
 }

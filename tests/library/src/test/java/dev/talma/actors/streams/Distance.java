@@ -13,6 +13,8 @@ public enum Distance {
     return open(false, List.of(sources), List.of());
   }
 
+  /// {@return the systems of this set-up}
+  ///
   /// @param sources the types that run at the source's end
   /// @param readers the types that run at the readers' end
   public Ends open(boolean hasVirtualTime, List<ActorType<?>> sources, List<ActorType<?>> readers) {

@@ -133,7 +133,7 @@ final class Reader {
 
   private Actor<Message> actor() {
     Actor<Message> handler = Actor.handler(Following::new);
-    Actor<Message> loop = handler::run;
+    Actor<Message> loop = (mailbox, ctx) -> handler.run(mailbox, ctx);
     return (reading.style() == Plan.Style.LOOP ? loop : handler).supervised(Restart.always());
   }
 
