@@ -8,6 +8,7 @@ import dev.talma.ActorType;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cluster.internal.node.ClusterNode;
 import dev.talma.durable.overload.ClockDriver;
+import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.SystemEvent;
 import dev.talma.spi.TimeSource;
 import dev.talma.store.MemoryStore;
@@ -81,7 +82,38 @@ final class RemoteEnds implements Ends {
 
   @Override
   public void settle() {
-    driver.advanceUntil(Duration.ZERO, () -> {});
+    Await.until(
+        "both nodes are at rest",
+        () -> {
+          List<Object> before = counters();
+          driver.advanceUntil(Duration.ZERO, () -> {});
+          return isIdle() && before.equals(counters());
+        });
+  }
+
+  private List<Object> counters() {
+    return cluster.nodes().stream()
+        .<Object>map(
+            node ->
+                List.of(
+                    node.counters(),
+                    node.clusterCounters().sent(),
+                    node.clusterCounters().received()))
+        .toList();
+  }
+
+  /// The driver sees only queues. It misses an actor that is parked in the middle of a message, and
+  /// a message that waits for the placement of its actor.
+  private boolean isIdle() {
+    long busy = cluster.nodes().stream().mapToLong(node -> busyActors(node.snapshot())).sum();
+    return busy <= gates.stream().mapToInt(Gate::waiting).sum()
+        && cluster.nodes().stream()
+            .allMatch(node -> ((ClusterNode) node).settledPlacement().isPresent());
+  }
+
+  private static long busyActors(ActorSnapshot actor) {
+    return (actor.state() == ActorSnapshot.State.IDLE ? 0 : 1)
+        + actor.children().stream().mapToLong(RemoteEnds::busyActors).sum();
   }
 
   @Override
