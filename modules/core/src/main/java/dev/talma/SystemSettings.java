@@ -219,10 +219,11 @@ public final class SystemSettings {
     return values.warmUp;
   }
 
-  /// {@return these settings with or without a warm-up} In a warm-up, the start of a system with workflows
-  /// first runs a temporary workflow in memory, so that the first request need not load Talma's
-  /// classes. That happens once in each JVM, and takes at most 10 s. By default, only a
-  /// cluster node that joins running nodes warms up.
+  /// {@return these settings with or without a warm-up} In a warm-up, the start first runs Talma's own
+  /// code, so that the first request need not load its classes: a system with workflows runs a temporary
+  /// workflow, and a node with named actors moves temporary actors between two nodes on the loopback
+  /// interface. That happens once in each JVM, and takes at most 10 s. By default, only a cluster node
+  /// that joins running nodes warms up.
   ///
   /// @param value true to warm up also a single instance or a first node; false for no warm-up
   public SystemSettings withWarmUp(boolean value) {

@@ -65,7 +65,9 @@ import javax.sql.DataSource;
 public interface Cluster extends ActorSystem {
 
   /// Starts a node, which then looks for other nodes. This method does not wait for other nodes:
-  /// see [#awaitReady(Duration)] and [#awaitMembers(int, Duration)].
+  /// see [#awaitReady(Duration)] and [#awaitMembers(int, Duration)]. If other nodes are running, a node
+  /// with named actors first [warms up][dev.talma.SystemSettings#withWarmUp(boolean)], which blocks this
+  /// call for about two seconds, and for at most 13 s.
   ///
   /// @param configure changes the default settings
   /// @return the node

@@ -1,6 +1,5 @@
 package dev.talma.jdbc;
 
-import dev.talma.durable.Store;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -34,7 +33,4 @@ public interface StoreDatabase {
 
   /// {@return the data source that the program has given to the store; empty for a file}
   Optional<DataSource> dataSource();
-
-  /// {@return a new store in memory, for a [WarmUp]}
-  Store temporaryStore();
 }

@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param requestRetention How long the store remembers the requests that actors have handled.
 /// @param defaultRetryLanes Whether types without their own retry lanes have the standard lanes.
 ///   Without a value, they do.
-/// @param warmUp Whether the start first runs a temporary workflow in memory. Without a value,
+/// @param warmUp Whether the start first runs temporary actors and workflows. Without a value,
 ///   only a node that joins running nodes does.
 /// @param store Where durable actors keep their state.
 @ConfigurationProperties("talma")

@@ -1,6 +1,7 @@
 package dev.talma.internal.observe;
 
 import dev.talma.internal.LocalSystem;
+import dev.talma.jdbc.WarmUp;
 import dev.talma.observation.DeadLetter;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -13,6 +14,7 @@ public final class DeadLetterLog {
   private static final int LINES = 10;
   private static final long BETWEEN_SUMMARIES_NANOS = 10_000_000_000L;
 
+  private final boolean isSilent = WarmUp.isCurrent();
   private final AtomicLong count = new AtomicLong();
   private final AtomicLong nextSummary = new AtomicLong(Long.MIN_VALUE);
 
@@ -20,6 +22,9 @@ public final class DeadLetterLog {
   private final AtomicLong logged = new AtomicLong();
 
   public void add(DeadLetter letter) {
+    if (isSilent) {
+      return;
+    }
     long number = count.incrementAndGet();
     if (number <= LINES) {
       logged.accumulateAndGet(number, Math::max);

@@ -3,6 +3,7 @@ package dev.talma.internal.observe;
 import dev.talma.internal.Instruments;
 import dev.talma.internal.support.SafeLog;
 import dev.talma.internal.support.Texts;
+import dev.talma.jdbc.WarmUp;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
 import dev.talma.observation.Problems;
@@ -20,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The [Problems] and the gauges of one system.
 ///
@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 /// built-in kinds have their time series from the start, so a shared thread that reports one calls
 /// no code of the program.
 public final class ProblemBoard implements Problems {
-  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final Gauge PRESENT =
       new Gauge("talma.problems", "kind", "Problems of a kind that the system has now");
 
+  private final Logger log = WarmUp.logger("dev.talma");
   private final TimeSource time;
 
   // The lock of this object guards the fields below.
@@ -95,7 +95,7 @@ public final class ProblemBoard implements Problems {
   public void report(Problem.Kind kind, String subject, String detail) {
     String line = PlainText.of(detail);
     if (put(kind, subject, line, false)) {
-      SafeLog.say(() -> LOG.warn("{} [problem {}]", line, kind.name()));
+      SafeLog.say(() -> log.warn("{} [problem {}]", line, kind.name()));
     }
   }
 
@@ -104,7 +104,7 @@ public final class ProblemBoard implements Problems {
     Objects.requireNonNull(cause, "cause");
     String line = PlainText.of(detail);
     if (put(kind, subject, line, true)) {
-      SafeLog.say(() -> LOG.error("{} [problem {}]", line, kind.name(), cause));
+      SafeLog.say(() -> log.error("{} [problem {}]", line, kind.name(), cause));
     }
   }
 
@@ -134,7 +134,7 @@ public final class ProblemBoard implements Problems {
     }
     String of = subject.isEmpty() ? "" : " of " + PlainText.of(subject);
     String took = Texts.of(Duration.between(ended.problem.since(), time.now()));
-    SafeLog.say(() -> LOG.info("The problem {}{} is over, after {}", kind.name(), of, took));
+    SafeLog.say(() -> log.info("The problem {}{} is over, after {}", kind.name(), of, took));
   }
 
   private double count(Problem.Kind kind) {

@@ -10,6 +10,7 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.membership.Membership;
+import dev.talma.jdbc.WarmUp;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +20,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The members of the cluster, and the subscriptions to their changes. The agreed view says which
 /// nodes are members. [Membership] adds whether this node reaches them, and which values they have
@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// *Threading*: every thread may call every method.
 public final class Members implements Membership.Listener {
-  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
 
+  private final Logger log = WarmUp.logger("dev.talma.cluster");
   private final Supplier<AgreedMember> self;
   private final Supplier<Membership> membership;
   private final List<ActorRef<MemberEvent>> listeners = new CopyOnWriteArrayList<>();
@@ -89,20 +89,20 @@ public final class Members implements Membership.Listener {
         });
   }
 
-  private static <E> void tell(Consumer<? super E> listener, E event) {
+  private <E> void tell(Consumer<? super E> listener, E event) {
     try {
       listener.accept(event);
     } catch (Throwable e) { // the listener still gets the next event
-      LOG.error("A listener failed to handle {}", event, e);
+      log.error("A listener failed to handle {}", event, e);
     }
   }
 
   private void happened(MemberEvent event) {
     switch (event) {
-      case MemberEvent.Joined(Member member) -> LOG.info("{} has joined", member.id());
+      case MemberEvent.Joined(Member member) -> log.info("{} has joined", member.id());
       case MemberEvent.Removed(Member member, boolean orderly) when orderly ->
-          LOG.info("{} has left", member.id());
-      case MemberEvent.Removed(Member member, _) -> LOG.warn("{} is lost", member.id());
+          log.info("{} has left", member.id());
+      case MemberEvent.Removed(Member member, _) -> log.warn("{} is lost", member.id());
       default -> {}
     }
     listeners.forEach(each -> each.send(event));

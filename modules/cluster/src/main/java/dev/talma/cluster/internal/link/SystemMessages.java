@@ -3,6 +3,7 @@ package dev.talma.cluster.internal.link;
 import dev.talma.ActorType;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.NotSendableException;
+import dev.talma.jdbc.WarmUp;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.SystemProtocol;
 import dev.talma.spi.SystemRequest;
@@ -48,7 +49,10 @@ public final class SystemMessages {
   private static Iterable<SystemProtocol> services() {
     ClassLoader loader = SystemProtocol.class.getClassLoader();
     List<SystemProtocol> found = new ArrayList<>();
-    ServiceLoader.load(SystemProtocol.class, loader).forEach(found::add);
+    ServiceLoader.load(SystemProtocol.class, loader).stream()
+        // a warm-up runs none of the program's code
+        .filter(it -> !WarmUp.isCurrent() || OWN_SERVICES.contains(it.type().getName()))
+        .forEach(it -> found.add(it.get()));
     for (String name : OWN_SERVICES) {
       if (found.stream().noneMatch(it -> it.getClass().getName().equals(name))) {
         create(name, loader).ifPresent(found::add);

@@ -207,6 +207,11 @@ public final class Membership implements SessionListener, AutoCloseable {
 
   // --- probes
 
+  /// Probes a member now, because a warm-up is over before the first regular probe.
+  public void probe(NodeId member) {
+    loop.execute(() -> ping(member));
+  }
+
   private Swim swim() {
     if (swim == null) {
       swim = new Swim(self, loop, probeInterval, this::send, this::version, this::probed);

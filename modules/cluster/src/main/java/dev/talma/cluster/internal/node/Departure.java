@@ -12,13 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Hands the work of a closing node over to the other nodes.
 record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
-  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
-
   /// How often a closing node looks whether it only waits for actors that are busy on other nodes.
   private static final Duration STRANDED = Duration.ofMillis(300);
 
@@ -55,7 +51,7 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
     }
     Duration rest = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
     if (!parts.await(() -> !parts.leases.hasLeaders(), rest)) {
-      LOG.warn(
+      parts.log.warn(
           "This node leaves, although the task of a leader has not ended. Another node may run the"
               + " task at the same time");
     }
@@ -101,7 +97,7 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
       }
     }
     if (!parents.isEmpty()) {
-      LOG.warn(
+      parts.log.warn(
           "The leave timeout is over, and {} of the named actors only wait for their children, such as {}."
               + " So that their states can move, these children now stop together, and are killed"
               + " after half a second. Let the children end sooner, or call stopsChildrenTogether()"
@@ -128,7 +124,7 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
     parts.actors.stays().forEach((path, stay) -> parents.put(path, stay.awaitedChildren()));
     parents.values().removeIf(List::isEmpty);
     if (!parents.isEmpty()) {
-      LOG.warn(
+      parts.log.warn(
           "This node leaves, although {} of the named actors still wait for their children, such as {}."
               + " Let the children end sooner, or call stopsChildrenTogether() on the parent",
           parents.size(),
@@ -144,16 +140,16 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
   private void logBusy(List<String> busy) {
     List<String> inMemory = busy.stream().filter(path -> !isInSharedStore(path)).toList();
     if (busy.isEmpty()) {
-      LOG.warn(
+      parts.log.warn(
           "This node leaves, although the other nodes have not confirmed that they go on alone");
     } else if (inMemory.isEmpty()) {
-      LOG.info(
+      parts.log.info(
           "This node leaves while {} durable actors handle a message, such as {}. They go on with"
               + " their stored states on other nodes, and their stored work comes again",
           busy.size(),
           busy.getFirst());
     } else {
-      LOG.warn(
+      parts.log.warn(
           "This node leaves, although {} named actors have not finished their last message, such as"
               + " {}. These actors start on other nodes without their states",
           inMemory.size(),

@@ -17,6 +17,7 @@ import dev.talma.codec.format.types.Input;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.wire.Peer;
 import dev.talma.codec.format.wire.Schema;
+import dev.talma.jdbc.WarmUp;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.List;
@@ -26,7 +27,6 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Creates a [Link] for each other node, and keeps it until the node is lost. A node is lost when
 /// it is removed from the members, or when it has forgotten this node. A node that is no member is
@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 /// The threads of the network only put the received frames into the [Reader] of the other node. The
 /// reader handles them, and also the loss of the node.
 final class Sessions implements SessionListener {
-  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
 
+  private final Logger log = WarmUp.logger("dev.talma.cluster");
   private final Schema schema;
   private final Room room;
   private final TypeMisfits misfits;
@@ -122,7 +122,7 @@ final class Sessions implements SessionListener {
       try {
         contact = begin(session);
       } catch (MalformedException e) {
-        LOG.error(
+        log.error(
             "The connection with {} is closed, because its first message cannot be read: {}",
             peer,
             e.getMessage());
@@ -242,7 +242,7 @@ final class Sessions implements SessionListener {
     Contact contact = bySession.remove(session);
     if (contact != null) {
       NodeId peer = session.peer();
-      contact.reader.add(() -> LOG.info("The connection with {} has ended: {}", peer, why));
+      contact.reader.add(() -> log.info("The connection with {} has ended: {}", peer, why));
       if (views.view().filter(view -> view.contains(peer)).isEmpty()) {
         lost(peer, why);
       }

@@ -6,19 +6,19 @@ import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.coordination.AgreedViews;
 import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.jdbc.WarmUp;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Tells the parts of a node about each new view and about its lease, and logs what that means for
 /// its actors.
 final class ViewChanges implements AgreedViews.Listener {
-  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
 
+  private final Logger log = WarmUp.logger("dev.talma.cluster");
   private final NodeId id;
   private final NodeParts parts;
   private volatile boolean allClose;
@@ -49,7 +49,7 @@ final class ViewChanges implements AgreedViews.Listener {
 
   @Override
   public void follow(Optional<View> before, View view) {
-    LOG.debug(
+    log.debug(
         "{} follows the view {} with the members {} and the voters {}",
         id,
         view.number(),
@@ -91,7 +91,7 @@ final class ViewChanges implements AgreedViews.Listener {
     boolean was = former.find(id).filter(member -> member.suspected() > 0).isPresent();
     boolean is = view.find(id).filter(member -> member.suspected() > 0).isPresent();
     if (is && !was) {
-      LOG.warn(
+      log.warn(
           "The durable actors of this node start on other nodes, because {}. They come back"
               + " afterwards",
           parts.gateway.storeFails()
@@ -107,9 +107,9 @@ final class ViewChanges implements AgreedViews.Listener {
         && parts.mover.leaving().isEmpty()
         && !allClose) {
       if (before.owners().isPresent() && before.refusal().isEmpty()) {
-        LOG.warn("{}. The named actors of this node stop", why.get());
+        log.warn("{}. The named actors of this node stop", why.get());
       } else {
-        LOG.info("{}. Named actors start when there are enough members", why.get());
+        log.info("{}. Named actors start when there are enough members", why.get());
       }
     }
   }
@@ -140,9 +140,9 @@ final class ViewChanges implements AgreedViews.Listener {
 
   private void logLease(boolean now, View view) {
     if (now) {
-      LOG.info("This node has its lease again. Its named actors go on");
+      log.info("This node has its lease again. Its named actors go on");
     } else {
-      LOG.warn(
+      log.warn(
           "This node has lost its lease, because it could not renew it with {}. So other nodes may run its"
               + " named actors soon. The named actors of this node stop until it has its lease"
               + " again",
@@ -168,17 +168,17 @@ final class ViewChanges implements AgreedViews.Listener {
     }
     String why;
     if (former.equals(next)) {
-      LOG.warn(
+      log.warn(
           "The other nodes have removed this node, because it was silent for too long. Its named"
               + " actors have ended without their states. This node joins again");
       why = "the other nodes have removed " + id.name() + ", because it was silent";
     } else if (next.outranks(former)) {
-      LOG.warn(
+      log.warn(
           "Two clusters of one name have run at the same time. This node leaves the younger one, and"
               + " joins the older one. Its named actors have ended without their states");
       why = id.name() + " has joined an older cluster";
     } else {
-      LOG.warn(
+      log.warn(
           "The cluster has lost its quorum, and was created again. The named actors of this node have"
               + " ended without their states");
       why = "the cluster of " + id.name() + " was created again";

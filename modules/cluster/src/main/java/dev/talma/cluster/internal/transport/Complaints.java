@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.transport;
 
+import dev.talma.jdbc.WarmUp;
 import dev.talma.remote.LogThrottle;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 final class Complaints {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster.network");
 
+  private final Logger log = WarmUp.logger(LOG.getName());
   private final LogThrottle throttle = new LogThrottle(TimeSource.system(), Duration.ofSeconds(10));
 
   /// Logs an error, unless an error of the same kind and the same peer was logged shortly before.
@@ -24,9 +26,9 @@ final class Complaints {
   void about(Object whom, String kind, String sentence) {
     long leftOut = throttle.admit(List.of(whom, kind));
     if (leftOut == 0) {
-      LOG.warn("{} [{}]", PlainText.of(sentence), whom);
+      log.warn("{} [{}]", PlainText.of(sentence), whom);
     } else if (leftOut > 0) {
-      LOG.warn(
+      log.warn(
           "{} [{}], and {} more like this since the last line",
           PlainText.of(sentence),
           whom,

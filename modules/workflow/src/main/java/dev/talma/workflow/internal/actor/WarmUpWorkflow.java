@@ -17,7 +17,7 @@ public final class WarmUpWorkflow implements WarmUp.Work {
             .on(temporary, "first")
             .start("input");
     workflow.deliver("id", "signal");
-    String _ = workflow.result(WarmUp.TIMEOUT);
+    String _ = workflow.result(WarmUp.timeLeft());
   }
 
   private static String run(String input, Workflow flow) {
