@@ -96,6 +96,7 @@ class PostgresLimitsTest extends StoreFixture {
     try (Connection _ = holding("lock table talma_timer")) {
       StoreException failure = assertThrows(StoreException.class, () -> commitAll(change));
       assertFalse(failure instanceof BlockedActorsException);
+      assertTrue(failure.getMessage().contains("Another starting node"), failure.getMessage());
       assertTrue(failure.getMessage().contains("end its transaction"), failure.getMessage());
     }
   }

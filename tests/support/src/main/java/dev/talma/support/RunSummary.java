@@ -65,6 +65,7 @@ public final class RunSummary {
           "./talma soak runs it",
           "this user can read every folder",
           "OPTIONAL requirement",
+          "needs PostgreSQL 14", // the soak also runs on the oldest supported version
           "this checkout has no git history");
 
   private final Map<String, Double> secondsByClass = new HashMap<>();

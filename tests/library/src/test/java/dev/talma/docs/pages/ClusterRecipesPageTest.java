@@ -15,6 +15,7 @@ import dev.talma.Request;
 import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.cluster.Member;
 import dev.talma.otp.CallResult;
 import dev.talma.otp.ChildSpec;
 import dev.talma.otp.GenServer;
@@ -26,6 +27,7 @@ import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -137,6 +139,7 @@ class ClusterRecipesPageTest {
   private static List<ActorRef<Square>> workers(Cluster node) {
     List<ActorRef<Square>> workers =
         node.members().stream()
+            .filter(member -> member.status() == Member.Status.UP)
             .flatMap(member -> node.at(member, "worker", Square.class).stream())
             .toList();
     return workers;
@@ -162,6 +165,37 @@ class ClusterRecipesPageTest {
         assertThrows(AskException.class, () -> worker.ask(new Square(Integer.MAX_VALUE)));
       }
       assertEquals(2, awaitWorkers(cluster).size());
+    }
+  }
+
+  @Test
+  void workerOfALeavingNodeGetsNoNewJob() throws Exception {
+    var isBusy = new CountDownLatch(1);
+    var mayFinish = new CountDownLatch(1);
+    Actor<Square> slow =
+        Actor.handler(
+            Square.class,
+            () ->
+                (_, _) -> {
+                  isBusy.countDown();
+                  mayFinish.await();
+                });
+    try (var cluster = DevelopmentCluster.start(2, c -> c.withMessages(Square.class))) {
+      Cluster staying = cluster.node(0);
+      Cluster leaving = cluster.node(1);
+      leaving.offer("worker", Square.class, leaving.spawn("worker", slow.stopTimeout(LONG)));
+      Await.until("the offer", LONG, () -> !workers(staying).isEmpty());
+      try {
+        workers(staying).getFirst().send(new Square(3));
+        isBusy.await();
+        leaving.terminate();
+        Await.until(
+            "the leave", LONG, () -> staying.members().getLast().status() == Member.Status.LEAVING);
+        assertEquals(List.of(), workers(staying));
+        assertTrue(staying.at(staying.members().getLast(), "worker", Square.class).isPresent());
+      } finally {
+        mayFinish.countDown();
+      }
     }
   }
 

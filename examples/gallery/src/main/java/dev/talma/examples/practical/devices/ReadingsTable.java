@@ -31,7 +31,9 @@ final class ReadingsTable implements Sink {
       if (!exists) {
         create.execute();
       }
-      insert.setQueryTimeout(8); // else a locked table would keep one session for each batch
+      // Ends a wait for a lock. Behind a pool, the role also needs
+      // client_connection_check_interval.
+      insert.setQueryTimeout(8);
       for (Reading reading : readings) {
         insert.setString(1, reading.device());
         insert.setLong(2, reading.time());

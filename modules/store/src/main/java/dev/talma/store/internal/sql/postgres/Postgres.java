@@ -409,7 +409,9 @@ public final class Postgres implements Database {
           "Create the schema, or correct the search path of the data source. If the schema exists, grant the role usage on it";
       case "42" -> "A table of the store is missing or was altered: restore it as it was";
       case "53" -> "The server has too few resources: check its disk, memory and connections";
-      case "40", "55" -> "Another program locks a table or a row of the store: end its transaction";
+      case "40", "55" ->
+          "A table or a row of the store is locked. Another starting node may hold the lock, and"
+              + " releases it by itself. If the lock stays, find its session and end its transaction";
       case "57" -> "The server was stopped or has cancelled the call";
       case "23", "P0" -> "Check the constraints and triggers that were added to the tables";
       default -> "Check the log of the server";
