@@ -32,6 +32,7 @@ module dev.talma {
   exports dev.talma.remote to
       dev.talma.cluster;
 
+  uses dev.talma.jdbc.WarmUp.StoreSource;
   uses dev.talma.jdbc.WarmUp.Work;
   uses dev.talma.spi.ClassCheck;
   uses dev.talma.spi.Schedule.Reader;

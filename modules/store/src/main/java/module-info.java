@@ -12,4 +12,7 @@ module dev.talma.store {
   // The codec writes the messages of projections.
   opens dev.talma.store.internal.projection to
       dev.talma.codec;
+
+  provides dev.talma.jdbc.WarmUp.StoreSource with
+      dev.talma.store.internal.memory.WarmUpStores;
 }

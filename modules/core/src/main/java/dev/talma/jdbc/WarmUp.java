@@ -37,6 +37,12 @@ public final class WarmUp {
     void runIn(ActorSystem temporary);
   }
 
+  /// The service through which the store module offers temporary stores.
+  public interface StoreSource {
+    /// {@return a new store in memory}
+    Store create();
+  }
+
   /// One part of a warm-up. Each class of parts runs at most once in a JVM.
   public interface Part {
     /// Does the work within [WarmUp#timeLeft()], and closes what it has started.
@@ -97,12 +103,9 @@ public final class WarmUp {
   /// {@return a new store in memory; empty if the program lacks the artifact `talma-store`} The
   /// program's store cannot supply one, because it may be a wrapper or the program's own class.
   public static Optional<Store> temporaryStore() {
-    try {
-      Class<?> type = Class.forName("dev.talma.store.MemoryStore");
-      return Optional.of(type.asSubclass(Store.class).getConstructor().newInstance());
-    } catch (ReflectiveOperationException _) {
-      return Optional.empty();
-    }
+    return ServiceLoader.load(StoreSource.class, StoreSource.class.getClassLoader())
+        .findFirst()
+        .map(StoreSource::create);
   }
 
   /// A new thread has neither the caller's transaction nor its trace.

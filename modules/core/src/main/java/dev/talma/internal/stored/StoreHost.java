@@ -206,7 +206,9 @@ public record StoreHost(LocalSystem system) implements SystemHost, References {
 
   @Override
   public void log(Runnable line) {
-    SafeLog.say(line);
+    if (!system.isWarmUp) {
+      SafeLog.say(line);
+    }
   }
 
   @Override

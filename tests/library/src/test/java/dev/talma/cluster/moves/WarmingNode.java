@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.cluster.Cluster;
@@ -15,6 +16,10 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cluster.Timing;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.LoggerFactory;
@@ -63,6 +68,7 @@ final class WarmingNode {
                 Thread.getAllStackTraces().keySet().stream()
                     .filter(it -> it.getName().startsWith("talma"))
                     .toList()));
+    Await.untilPasses(() -> assertEquals(List.of(), virtualThreadsOfTalma()));
     root.detachAppender(log);
     List<ILoggingEvent> events = List.copyOf(log.list);
     var visible = events.stream().filter(it -> it.getLevel().isGreaterOrEqual(Level.INFO)).toList();
@@ -75,6 +81,18 @@ final class WarmingNode {
         .map(ILoggingEvent::getFormattedMessage)
         .filter(it -> it.startsWith("The warm-up"))
         .forEach(IO::println);
+  }
+
+  private static List<String> virtualThreadsOfTalma() throws IOException {
+    Path dump = Files.createTempFile("talma-threads", ".txt");
+    Files.delete(dump); // the JVM writes only to a new file
+    try {
+      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+          .dumpThreads(dump.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
+      return Files.readAllLines(dump).stream().filter(it -> it.contains("\"talma")).toList();
+    } finally {
+      Files.deleteIfExists(dump);
+    }
   }
 
   static ClusterSettings settings(String name, int port, String seeds) {

@@ -26,8 +26,16 @@ public final class NodeLog {
 
   private NodeLog() {}
 
+  /// A warm-up that runs out of time ends its nodes in the middle of starts and moves.
+  private static boolean isOfWarmUp(Object actor) {
+    return actor.toString().contains("/" + WarmUpActor.NAME);
+  }
+
   /// Logs an event that can happen to many actors at once.
   private static void warn(Topic topic, String text, Object... arguments) {
+    if (isOfWarmUp(arguments[0])) {
+      return;
+    }
     THROTTLE.log(
         topic,
         more -> {
@@ -74,11 +82,17 @@ public final class NodeLog {
   }
 
   public static void notStarted(Target.Named target, Throwable cause) {
+    if (isOfWarmUp(target.path())) {
+      return;
+    }
     LOG.error("{} could not be started, so its messages are dropped", target, cause);
   }
 
   /// The caller logs this once for each node.
   public static void notStartedInShutdown(Target.Named target) {
+    if (isOfWarmUp(target.path())) {
+      return;
+    }
     LOG.warn(
         "This node is shutting down, so it starts no more named actors, such as {}. The messages and states that wait for them here are dropped. This is logged once",
         PlainText.of(target.path()));

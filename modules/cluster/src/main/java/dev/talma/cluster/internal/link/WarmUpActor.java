@@ -15,6 +15,9 @@ import java.util.Map;
 /// The named actor of a warm-up. It has a state, a timer and subscribers, because a move treats each
 /// of them in its own way. This package is open to the codec.
 public final class WarmUpActor {
+  /// The prefix of the names of the warm-up's types.
+  public static final String NAME = "talma-warm-up";
+
   /// The protocol of the actor.
   public sealed interface Message {}
 

@@ -60,9 +60,9 @@ final class WarmUpCluster implements WarmUp.Part {
   @Override
   public void run() throws InterruptedException {
     Optional<Store> store = isDurable ? WarmUp.temporaryStore() : Optional.empty();
-    types.add(WarmUpActor.type("warm-up"));
+    types.add(WarmUpActor.type(WarmUpActor.NAME));
     if (store.isPresent()) {
-      types.add(WarmUpActor.type("warm-up-durable").durable());
+      types.add(WarmUpActor.type(WarmUpActor.NAME + "-durable").durable());
     }
     ClusterSettings settings =
         ClusterSettings.defaults()
