@@ -3,6 +3,7 @@ package dev.talma.benchmarks;
 import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.PEKKO;
 
+import dev.talma.benchmarks.cluster.ActorDeployProbe;
 import dev.talma.benchmarks.cluster.ChangesProbe;
 import dev.talma.benchmarks.cluster.DeployProbe;
 import dev.talma.benchmarks.cluster.FailoverProbe;
@@ -103,6 +104,9 @@ final class ClusterRows {
   private static Row deploy() {
     var job =
         new Job.Probe(DeployProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(10));
+    var actors =
+        new Job.Probe(
+            ActorDeployProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(3));
     var none = new Target.AtMost(0);
     return new Row(
         "deploy",
@@ -122,6 +126,19 @@ final class ClusterRows {
                 .target(EVENTS, none),
             Line.of("deploy-repeated", "  steps that ran twice", "")
                 .with(EVENTS, job, "repeated")
+                .target(EVENTS, none),
+            Line.of("deploy-actors-join", "actors without workflows: slowest ask at a join", "ms")
+                .with(EVENTS, actors, "cold-join-ask"),
+            Line.of("deploy-actors-warm-join", "  if the JVM is warm", "ms")
+                .with(EVENTS, actors, "warm-join-ask"),
+            Line.of("deploy-actors-leave", "  slowest ask at a leave", "ms")
+                .with(EVENTS, actors, "cold-leave-ask"),
+            Line.of("deploy-actors-start", "  start of the new process", "ms")
+                .with(EVENTS, actors, "cold-join-time"),
+            Line.of("deploy-actors-shutdown", "  its shutdown", "ms")
+                .with(EVENTS, actors, "cold-leave-time"),
+            Line.of("deploy-actors-failed", "  failed asks", "")
+                .with(EVENTS, actors, "failed")
                 .target(EVENTS, none)));
   }
 
