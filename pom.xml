@@ -118,6 +118,7 @@
     <mariadb.version>3.5.11</mariadb.version>
     <dbos.version>1.1.0-m6</dbos.version>
     <checker-qual.version>3.55.1</checker-qual.version>
+    <fabric8.version>7.3.1</fabric8.version>
     <hikari.version>7.1.0</hikari.version>
     <opentelemetry.version>1.69.0</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>

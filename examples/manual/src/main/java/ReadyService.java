@@ -14,10 +14,21 @@ void main() throws Exception {
                   .withNode("shop-1") // register your types with withTypes(...)
                   .withPostgres(database)
                   .withSystem(s -> s.withStore(Stores.postgres(database))));
-  Runtime.getRuntime().addShutdownHook(new Thread(node::close)); // runs on SIGTERM and Ctrl-C
 
   // A free port, for this trial. In a container, listen on "0.0.0.0" and 8080.
-  var web = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
+  var web = webServer(node, new InetSocketAddress("localhost", 0));
+  web.start(); // add your own routes before this call
+
+  // A real service would keep running here. This one probes itself, and exits.
+  node.awaitReady(Duration.ofSeconds(30));
+  var probe = URI.create("http://localhost:" + web.getAddress().getPort() + "/ready").toURL();
+  IO.println("GET /ready: " + ((HttpURLConnection) probe.openConnection()).getResponseCode());
+  System.exit(0);
+}
+
+static HttpServer webServer(Cluster node, InetSocketAddress address) throws IOException {
+  var web = HttpServer.create(address, 0);
+  web.setExecutor(Executors.newVirtualThreadPerTaskExecutor()); // no request blocks the probes
   web.createContext(
       "/ready",
       call -> {
@@ -30,11 +41,11 @@ void main() throws Exception {
         call.sendResponseHeaders(node.isTerminated() ? 503 : 200, -1); // needs no database
         call.close();
       });
-  web.start();
-
-  // A real service would keep running here. This one probes itself, and exits.
-  node.awaitReady(Duration.ofSeconds(30));
-  var probe = URI.create("http://localhost:" + web.getAddress().getPort() + "/ready").toURL();
-  IO.println("GET /ready: " + ((HttpURLConnection) probe.openConnection()).getResponseCode());
-  System.exit(0);
+  Runnable shutdown =
+      () -> {
+        web.stop(5); // open requests get 5 s, and still need the node
+        node.close();
+      };
+  Runtime.getRuntime().addShutdownHook(new Thread(shutdown)); // runs on SIGTERM and Ctrl-C
+  return web;
 }

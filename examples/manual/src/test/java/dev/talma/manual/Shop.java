@@ -1,0 +1,85 @@
+package dev.talma.manual;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.Timing;
+import dev.talma.store.Stores;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/// The manual's skeleton `ReadyService`, with routes that a user would add. It prints its port.
+final class Shop {
+  record Add() implements Request<Add, Integer> {}
+
+  private Shop() {}
+
+  private static ActorType<Add> counters(String name) {
+    return ActorType.of(
+            name,
+            Add.class,
+            () ->
+                Actor.<Add, Integer>stateful(
+                    () -> 0,
+                    (count, add, ctx) -> {
+                      ctx.reply(add, count + 1);
+                      return count + 1;
+                    }))
+        .withState(Integer.class);
+  }
+
+  /// @param args the name of the node, and the URL of the database
+  static void main(String[] args) throws ReflectiveOperationException {
+    var database = new PGSimpleDataSource();
+    database.setUrl(args[1]);
+    database.setUser("postgres");
+    var carts = counters("cart");
+    var wallets = counters("wallet").durable();
+    Cluster node =
+        Cluster.join(
+            c ->
+                c.withNode(args[0])
+                    .withTiming(Timing.wan()) // the manual's advice for small pods
+                    .withPostgres(database)
+                    .withSystem(s -> s.withStore(Stores.postgres(database)))
+                    .withTypes(carts, wallets));
+    HttpServer web = skeleton(node);
+    for (var type : List.of(carts, wallets)) {
+      web.createContext(
+          "/" + type.name(),
+          call -> reply(call, node.actor(type, call.getRequestURI().getQuery()).ask(new Add())));
+    }
+    web.createContext(
+        "/slow",
+        call -> {
+          IO.println("waiting");
+          reply(call, node.actor(wallets, IO.readln()).ask(new Add()));
+        });
+    web.start();
+    IO.println(web.getAddress().getPort());
+  }
+
+  /// Only reflection can name the class of a compact source file.
+  private static HttpServer skeleton(Cluster node) throws ReflectiveOperationException {
+    var method =
+        Class.forName("ReadyService")
+            .getDeclaredMethod("webServer", Cluster.class, InetSocketAddress.class);
+    method.setAccessible(true);
+    return (HttpServer) method.invoke(null, node, new InetSocketAddress("localhost", 0));
+  }
+
+  private static void reply(HttpExchange call, int count) throws IOException {
+    try (call) {
+      byte[] body = Integer.toString(count).getBytes(UTF_8);
+      call.sendResponseHeaders(200, body.length);
+      call.getResponseBody().write(body);
+    }
+  }
+}
