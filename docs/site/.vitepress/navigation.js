@@ -148,6 +148,7 @@ const PARTS = {
       'SQL functions': 'docs/contributors/specification/sql.md',
       Overload: 'docs/contributors/specification/overload.md',
       Classes: 'docs/contributors/specification/classes.md',
+      'Live streams': 'docs/contributors/specification/streams.md',
       'The cluster': 'docs/contributors/specification/cluster.md',
       Servers: 'docs/contributors/specification/servers.md',
       'State machines': 'docs/contributors/specification/machines.md',

@@ -1,6 +1,5 @@
 package com.example.theatre
 
-import dev.talma.Actor
 import dev.talma.ActorSystem
 import dev.talma.ActorType
 import dev.talma.Context
@@ -43,8 +42,7 @@ fun handle(seats: Seats, message: Show, ctx: Context<Show>): Seats {
 }
 
 val SHOW: ActorType<Show> =
-    ActorType.of("show", Show::class.java) { -> Actor.stateful({ Seats() }, ::handle) }
-        .withState(Seats::class.java)
+    ActorType.stateful("show", Show::class.java, Seats::class.java, { -> Seats() }, ::handle)
         .durable()
         .withEvents(Sold::class.java)
 

@@ -1,28 +1,24 @@
 package com.example;
 
-import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.Supervision;
 import dev.talma.cluster.Cluster;
 import java.time.Duration;
 
 final class SeedNode {
   record Visit() implements Request<Visit, Integer> {}
 
-  static Actor<Visit> counter() {
-    return Actor.stateful(
-        () -> 0,
-        (count, visit, ctx) -> {
-          ctx.reply(visit, count + 1);
-          return count + 1;
-        });
-  }
-
   static void main(String[] args) throws InterruptedException {
     var type =
-        ActorType.of("counter", Visit.class, () -> counter().supervised(Supervision.resume()))
-            .withState(Integer.class);
+        ActorType.stateful(
+            "counter",
+            Visit.class,
+            Integer.class,
+            () -> 0,
+            (count, visit, ctx) -> {
+              ctx.reply(visit, count + 1);
+              return count + 1;
+            });
     Cluster node =
         Cluster.join(
             c ->

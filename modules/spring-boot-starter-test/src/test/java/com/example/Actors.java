@@ -2,7 +2,6 @@ package com.example;
 
 import dev.talma.ActorType;
 import dev.talma.Done;
-import dev.talma.Supervision;
 import dev.talma.spring.WorkflowRefs;
 import dev.talma.workflow.WorkflowType;
 import org.springframework.context.annotation.Bean;
@@ -13,12 +12,7 @@ class Actors {
 
   @Bean
   ActorType<Device> device(WorkflowRefs<String, Done> alerts) {
-    return ActorType.of(
-            "device",
-            Device.class,
-            name -> Device.actor(name, alerts).supervised(Supervision.resume()))
-        .withState(Integer.class)
-        .durable();
+    return Device.type(alerts).durable();
   }
 
   @Bean

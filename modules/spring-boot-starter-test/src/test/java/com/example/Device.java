@@ -1,6 +1,6 @@
 package com.example;
 
-import dev.talma.Actor;
+import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.spring.WorkflowRefs;
@@ -14,8 +14,11 @@ sealed interface Device {
 
   record Silence() implements Device {}
 
-  static Actor<Device> actor(String name, WorkflowRefs<String, Done> alerts) {
-    return Actor.stateful(
+  static ActorType<Device> type(WorkflowRefs<String, Done> alerts) {
+    return ActorType.stateful(
+        "device",
+        Device.class,
+        Integer.class,
         () -> 0, // the last temperature
         (last, message, ctx) ->
             switch (message) {
@@ -29,7 +32,7 @@ sealed interface Device {
                 yield last;
               }
               case Silence _ -> {
-                alerts.start(ctx, UUID.randomUUID().toString(), name + " is silent");
+                alerts.start(ctx, UUID.randomUUID().toString(), ctx.self().name() + " is silent");
                 yield last;
               }
             });

@@ -218,20 +218,17 @@ class ClusterRecipesPageTest {
   }
 
   static ActorType<Round> quizzes(Future<ActorRef<Next>> questions) {
-    return ActorType.of(
-            "quiz",
-            Round.class,
-            () ->
-                Actor.<Round, Integer>stateful(
-                        () -> 0,
-                        (rounds, round, ctx) -> {
-                          ActorRef<Next> server = questions.get(3, TimeUnit.SECONDS);
-                          String _ = GenServer.call(server, new Next());
-                          ctx.reply(round, rounds + 1);
-                          return rounds + 1;
-                        })
-                    .supervised(Supervision.resume()))
-        .withState(Integer.class);
+    return ActorType.stateful(
+        "quiz",
+        Round.class,
+        Integer.class,
+        () -> 0,
+        (rounds, round, ctx) -> {
+          ActorRef<Next> server = questions.get(3, TimeUnit.SECONDS);
+          String _ = GenServer.call(server, new Next());
+          ctx.reply(round, rounds + 1);
+          return rounds + 1;
+        });
   }
 
   private static void startServer(Cluster node, CompletableFuture<ActorRef<Next>> questions) {

@@ -11,9 +11,8 @@ public final class WarmUpWorkflow implements WarmUp.Work {
   @Override
   public void runIn(ActorSystem temporary) {
     var workflow =
-        WorkflowType.of("warm-up", String.class, String.class, WarmUpWorkflow::run)
+        WorkflowType.resilient("warm-up", String.class, String.class, WarmUpWorkflow::run)
             .withMessages(String.class)
-            .strict()
             .on(temporary, "first")
             .start("input");
     workflow.deliver("id", "signal");
