@@ -16,7 +16,8 @@ final class Main {
     HikariDataSource pool = new HikariDataSource();
     pool.setJdbcUrl(args[0]);
     pool.setMaximumPoolSize(16); // six for Talma, and ten for projections and your queries
-    WorkflowType<Purchase, Done> purchases = Purchase.type(new FakeBank());
+    WorkflowType<Purchase, Done> purchases =
+        Purchase.type(new FakeBank()); // pass your bank's client
     Projection sales = Sales.projection(pool);
     HttpServer web =
         HttpServer.create(

@@ -26,20 +26,28 @@ record Purchase(String show, String order) {
     if (!isHeld) {
       throw new WorkflowFailedException("no seat is held");
     }
-    flow.run(
-        "charge",
-        key -> {
-          if (!bank.charge(key, order)) {
-            throw new StepRejectedException("the card was declined"); // no retry
-          }
-        },
-        StepOptions.undo(
-            (key, _) -> {
-              if (!bank.refund(key, flow.attempt().stepKey())) { // the key of the charge
-                throw new NothingToUndoException("no such charge"); // looks again ten minutes later
+    String payment =
+        flow.step(
+            "charge",
+            String.class,
+            key -> {
+              if (!bank.charge(key, flow.name())) {
+                throw new StepRejectedException("the card was declined"); // no retry
               }
-            }));
+              return key;
+            },
+            StepOptions.undo(
+                (key, _) -> {
+                  if (!bank.refund(key, flow.attempt().stepKey())) { // the key of the charge
+                    throw new NothingToUndoException(
+                        "no such charge"); // looks again ten minutes later
+                  }
+                }));
     flow.pivot("paid"); // from here on, no cancellation and no undo
-    return flow.ask("sell", Show.TYPE, show, new Show.Sell(order));
+    if (!flow.ask("sell", Show.TYPE, show, new Show.Sell(order))) {
+      flow.run("refund", key -> bank.refund(key, payment)); // after the pivot, this takes a step
+      throw new WorkflowFailedException("the seat was released during the payment");
+    }
+    return Done.DONE;
   }
 }

@@ -10,7 +10,6 @@ import dev.talma.streams.Subscribers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 
 sealed interface Show {
   record Hold(String order, String customer) implements Show, Request<Show, Boolean> {}
@@ -19,7 +18,7 @@ sealed interface Show {
 
   record Release(String order) implements Show, Request<Show, Done> {}
 
-  record Sell(String order) implements Show, Request<Show, Done> {}
+  record Sell(String order) implements Show, Request<Show, Boolean> {}
 
   record Free() implements Show, Request<Show, Integer> {}
 
@@ -62,11 +61,13 @@ sealed interface Show {
         ctx.reply(release); // does nothing if nobody has asked
       }
       case Sell sell -> {
-        String customer = Objects.requireNonNull(holds.remove(sell.order()));
-        unsold--;
-        ctx.system().actor(Points.TYPE, customer).send(new Points(10)); // a stored message
-        ctx.emit(new Sold(sell.order()));
-        ctx.reply(sell);
+        String customer = holds.remove(sell.order());
+        if (customer != null) {
+          unsold--;
+          ctx.system().actor(Points.TYPE, customer).send(new Points(10)); // a stored message
+          ctx.emit(new Sold(sell.order()));
+        }
+        ctx.reply(sell, customer != null);
       }
       case Free free -> ctx.reply(free, seats.free());
       case Watch watch -> readers.add(watch, seats.free()); // with the reader's first event

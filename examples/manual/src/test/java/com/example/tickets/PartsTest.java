@@ -8,8 +8,9 @@ import dev.talma.store.MemoryStore;
 import dev.talma.streams.ActorStream;
 import dev.talma.testkit.Probe;
 import dev.talma.testkit.TestSystem;
+import dev.talma.testkit.TestWorkflows;
 import dev.talma.testkit.junit.TalmaExtension;
-import java.io.IOException;
+import dev.talma.workflow.WorkflowFailedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Runs the parts of the service that the page's own tests leave out.
 class PartsTest {
+  private final FakeBank bank = new FakeBank();
+
   @RegisterExtension
   final TalmaExtension talma =
       TalmaExtension.with(
@@ -80,21 +83,38 @@ class PartsTest {
   }
 
   @Test
-  void cancellationRefundsAChargeWhoseAnswerWasLost(TestSystem system) {
-    var bank = new FakeBank();
-    Bank silent =
-        new Bank() {
-          @Override
-          public boolean charge(String key, String order) throws IOException {
-            bank.charge(key, order);
-            throw new IOException("no answer");
-          }
+  void seatThatIsReleasedDuringThePaymentIsRefunded(TestSystem system) {
+    ActorRef<Show> show = system.actor(Show.TYPE, "hamlet");
+    show.ask(new Show.Hold("1", "ada"));
+    var type = Purchase.type(afterEachCharge(() -> show.ask(new Show.Release("1"))));
+    var purchase = type.on(system, "1").start(new Purchase("hamlet", "1"));
+    assertThrows(WorkflowFailedException.class, () -> TestWorkflows.finish(system, purchase));
+    assertEquals(List.of(false), List.copyOf(bank.isPaid.values()));
+  }
 
-          @Override
-          public boolean refund(String key, String chargeKey) {
-            return bank.refund(key, chargeKey);
-          }
-        };
+  private Bank afterEachCharge(Runnable event) {
+    return new Bank() {
+      @Override
+      public boolean charge(String key, String order) {
+        boolean isCharged = bank.charge(key, order);
+        event.run();
+        return isCharged;
+      }
+
+      @Override
+      public boolean refund(String key, String chargeKey) {
+        return bank.refund(key, chargeKey);
+      }
+    };
+  }
+
+  @Test
+  void cancellationRefundsAChargeWhoseAnswerWasLost(TestSystem system) {
+    Bank silent =
+        afterEachCharge(
+            () -> {
+              throw new IllegalStateException("no answer");
+            });
     ActorRef<Show> show = system.actor(Show.TYPE, "hamlet");
     show.ask(new Show.Hold("1", "ada"));
     var purchase = Purchase.type(silent).on(system, "1").start(new Purchase("hamlet", "1"));
