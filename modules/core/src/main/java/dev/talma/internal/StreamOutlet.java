@@ -6,28 +6,37 @@ import dev.talma.internal.observe.OpenStreams;
 import dev.talma.observation.DeadLetter;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Sends the events of one subscription, and never waits for room.
 ///
-/// The network can accept an event and still drop it: a full queue with `WhenFull.DROP` does, and so
-/// does a connection that is given up. The reader of a stream could not see that gap, so it gets no
-/// further event in this subscription.
+/// While the connection to the reader of a stream is full, the outlet holds the newest event back.
+/// For example, the events 7, 8 and 9 find no room. The reader gets one mark for the gap, and later
+/// the event 9. The subscription continues, so the reader also learns how its source ends. A reader
+/// of release 10 knows no such mark, so its subscription ends instead.
 ///
 /// *Threading*: one actor sends. Any thread may report a dropped event.
 ///
 /// @param <E> the type of the events
 public final class StreamOutlet<E> {
   private final ActorRef<E> to;
+  private final Object gapMark;
   private final boolean isRemoteStream;
-  private volatile boolean hasGap;
+  private @Nullable E held;
+  private boolean isGapMarked;
 
-  public StreamOutlet(ActorRef<E> to) {
+  /// Whether an accepted event was lost, together with its connection.
+  private volatile boolean isBroken;
+
+  /// @param gapMark the message that tells the follower of a stream about a gap
+  public StreamOutlet(ActorRef<E> to, Object gapMark) {
     this.to = to;
+    this.gapMark = gapMark;
     this.isRemoteStream = to instanceof RemoteRef<E> remote && OpenStreams.isFollower(remote);
   }
 
   /// Waits for the lease if the calling actor needs one, so that a lost lease does not look like a
-  /// full mailbox. {@return false if the subscriber misses this event, or an earlier one}
+  /// full mailbox. {@return false if the subscription has to end because of a gap}
   public boolean send(E event) {
     ActorCell<?> self = Objects.requireNonNull(Runner.currentCell());
     if (self.gate instanceof LeaseGate lease) {
@@ -39,10 +48,41 @@ public final class StreamOutlet<E> {
     if (!isRemoteStream) {
       return target.offer(Envelope.sent(target.system, event, self, self, false));
     }
-    if (hasGap) {
-      return false;
+    if (held != null && !offer(held, false) && !isGapMarked) {
+      isGapMarked = offer(gapMark, true);
+      if (!isGapMarked) {
+        return false;
+      }
     }
-    return target.offer(new Tracked(event, Instruments.current(target.system))) && !hasGap;
+    held = event;
+    return retry();
+  }
+
+  /// Whether an event waits for a [#retry()].
+  public boolean holdsEvent() {
+    return held != null;
+  }
+
+  /// Sends the held event if there is room. {@return as for [#send]}
+  public boolean retry() {
+    if (held != null && offer(held, false)) {
+      held = null;
+    }
+    return !isBroken && (held == null || OpenStreams.takesGapMarks(to));
+  }
+
+  /// Sends the held event even without room, before the subscription ends. {@return as for [#send]}
+  public boolean finish() {
+    return held == null ? !isBroken : offer(held, true);
+  }
+
+  private boolean offer(Object message, boolean ignoresLimits) {
+    var letter = new Tracked(message, ignoresLimits);
+    boolean isSent = !isBroken && AbstractActorRef.of(to).offer(letter) && letter.confirm();
+    if (isSent) {
+      isGapMarked = false;
+    }
+    return isSent;
   }
 
   /// Whether an undelivered message is an event of a stream, and so no dead letter: either the reader
@@ -64,11 +104,22 @@ public final class StreamOutlet<E> {
   /// has the path of its sender, but only the number of its target. After the end of the follower,
   /// that number tells its node nothing.
   private final class Tracked extends Envelope {
-    private final Trace trace;
+    private final Trace trace = Instruments.current(AbstractActorRef.of(to).system);
+    private final boolean ignoresLimits;
 
-    Tracked(Object event, Trace trace) {
-      super(event, to);
-      this.trace = trace;
+    // The lock of this object guards these fields.
+    private boolean isDropped;
+    private boolean countsAsSent;
+
+    Tracked(Object message, boolean ignoresLimits) {
+      super(message, to);
+      this.ignoresLimits = ignoresLimits;
+    }
+
+    /// {@return false if the network has accepted the event and dropped it, as `WhenFull.DROP` does}
+    synchronized boolean confirm() {
+      countsAsSent = !isDropped;
+      return countsAsSent;
     }
 
     @Override
@@ -77,8 +128,16 @@ public final class StreamOutlet<E> {
     }
 
     @Override
-    void undelivered(AbstractActorRef<?> target, ExitReason end) {
-      hasGap = true;
+    public boolean ignoresLimits() {
+      return ignoresLimits;
+    }
+
+    @Override
+    synchronized void undelivered(AbstractActorRef<?> target, ExitReason end) {
+      isDropped = true;
+      if (countsAsSent) {
+        isBroken = true;
+      }
     }
   }
 }

@@ -82,4 +82,10 @@ public interface Parcel {
   /// @param target the actor to which the parcel was sent
   /// @param reason the reason for the dead letter
   void deadLetter(ActorRef<?> target, DeadLetter.Reason reason);
+
+  /// {@return whether this message for a spawned actor is queued even if the connection is full, as a
+  /// reply is} Its sender keeps the number of such messages small.
+  default boolean ignoresLimits() {
+    return false;
+  }
 }

@@ -184,15 +184,17 @@ final class Delivery<E> implements Flow.Subscription {
     return goesOn;
   }
 
-  /// Called when the source could not send an event, and has ended the subscription. {@return
-  /// whether the subscriber wants more events}
-  boolean miss() {
+  /// Called when the source could not send some events. {@return whether the subscriber wants
+  /// more events}
+  ///
+  /// @param gap as for [#add]
+  boolean miss(long gap) {
     long now = time.nanoTime();
     boolean goesOn;
     synchronized (this) {
       if (isOpen()) {
         beginWait(now);
-        if (!waiting.addGap(1)) { // nobody counts the events until the next subscription
+        if (!waiting.addGap(gap + 1)) { // the source does not say how many
           endNow(notSent());
         }
       }

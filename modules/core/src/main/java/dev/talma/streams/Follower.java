@@ -84,9 +84,14 @@ final class Follower<M, E> implements Handler<Object> {
     }
     switch (received) {
       case Ended(Subscribe.End end) when end == Subscribe.End.COMPLETED -> complete(ctx);
-      case Ended _ when delivery.miss() -> subscribeLater(ctx);
+      case Ended _ when delivery.miss(0) -> subscribeLater(ctx);
       case Ended _ -> end(ctx);
       case Failed(AskException failure) -> failed(failure, ctx);
+      case Subscribe.End.MISSED -> { // a full connection has left a gap here
+        if (!delivery.miss(FollowerMailbox.gap(ctx))) {
+          end(ctx);
+        }
+      }
       case Cue.SUBSCRIBE -> subscribe(ctx);
       case Cue.LASTS -> failures = 0;
       default -> {

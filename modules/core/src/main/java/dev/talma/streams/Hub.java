@@ -5,6 +5,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorStoppingException;
 import dev.talma.Cancellable;
 import dev.talma.Context;
+import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.SendInterruptedException;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,11 +36,15 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
   /// store.
   private static final Duration REST = Duration.ofMillis(100);
 
+  /// The pause before an event is offered to a full connection again.
+  private static final Duration RETRY = Duration.ofMillis(50);
+
   /// The number of subscribers, including those whose [Add] has not arrived yet. The actor makes a
   /// hub for its first subscriber, so the number begins with one.
   private final AtomicInteger members = new AtomicInteger(1);
 
   private final Map<ActorRef<E>, Member<E>> subscribers = new LinkedHashMap<>();
+  private boolean hasRetryTimer;
 
   /// @param outlet sends the events
   /// @param end ends the ask of the subscriber, see [Subscribe]
@@ -57,6 +63,8 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
   record Complete<E>() implements Message<E> {}
 
   record Left<E>(ActorRef<E> subscriber) implements Message<E> {}
+
+  record Retry<E>() implements Message<E> {}
 
   record Rested<E>() implements Message<E> {}
 
@@ -81,37 +89,60 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
         remove(to, Subscribe.End.MISSED, ctx);
         Member<E> member =
             new Member<>(
-                new StreamOutlet<>(to), end, ctx.monitor(to, _ -> new Left<>(to)), onLeave);
+                new StreamOutlet<>(to, Subscribe.End.MISSED),
+                end,
+                ctx.monitor(to, _ -> new Left<>(to)),
+                onLeave);
         subscribers.put(to, member);
-        if (!first.stream().allMatch(event -> pass(event, to, member, ctx))) {
+        if (!first.stream().allMatch(event -> pass(it -> it.send(event), to, member, ctx))) {
           remove(to, Subscribe.End.MISSED, ctx);
         }
       }
-      case Event<E>(E event) -> {
-        List<ActorRef<E>> without = new ArrayList<>(0);
-        subscribers.forEach(
-            (to, member) -> {
-              if (!pass(event, to, member, ctx)) {
-                without.add(to);
-              }
-            });
-        without.forEach(to -> remove(to, Subscribe.End.MISSED, ctx));
+      case Event<E>(E event) -> passToAll(it -> it.send(event), ctx);
+      case Retry<E> _ -> {
+        hasRetryTimer = false;
+        passToAll(StreamOutlet::retry, ctx);
       }
-      case Complete<E> _ ->
-          List.copyOf(subscribers.keySet()).forEach(to -> remove(to, Subscribe.End.COMPLETED, ctx));
+      case Complete<E> _ -> {
+        passToAll(StreamOutlet::finish, ctx);
+        List.copyOf(subscribers.keySet()).forEach(to -> remove(to, Subscribe.End.COMPLETED, ctx));
+      }
       case Left<E>(ActorRef<E> subscriber) -> remove(subscriber, Subscribe.End.MISSED, ctx);
       case Rested<E> _ -> ctx.stopNow();
     }
   }
 
+  /// The subscribers learn of the end of the actor only after the end of its hub.
+  @Override
+  public void terminate(ExitReason reason, Context<Message<E>> ctx) {
+    passToAll(StreamOutlet::finish, ctx);
+  }
+
+  private void passToAll(Predicate<StreamOutlet<E>> send, Context<Message<E>> ctx) {
+    List<ActorRef<E>> without = new ArrayList<>(0);
+    subscribers.forEach(
+        (to, member) -> {
+          if (!pass(send, to, member, ctx)) {
+            without.add(to);
+          }
+        });
+    without.forEach(to -> remove(to, Subscribe.End.MISSED, ctx));
+  }
+
   /// Sends an event to a subscriber, and waits only for the lease of the node. {@return false if
-  /// the subscriber misses an event}
-  private boolean pass(E event, ActorRef<E> to, Member<E> member, Context<?> ctx) {
+  /// the subscription has to end}
+  private boolean pass(
+      Predicate<StreamOutlet<E>> send, ActorRef<E> to, Member<E> member, Context<Message<E>> ctx) {
     if (to.isEnding()) {
       return true; // a `Left` follows
     }
     try {
-      return member.outlet.send(event);
+      boolean continues = send.test(member.outlet);
+      if (member.outlet.holdsEvent() && !hasRetryTimer) {
+        hasRetryTimer = true;
+        Cancellable _ = ctx.schedule(new Retry<>(), RETRY);
+      }
+      return continues;
     } catch (ActorStoppingException | SendInterruptedException killed) {
       throw killed; // the actor ends, too, so the stream subscribes again
     } catch (TalmaException refused) { // the event cannot be sent to the node of the subscriber

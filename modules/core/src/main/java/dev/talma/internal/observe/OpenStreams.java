@@ -24,6 +24,9 @@ public final class OpenStreams {
   /// After its end, or from another node, only the name identifies the actor of a stream's reader.
   private static final String FOLLOWER = "talma-stream-";
 
+  /// The name of a follower of release 10 has only a number after [#FOLLOWER].
+  private static final String WITH_GAP_MARKS = FOLLOWER + "reader-";
+
   private static final AtomicLong FOLLOWERS = new AtomicLong();
 
   /// Each stream says whether its reader is slow.
@@ -45,11 +48,16 @@ public final class OpenStreams {
 
   /// {@return a name for the actor that receives the events for one reader}
   public static String newFollowerName() {
-    return FOLLOWER + FOLLOWERS.incrementAndGet();
+    return WITH_GAP_MARKS + FOLLOWERS.incrementAndGet();
   }
 
   public static boolean isFollower(AbstractActorRef<?> actor) {
     return actor.id() == null && actor.name().startsWith(FOLLOWER);
+  }
+
+  /// Whether a follower understands the mark of a gap between its events.
+  public static boolean takesGapMarks(ActorRef<?> follower) {
+    return follower.name().startsWith(WITH_GAP_MARKS);
   }
 
   private static int slow(Set<BooleanSupplier> streams) {

@@ -1,6 +1,8 @@
 package dev.talma.actors.streams;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -19,7 +21,10 @@ import dev.talma.streams.Subscribers;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.Probe;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,11 +37,15 @@ class FullConnectionTest {
 
   record Watch(ActorRef<Integer> to) implements Feed, Subscribe<Feed, Integer> {}
 
-  record LastBurst(int events) implements Feed {}
+  record LastBurst(int events, boolean completes) implements Feed {}
 
   private static final ActorType<Feed> FEED =
       ActorType.of("feed", Feed.class, () -> Actor.handler(() -> FullConnectionTest::feed));
 
+  private static final int EVENTS = 20_000;
+  private static final int GAP = -1;
+
+  private final List<Integer> seen = new ArrayList<>();
   private final FollowerBrake brake = new FollowerBrake();
   private final CompletableFuture<ActorRef<?>> follower = new CompletableFuture<>();
 
@@ -44,18 +53,61 @@ class FullConnectionTest {
     var readers = Subscribers.of(ctx, Watch.class);
     switch (message) {
       case Watch watch -> readers.add(watch, 0);
-      case LastBurst(int events) -> {
+      case LastBurst(int events, boolean completes) -> {
         IntStream.rangeClosed(1, events).forEach(readers::send);
-        ctx.stopNow(ExitReason.normal());
+        if (completes) {
+          readers.complete();
+        }
+        ctx.stopNow(completes ? ExitReason.shutdown() : ExitReason.normal());
       }
     }
   }
 
-  /// The buffer has room for the burst, but the connection and the reader's node take only 1 kB.
   @ParameterizedTest
   @CsvSource({"WAIT,false", "FAIL,false", "DROP,false", "WAIT,true", "DROP,true"})
   @Tag("ST-23")
   void streamFailsAlthoughItsSourceEndsNormally(Outbound.WhenFull whenFull, boolean isDurable) {
+    ExitReason end = read(whenFull, isDurable, false, it -> it);
+    assertInstanceOf(SlowSubscriberException.class, end.failure().orElse(null), end.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"WAIT,false,true", "DROP,false,false", "WAIT,true,false", "DROP,true,true"})
+  @Tag("ST-23")
+  void latestOnlyCompletesWithTheNewestEvent(
+      Outbound.WhenFull whenFull, boolean isDurable, boolean completes) {
+    ExitReason end = read(whenFull, isDurable, completes, ActorStream::latestOnly);
+    assertTrue(end.isOrderly(), end::toString);
+    assertEquals(EVENTS, seen.getLast());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"WAIT,false", "DROP,true"})
+  @Tag("ST-23")
+  void droppingOldestMarksExactlyTheGapsAndCompletes(
+      Outbound.WhenFull whenFull, boolean completes) {
+    ExitReason end = read(whenFull, false, completes, it -> it.droppingOldest(_ -> GAP));
+    assertTrue(end.isOrderly(), end::toString);
+    assertEquals(EVENTS, seen.getLast());
+    assertTrue(seen.contains(GAP));
+    int previous = 0;
+    boolean isMarked = false;
+    for (int event : seen) {
+      if (event != GAP) {
+        assertEquals(isMarked, event != previous + 1, event + " after " + previous);
+        previous = event;
+      }
+      isMarked = event == GAP;
+    }
+  }
+
+  /// {@return how the reader has ended} The buffer has room for the burst, but the connection and the
+  /// reader's node take only 1 kB.
+  private ExitReason read(
+      Outbound.WhenFull whenFull,
+      boolean isDurable,
+      boolean completes,
+      UnaryOperator<ActorStream<Integer>> policy) {
     ActorType<Feed> type = isDurable ? FEED.withState(Integer.class).durable() : FEED;
     var store = new MemoryStore();
     try (var cluster =
@@ -75,18 +127,18 @@ class FullConnectionTest {
                 follower.complete(to);
                 return new Watch(to);
               });
-      Probe<Integer> reader = Probe.in(front, "reader", stream.withBuffer(50_000));
+      Probe<Integer> reader = Probe.in(front, "reader", policy.apply(stream.withBuffer(50_000)));
       reader.expect(0);
       try {
         Gate _ = brake.hold(follower.join());
-        cluster.actor(type, "a").send(new LastBurst(20_000));
+        cluster.actor(type, "a").send(new LastBurst(EVENTS, completes));
         Await.until("the source has ended", () -> cluster.node(0).find("/feed:a").isEmpty());
       } finally {
         brake.release();
       }
       Await.until("the stream has ended", () -> !reader.ref().isAlive());
-      ExitReason end = reader.ref().exitReason().orElseThrow();
-      assertInstanceOf(SlowSubscriberException.class, end.failure().orElse(null), end.toString());
+      seen.addAll(reader.drain());
+      return reader.ref().exitReason().orElseThrow();
     }
   }
 }

@@ -84,8 +84,9 @@ final class Transcript {
           require(number > previous, "a wrong order", previous, event);
           if (previous < 0) {
             require(isTopic || maySkip || marked > 0, "no first event", previous, event);
-          } else if (!maySkip && (marked == 0 || subscriptions == 1)) {
+          } else if (!maySkip && (marked == 0 || (subscriptions == 1 && !isLossy))) {
             // With several subscriptions, a mark can also hide the first event of one of them.
+            // The events that a full connection has dropped count as one.
             require(number == previous + 1 + marked, marked + " marked as lost", previous, event);
           }
           previous = number;
