@@ -87,6 +87,7 @@ final class Handoff {
           || has.hasTies()
           || has.hasRestoreHook
           || has.hadChildren
+          || has.wasRestarting
           || has.isAsking()
           || cell.relations().hasLink(_ -> true)) {
         all.add(new WakeUp(false));

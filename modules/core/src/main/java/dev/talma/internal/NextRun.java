@@ -53,6 +53,9 @@ final class NextRun {
   static @Nullable ExitReason beginOrEnd(ActorRuntime<?> cell) {
     Life before = cell.change(Life::runAgain);
     if (before.order() != null) {
+      if (cell.move() != null) {
+        cell.resources().wasRestarting = true;
+      }
       return before.order().reason();
     }
     ExitReason idle = Passivation.endBeforeRestart(cell);
