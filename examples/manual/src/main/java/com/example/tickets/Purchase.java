@@ -45,7 +45,13 @@ record Purchase(String show, String order) {
                 }));
     flow.pivot("paid"); // from here on, no cancellation and no undo
     if (!flow.ask("sell", Show.TYPE, show, new Show.Sell(order))) {
-      flow.run("refund", key -> bank.refund(key, payment)); // after the pivot, this takes a step
+      flow.run(
+          "refund",
+          key -> { // after the pivot, a refund is a step
+            if (!bank.refund(key, payment)) {
+              throw new IllegalStateException("the bank does not show the charge yet");
+            }
+          });
       throw new WorkflowFailedException("the seat was released during the payment");
     }
     return Done.DONE;
