@@ -34,7 +34,7 @@ public final class DatabaseCalls {
   ///
   /// @param system a system with a store
   public static DatabaseCalls of(ActorSystem system) {
-    return ((SystemStorage) SystemStorage.of(system)).durable.writer.otherCalls;
+    return SystemStorage.otherCallsOf(system);
   }
 
   /// Runs a background task, also after [#close()].

@@ -90,7 +90,7 @@ final class EachCall implements References {
   private final InboxStore inbox;
   private final RowStore rows;
   private final StoreAdmin admin;
-  private final DirectReads direct;
+  private final Optional<DirectReads> directReads;
   private final InputIndexes inputs;
   private final ActionLog log;
   private final CrashMarks marks;
@@ -104,7 +104,7 @@ final class EachCall implements References {
     this.inbox = noting(InboxStore.class, store.inbox());
     this.rows = noting(RowStore.class, store.rows().orElseThrow());
     this.admin = noting(StoreAdmin.class, store.admin().orElseThrow());
-    this.direct = noting(DirectReads.class, DirectReads.of(real).orElseThrow());
+    this.directReads = DirectReads.of(real).map(it -> noting(DirectReads.class, it));
     this.inputs = noting(InputIndexes.class, real.admin().flatMap(InputIndexes::of).orElseThrow());
     this.log = noting(ActionLog.class, admin.actions().orElseThrow());
     this.marks = noting(CrashMarks.class, store.crashMarks().orElseThrow());
@@ -285,6 +285,7 @@ final class EachCall implements References {
 
   private void readTogether(List<ActorId> actors) {
     List<ActorId> flows = aged(actors.size());
+    DirectReads direct = directReads.orElseThrow();
     var _ = direct.loadWhole(actors, NOW, PAGE, Set.of("account"));
     var _ = direct.beginnings(flows);
     var _ =

@@ -37,6 +37,7 @@ import dev.talma.internal.observe.RejectedCommits;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Work;
+import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.jdbc.Instances;
 import java.time.Instant;
 import java.util.List;
@@ -90,6 +91,11 @@ public final class SystemStorage implements Storage {
   /// {@return the instances of a system's store} Does not call the store, which may be down.
   public static Optional<Instances> instancesOf(ActorSystem system) {
     return system.settings().store().flatMap(_ -> ((SystemStorage) of(system)).instances);
+  }
+
+  /// See [DatabaseCalls#of].
+  public static DatabaseCalls otherCallsOf(ActorSystem system) {
+    return ((SystemStorage) of(system)).durable.writer.otherCalls;
   }
 
   /// See [dev.talma.remote.Extension#expectsHost].

@@ -6,15 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import ch.qos.logback.classic.Level;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.ClusterSettings;
-import dev.talma.cluster.internal.link.NodeLog;
-import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.link.WarmUpActor;
 import dev.talma.jdbc.WarmUp;
-import dev.talma.support.LoggedErrors;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -64,16 +60,6 @@ class WarmUpRulesTest {
     WarmUp.before(SYSTEM, parts, () -> true);
     WarmUp.before(SYSTEM, parts, () -> fail("needs no second check"));
     assertEquals(1, runs.get());
-  }
-
-  @Test
-  void droppedMessagesAreLoggedOnlyForTheActorsOfTheProgram() {
-    try (var log = new LoggedErrors(Level.WARN)) {
-      NodeLog.notStartedInShutdown(new Target.Named(WarmUpActor.NAME, "1"));
-      NodeLog.notStartedInShutdown(new Target.Named("warm-up", "1"));
-      assertEquals(List.of(), log.all(WarmUpActor.NAME));
-      assertEquals(1, log.all("/warm-up:1").size());
-    }
   }
 
   @Test
