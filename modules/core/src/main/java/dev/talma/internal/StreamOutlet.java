@@ -8,7 +8,8 @@ import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the events of one subscription, and never waits for room.
+/// Sends the events of one subscription, and waits for room only as a reply does: with
+/// the mark of a gap, and with the last event.
 ///
 /// While the connection to the reader of a stream is full, the outlet holds the newest event back.
 /// For example, the events 7, 8 and 9 find no room. The reader gets one mark for the gap, and later
@@ -73,12 +74,21 @@ public final class StreamOutlet<E> {
 
   /// Sends the held event even without room, before the subscription ends. {@return as for [#send]}
   public boolean finish() {
-    return held == null ? !isBroken : offer(held, true);
+    E last = held;
+    held = null;
+    return last == null ? !isBroken : offer(last, true);
   }
 
   private boolean offer(Object message, boolean ignoresLimits) {
+    if (isBroken) {
+      return false;
+    }
     var letter = new Tracked(message, ignoresLimits);
-    boolean isSent = !isBroken && AbstractActorRef.of(to).offer(letter) && letter.confirm();
+    AbstractActorRef<?> target = AbstractActorRef.of(to);
+    if (ignoresLimits) {
+      target.deliver(letter);
+    }
+    boolean isSent = (ignoresLimits || target.offer(letter)) && letter.confirm();
     if (isSent) {
       isGapMarked = false;
     }

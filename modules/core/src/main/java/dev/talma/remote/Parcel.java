@@ -84,7 +84,7 @@ public interface Parcel {
   void deadLetter(ActorRef<?> target, DeadLetter.Reason reason);
 
   /// {@return whether this message for a spawned actor is queued even if the connection is full, as a
-  /// reply is} Its sender keeps the number of such messages small.
+  /// reply is} Its sender waits only if very many of them are queued.
   default boolean ignoresLimits() {
     return false;
   }

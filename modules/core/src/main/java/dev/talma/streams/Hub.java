@@ -13,6 +13,7 @@ import dev.talma.TalmaException;
 import dev.talma.internal.StreamOutlet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,12 +104,19 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
         hasRetryTimer = false;
         passToAll(StreamOutlet::retry, ctx);
       }
-      case Complete<E> _ -> {
-        passToAll(StreamOutlet::finish, ctx);
-        List.copyOf(subscribers.keySet()).forEach(to -> remove(to, Subscribe.End.COMPLETED, ctx));
-      }
+      case Complete<E> _ -> complete(ctx);
       case Left<E>(ActorRef<E> subscriber) -> remove(subscriber, Subscribe.End.MISSED, ctx);
       case Rested<E> _ -> ctx.stopNow();
+    }
+  }
+
+  /// A held event can wait for room, so the other subscribers come first.
+  private void complete(Context<Message<E>> ctx) {
+    var all = new ArrayList<>(new LinkedHashMap<>(subscribers).entrySet());
+    all.sort(Comparator.comparing(it -> it.getValue().outlet.holdsEvent()));
+    for (var each : all) {
+      boolean hasLastEvent = pass(StreamOutlet::finish, each.getKey(), each.getValue(), ctx);
+      remove(each.getKey(), hasLastEvent ? Subscribe.End.COMPLETED : Subscribe.End.MISSED, ctx);
     }
   }
 
