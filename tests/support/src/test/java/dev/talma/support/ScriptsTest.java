@@ -255,6 +255,18 @@ class ScriptsTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  void stageFlakyNamesATestThatFailsInOneRunAndRepeatsNothing() throws Exception {
+    writeScript(".ci/tools", "");
+    writeScript(
+        "talma",
+        "echo \"$*\" >>calls; [ $(grep -cx test calls) != 2 ] || { echo 'FAIL  ATest'; exit 1; }");
+    String output = run(1, "TALMA_RUNS=3 TALMA_BUSY_RUNS=1 .ci/run flaky");
+    assertEquals("flaky: run 2: ATest", output.lines().toList().getLast());
+    assertTrue(output.matches("(?s).*ok +run 3 of 3 \\(\\d+ s, beside a busy loop.*"), output);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
   void ciContinuesAfterAFailedStageAndListsAllFailures() throws Exception {
     writeScript(".ci/tools", "");
     writeScript("talma", "case $2 in -Dsurefire*) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
