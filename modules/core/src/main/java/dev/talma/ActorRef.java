@@ -57,8 +57,8 @@ public interface ActorRef<M> {
   /// }
   ///
   /// @param request the request
-  /// @param replies gets the reply. If the mailbox of this reference is full, the reply becomes a
-  ///   dead letter
+  /// @param replies gets the reply. If the mailbox of this reference is full, or the connection to
+  ///   its node, the reply becomes a dead letter
   /// @param <R> the type of the reply
   /// @throws MailboxFullException as for [#send(Object)]
   <R> void send(Request<M, R> request, ActorRef<? super R> replies);

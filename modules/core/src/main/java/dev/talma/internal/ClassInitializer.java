@@ -77,6 +77,7 @@ final class ClassInitializer implements Runnable {
       internal.Siblings
       internal.StartChecks
       internal.StopChildren
+      internal.StreamOutlet$Room
       internal.SystemShutdown
       internal.SystemSignal$1
       internal.Timer$Origin

@@ -8,8 +8,7 @@ import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the events of one subscription, and waits for room only as a reply does: with
-/// the mark of a gap, and with the last event.
+/// Sends the events of one subscription. Only the last event can wait for room, as a reply does.
 ///
 /// While the connection to the reader of a stream is full, the outlet holds the newest event back.
 /// For example, the events 7, 8 and 9 find no room. The reader gets one mark for the gap, and later
@@ -28,6 +27,17 @@ public final class StreamOutlet<E> {
 
   /// Whether an accepted event was lost, together with its connection.
   private volatile boolean isBroken;
+
+  /// What a message does if its connection has no room.
+  private enum Room {
+    /// The message is not sent.
+    NEEDED,
+    /// The message is queued at once. That suits a mark, which is small, and comes once for each gap.
+    IGNORED,
+    /// The message is queued when the queue is short, because one copy of an event for each reader
+    /// could fill the heap.
+    AWAITED
+  }
 
   /// @param gapMark the message that tells the follower of a stream about a gap
   public StreamOutlet(ActorRef<E> to, Object gapMark) {
@@ -49,8 +59,8 @@ public final class StreamOutlet<E> {
     if (!isRemoteStream) {
       return target.offer(Envelope.sent(target.system, event, self, self, false));
     }
-    if (held != null && !offer(held, false) && !isGapMarked) {
-      isGapMarked = offer(gapMark, true);
+    if (held != null && !offer(held, Room.NEEDED) && !isGapMarked) {
+      isGapMarked = offer(gapMark, Room.IGNORED);
       if (!isGapMarked) {
         return false;
       }
@@ -66,7 +76,7 @@ public final class StreamOutlet<E> {
 
   /// Sends the held event if there is room. {@return as for [#send]}
   public boolean retry() {
-    if (held != null && offer(held, false)) {
+    if (held != null && offer(held, Room.NEEDED)) {
       held = null;
     }
     return !isBroken && (held == null || OpenStreams.takesGapMarks(to));
@@ -76,19 +86,19 @@ public final class StreamOutlet<E> {
   public boolean finish() {
     E last = held;
     held = null;
-    return last == null ? !isBroken : offer(last, true);
+    return last == null ? !isBroken : offer(last, Room.AWAITED);
   }
 
-  private boolean offer(Object message, boolean ignoresLimits) {
+  private boolean offer(Object message, Room room) {
     if (isBroken) {
       return false;
     }
-    var letter = new Tracked(message, ignoresLimits);
+    var letter = new Tracked(message, room != Room.NEEDED);
     AbstractActorRef<?> target = AbstractActorRef.of(to);
-    if (ignoresLimits) {
+    if (room == Room.AWAITED) {
       target.deliver(letter);
     }
-    boolean isSent = (ignoresLimits || target.offer(letter)) && letter.confirm();
+    boolean isSent = (room == Room.AWAITED || target.offer(letter)) && letter.confirm();
     if (isSent) {
       isGapMarked = false;
     }

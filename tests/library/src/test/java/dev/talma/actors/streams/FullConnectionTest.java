@@ -21,12 +21,15 @@ import dev.talma.streams.Subscribers;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.Probe;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +39,8 @@ class FullConnectionTest {
   sealed interface Feed {}
 
   record Watch(ActorRef<Integer> to) implements Feed, Subscribe<Feed, Integer> {}
+
+  record Burst(int events) implements Feed {}
 
   record LastBurst(int events, boolean completes) implements Feed {}
 
@@ -53,6 +58,7 @@ class FullConnectionTest {
     var readers = Subscribers.of(ctx, Watch.class);
     switch (message) {
       case Watch watch -> readers.add(watch, 0);
+      case Burst(int events) -> IntStream.rangeClosed(1, events).forEach(readers::send);
       case LastBurst(int events, boolean completes) -> {
         IntStream.rangeClosed(1, events).forEach(readers::send);
         if (completes) {
@@ -99,6 +105,37 @@ class FullConnectionTest {
       }
       isMarked = event == GAP;
     }
+  }
+
+  @Test
+  @Tag("ST-8")
+  void readersOnAnUnreachableNodeDelayNoOtherReader() throws IOException {
+    ActorType<Feed> type = FEED.withRole(Nodes.SOURCES);
+    var outbound = Outbound.defaults().withBytes(1_000).withPatience(Duration.ofHours(1));
+    try (var nodes = new Nodes(ClusterSettings.defaults().withTypes(type).withOutbound(outbound))) {
+      nodes.start(Nodes.SOURCES, false);
+      nodes.start(Nodes.READERS, false);
+      Cluster home = nodes.of(Nodes.SOURCES);
+      Probe<Integer> near = readLatest(home, type, "near");
+      List<Probe<Integer>> far =
+          IntStream.range(0, 30)
+              .mapToObj(i -> readLatest(nodes.of(Nodes.READERS), type, "far-" + i))
+              .toList();
+
+      nodes.withoutConnections(
+          () -> {
+            home.actor(type, "a").send(new Burst(100));
+            Await.until("the near reader has the last event", () -> near.drain().contains(100));
+          });
+      far.forEach(it -> Await.until(it + " has an event", () -> !it.drain().isEmpty()));
+    }
+  }
+
+  private static Probe<Integer> readLatest(Cluster node, ActorType<Feed> type, String name) {
+    ActorStream<Integer> stream = ActorStream.of(node, type, "a", Watch::new);
+    Probe<Integer> reader = Probe.in(node, name, stream.latestOnly());
+    reader.expect(0);
+    return reader;
   }
 
   /// {@return how the reader has ended} The buffer has room for the burst, but the connection and the

@@ -1,5 +1,6 @@
 package dev.talma.actors.streams.generated;
 
+import dev.talma.actors.streams.Nodes;
 import dev.talma.cluster.Outbound;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -8,6 +8,7 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.TalmaException;
 import dev.talma.actors.streams.FollowerBrake;
+import dev.talma.actors.streams.Nodes;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Timing;
 import dev.talma.store.MemoryStore;

@@ -8,6 +8,7 @@ import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.actors.streams.Nodes;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,4 +1,4 @@
-package dev.talma.actors.streams.generated;
+package dev.talma.actors.streams;
 
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// A cluster with one node for each role, whose leases and connections a test can end.
-final class Nodes implements AutoCloseable {
-  static final String SOURCES = "sources";
-  static final String READERS = "readers";
-  static final String FRONT = "front";
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+public final class Nodes implements AutoCloseable {
+  public static final String SOURCES = "sources";
+  public static final String READERS = "readers";
+  public static final String FRONT = "front";
+  public static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final MemoryViews views = new MemoryViews();
   private final Map<String, ClusterNode> byRole = new HashMap<>();
@@ -28,16 +28,16 @@ final class Nodes implements AutoCloseable {
   private final List<TcpProxy> proxies = new ArrayList<>();
   private final ClusterSettings common;
 
-  Nodes(ClusterSettings common) {
+  public Nodes(ClusterSettings common) {
     this.common = common;
   }
 
-  Cluster of(String role) {
+  public Cluster of(String role) {
     return byRole.get(role);
   }
 
   /// Starts the node of a role. The former node of that role then leaves, so its actors move.
-  void start(String role, boolean isClient) throws IOException {
+  public void start(String role, boolean isClient) throws IOException {
     var proxy = new TcpProxy(FreePort.find());
     proxies.add(proxy);
     ClusterSettings settings =
@@ -71,7 +71,7 @@ final class Nodes implements AutoCloseable {
   }
 
   /// Runs a task while no node has a lease. A renewal needs the lock of the engine.
-  void withoutLeases(Runnable task) {
+  public void withoutLeases(Runnable task) {
     synchronized (views) {
       Await.until(
           "all leases have ended", PATIENCE, () -> members().noneMatch(ClusterNode::hasLease));
@@ -80,10 +80,24 @@ final class Nodes implements AutoCloseable {
     Await.until("all leases are back", PATIENCE, () -> members().allMatch(ClusterNode::hasLease));
   }
 
-  void breakConnections() throws IOException {
+  public void breakConnections() throws IOException {
     for (TcpProxy proxy : proxies) {
       proxy.shut();
       proxy.open();
+    }
+  }
+
+  /// Runs a task while no node reaches another one. All nodes stay members.
+  void withoutConnections(Runnable task) throws IOException {
+    for (TcpProxy proxy : proxies) {
+      proxy.shut();
+    }
+    try {
+      task.run();
+    } finally {
+      for (TcpProxy proxy : proxies) {
+        proxy.open();
+      }
     }
   }
 
