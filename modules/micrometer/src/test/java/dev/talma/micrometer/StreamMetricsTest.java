@@ -2,7 +2,15 @@ package dev.talma.micrometer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.streams.ActorStream;
+import dev.talma.streams.Subscribe;
+import dev.talma.streams.Subscribers;
 import dev.talma.streams.TopicType;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.Probe;
 import dev.talma.testkit.TestSystem;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -14,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Tests the gauges of streams on virtual time.
+/// Tests the gauges of streams.
 class StreamMetricsTest {
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
 
@@ -46,6 +54,32 @@ class StreamMetricsTest {
       fast.stop();
       slow.join().cancel();
       system.await("no stream is open", () -> gauges("news").equals(List.of(0, 0)));
+    }
+  }
+
+  record Watch(ActorRef<String> to) implements Subscribe<Watch, String> {}
+
+  @Test
+  @Tag("ST-17")
+  void nodeOfTheReaderCountsAStreamFromAnotherNode() {
+    var news =
+        ActorType.of(
+            "news",
+            Watch.class,
+            () ->
+                Actor.handler(
+                    () -> (watch, ctx) -> Subscribers.of(ctx, Watch.class).add(watch, "first")));
+    try (var cluster = DevelopmentCluster.start(1, news)) {
+      var front =
+          cluster.add(c -> c.withClient().withSystem(s -> s.withMetrics(new TalmaMetrics(meters))));
+      var slow = new CompletableFuture<Flow.Subscription>();
+      ActorStream.of(front, news, "all", Watch::new).subscribe(new WithoutDemand(slow));
+      Await.untilPasses(() -> assertEquals(List.of(1, 1), gauges("news")));
+      slow.join().request(1);
+      Await.untilPasses(() -> assertEquals(List.of(1, 0), gauges("news")));
+      slow.join().cancel();
+      Await.untilPasses(() -> assertEquals(List.of(0, 0), gauges("news")));
+      cluster.leave(front);
     }
   }
 

@@ -10,6 +10,9 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.ClusterSettings;
+import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
@@ -33,6 +36,7 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
@@ -70,6 +74,11 @@ class ServerSentEventsTest {
 
   private static ConfigurableApplicationContext withHeartbeats;
   private static ConfigurableApplicationContext withoutHeartbeats;
+
+  /// The node of the sources of the route `/far`, and the client through which that route reads them.
+  private static DevelopmentCluster far;
+
+  private static Cluster front;
 
   sealed interface Feed {}
 
@@ -114,6 +123,31 @@ class ServerSentEventsTest {
     }
   }
 
+  /// Events of the class `Object` cannot leave their node.
+  record WatchText(ActorRef<String> to) implements Subscribe<WatchText, String> {}
+
+  private static final ActorType<WatchText> FAR_FEEDS =
+      ActorType.of(
+          "feed",
+          WatchText.class,
+          name -> Actor.handler(() -> (watch, ctx) -> addFarViewer(name, watch, ctx)));
+
+  private static void addFarViewer(String name, WatchText watch, Context<WatchText> ctx) {
+    var viewers = Subscribers.of(ctx, WatchText.class);
+    switch (name) {
+      case "silent" -> viewers.add(watch);
+      case "plain" -> {
+        viewers.add(watch, "first");
+        viewers.complete();
+      }
+      case "stalled" -> {
+        viewers.add(watch, "first");
+        IntStream.range(0, 200).forEach(_ -> viewers.send("x".repeat(100_000)));
+      }
+      default -> viewers.add(watch, "first");
+    }
+  }
+
   @SpringBootConfiguration
   @EnableAutoConfiguration(exclude = DataSourceAutoConfiguration.class)
   @RestController
@@ -133,6 +167,11 @@ class ServerSentEventsTest {
     Flow.Publisher<Object> produces(@PathVariable("name") String name, HttpServletRequest request) {
       ActorStream<Object> stream = ActorStream.of(system, FEEDS, name, Watch::new);
       return request.getParameter("wrapped") == null ? stream : it -> stream.subscribe(it);
+    }
+
+    @GetMapping(path = "/far/{name}", produces = SSE)
+    Flow.Publisher<String> far(@PathVariable("name") String name) {
+      return ActorStream.of(front, FAR_FEEDS, name, WatchText::new);
     }
 
     @GetMapping("/negotiated/{name}")
@@ -184,6 +223,8 @@ class ServerSentEventsTest {
   static void start() {
     withHeartbeats = application("50ms", "5m");
     withoutHeartbeats = application("0", "2s");
+    far = DevelopmentCluster.start(1, FAR_FEEDS);
+    front = far.add(ClusterSettings::withClient);
   }
 
   private static ConfigurableApplicationContext application(String heartbeat, String timeout) {
@@ -204,6 +245,8 @@ class ServerSentEventsTest {
     CLIENT.close();
     withHeartbeats.close();
     withoutHeartbeats.close();
+    far.leave(front);
+    far.close();
   }
 
   @ParameterizedTest
@@ -217,9 +260,25 @@ class ServerSentEventsTest {
     Await.until("the subscription has ended", () -> !isWatched(withHeartbeats, "quiet"));
   }
 
+  @Test
+  @Tag("ST-14")
+  void closedAndStalledTabsOfAnActorOnAnotherNodeAreFreed() throws IOException {
+    try (Socket _ = open(withHeartbeats, "/far/quiet")) {
+      assertTrue(isWatched(far.node(0), "quiet"));
+    }
+    Await.until("the closed tab is freed", () -> !isWatched(far.node(0), "quiet"));
+    try (Socket _ = open(withoutHeartbeats, "/far/stalled")) {
+      Await.until(
+          "the stalled tab is freed",
+          Duration.ofSeconds(40),
+          () -> !isWatched(far.node(0), "stalled"));
+    }
+  }
+
   @ParameterizedTest
   @Tag("ST-14")
   @CsvSource({
+    "/far/unseen, */*, 200, text/event-stream",
     "/produces/unseen, */*, 200, text/event-stream",
     "/entity/unseen, */*, 202, text/event-stream",
     "/future/unseen, */*, 200, text/event-stream",
@@ -234,8 +293,9 @@ class ServerSentEventsTest {
           .contains("Content-Type: " + type)
           .endsWith("\r\n\r\n");
     }
-    assertThat(withHeartbeats.getBean(ActorSystem.class).snapshot().children())
-        .noneMatch(it -> it.path().equals("/feed:unseen"));
+    for (ActorSystem sources : List.of(withHeartbeats.getBean(ActorSystem.class), far.node(0))) {
+      assertThat(sources.snapshot().children()).noneMatch(it -> it.path().equals("/feed:unseen"));
+    }
   }
 
   @ParameterizedTest
@@ -246,6 +306,8 @@ class ServerSentEventsTest {
     "GET /produces/silent?late=REQUEST, true, 200",
     "GET /produces/empty?late=REQUEST, false, 200",
     "GET /produces/forbidden?late=REQUEST, false, 403",
+    "GET /far/plain?late=REQUEST, false, 200",
+    "GET /far/silent?late=REQUEST, true, 200",
     "HEAD /produces/plain?late=REQUEST, false, 200"
   })
   void nothingIsWrittenWhileAFilterRuns(String request, boolean hasHeartbeats, int status)
@@ -350,7 +412,11 @@ class ServerSentEventsTest {
 
   /// An actor with subscribers has a child.
   private static boolean isWatched(ConfigurableApplicationContext application, String name) {
-    return application.getBean(ActorSystem.class).snapshot().children().stream()
+    return isWatched(application.getBean(ActorSystem.class), name);
+  }
+
+  private static boolean isWatched(ActorSystem sources, String name) {
+    return sources.snapshot().children().stream()
         .anyMatch(it -> it.path().equals("/feed:" + name) && !it.children().isEmpty());
   }
 
