@@ -19,7 +19,7 @@ sealed interface Lobby {
 
   record Left(ActorRef<Online> reader) implements Lobby {}
 
-  record GraceOver() implements Lobby {}
+  record Publish() implements Lobby {}
 
   ActorType<Lobby> TYPE =
       ActorType.of("lobby", Lobby.class, () -> Actor.handler(Presence::new))
@@ -27,11 +27,10 @@ sealed interface Lobby {
 
   final class Presence implements Handler<Lobby> {
     private final Map<ActorRef<Online>, String> users = new HashMap<>();
-    private boolean isComplete;
 
     @Override
     public void init(Context<Lobby> ctx) {
-      ctx.timers().start("grace", new GraceOver(), Duration.ofSeconds(5));
+      ctx.timers().start("grace", new Publish(), Duration.ofSeconds(5));
     }
 
     @Override
@@ -43,10 +42,11 @@ sealed interface Lobby {
           readers.addMonitored(join, new Left(join.to()));
         }
         case Left left -> users.remove(left.reader());
-        case GraceOver _ -> isComplete = true;
+        case Publish _ when ctx.timers().isActive("grace") -> {}
+        case Publish _ -> readers.send(new Online(Set.copyOf(users.values())));
       }
-      if (isComplete) {
-        readers.send(new Online(Set.copyOf(users.values())));
+      if (!(message instanceof Publish) && !ctx.timers().isActive("publish")) {
+        ctx.timers().start("publish", new Publish(), Duration.ofMillis(500));
       }
     }
   }

@@ -6,6 +6,7 @@ import dev.talma.Done;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.cluster.Cluster;
+import dev.talma.durable.ReusedIdException;
 import dev.talma.streams.ActorStream;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowHandle;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.IntSupplier;
+import org.slf4j.LoggerFactory;
 
 record Routes(Cluster node, WorkflowType<Purchase, Done> purchases) implements HttpHandler {
   @Override
@@ -61,6 +63,10 @@ record Routes(Cluster node, WorkflowType<Purchase, Done> purchases) implements H
       call.sendResponseHeaders(409, -1); // final
     } catch (TalmaException _) {
       call.sendResponseHeaders(503, -1); // the outcome is open: the client repeats its request
+    } catch (RuntimeException e) {
+      LoggerFactory.getLogger(Routes.class).warn("{} has failed", call.getRequestURI(), e);
+      boolean hasOtherInput = e.getCause() instanceof ReusedIdException; // thrown by start
+      call.sendResponseHeaders(hasOtherInput ? 409 : 500, -1);
     }
   }
 

@@ -69,6 +69,7 @@ class PartsTest {
     system.advanceThrough(Duration.ofSeconds(6));
     ada.expect(both);
     bob.stop();
+    system.advanceThrough(Duration.ofMillis(500));
     ada.expect(new Lobby.Online(Set.of("ada")));
   }
 

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,16 +40,15 @@ class PresenceRecipeTest {
 
     record Left(ActorRef<Online> reader) implements Room {}
 
-    record GraceOver() implements Room {}
+    record Publish() implements Room {}
   }
 
   static final class Presence implements Handler<Room> {
     private final Map<ActorRef<Online>, String> readers = new HashMap<>();
-    private boolean isComplete;
 
     @Override
     public void init(Context<Room> ctx) {
-      ctx.timers().start("grace", new Room.GraceOver(), Duration.ofSeconds(5));
+      ctx.timers().start("grace", new Room.Publish(), Duration.ofSeconds(5));
     }
 
     @Override
@@ -60,10 +60,11 @@ class PresenceRecipeTest {
           lists.addMonitored(watch, new Room.Left(watch.to()));
         }
         case Room.Left left -> readers.remove(left.reader());
-        case Room.GraceOver _ -> isComplete = true;
+        case Room.Publish _ when ctx.timers().isActive("grace") -> {}
+        case Room.Publish _ -> lists.send(new Online(Set.copyOf(readers.values())));
       }
-      if (isComplete) {
-        lists.send(new Online(Set.copyOf(readers.values())));
+      if (!(message instanceof Room.Publish) && !ctx.timers().isActive("publish")) {
+        ctx.timers().start("publish", new Room.Publish(), Duration.ofMillis(500));
       }
     }
   }
@@ -92,7 +93,21 @@ class PresenceRecipeTest {
       system.advanceThrough(Duration.ofMillis(200));
       ada.expect(new Online(Set.of("ada", "bob")));
       bob.stop();
+      system.advanceThrough(Duration.ofMillis(500));
       ada.expect(new Online(Set.of("ada")));
+    }
+  }
+
+  @Test
+  void readersThatLeaveTogetherCauseOneList() {
+    try (var system = TestSystem.create("chat", TestSettings::withVirtualTime)) {
+      Probe<Online> ada = enter(system, "ada");
+      var guests = IntStream.range(0, 50).mapToObj(i -> enter(system, "guest-" + i)).toList();
+      system.advanceThrough(Duration.ofSeconds(5));
+      assertEquals(51, ada.expectType(Online.class).users().size());
+      guests.forEach(Probe::stop);
+      system.advanceThrough(Duration.ofSeconds(5));
+      assertEquals(List.of(new Online(Set.of("ada"))), ada.drain());
     }
   }
 
