@@ -7,6 +7,7 @@ import dev.talma.ActorSystem;
 import dev.talma.cluster.Cluster;
 import dev.talma.store.Stores;
 import dev.talma.workflow.WorkflowType;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +87,17 @@ class PoolAfterShutdownTest extends Service {
   @Test
   void storeStopsWaitingForItsNextConnection() {
     settings = s -> s.withStore(Stores.postgres(pool.source));
+    ActorSystem system = shopWithAnOrder();
+    pool.slowThreads = "talma-store-connect";
+    pool.awaitWaitingThread();
+    system.close();
+    assertEquals(0, pool.users.get());
+  }
+
+  @Test
+  void shortShutdownTimeoutDoesNotCutOffTheWaitForTheLastCalls() {
+    settings =
+        s -> s.withStore(Stores.postgres(pool.source)).withShutdownTimeout(Duration.ofMillis(200));
     ActorSystem system = shopWithAnOrder();
     pool.slowThreads = "talma-store-connect";
     pool.awaitWaitingThread();

@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 /// The futures complete on these threads, so their callbacks must neither wait nor call code of the
 /// program.
 public final class StoreWriter {
+  /// [#otherCalls] and the store each wait up to a second. The rest is a margin.
+  private static final Duration LAST_CALLS = Duration.ofSeconds(3);
+
   /// The name under which the store remembers the classes of a type's events.
   public static final String EVENTS = "events";
 
@@ -314,6 +317,12 @@ public final class StoreWriter {
 
   public boolean awaitClosed(long nanos) throws InterruptedException {
     return closed.await(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  /// Waits only if all steps are stored, and the store is waiting for its last background calls.
+  /// Those waits have their own limits, which a short shutdown timeout must not cut off.
+  public boolean awaitLastCalls() throws InterruptedException {
+    return otherCalls.isClosed() && awaitClosed(LAST_CALLS.toNanos());
   }
 
   private void closeStore() {
