@@ -2,6 +2,7 @@ package dev.talma.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
 import dev.talma.durable.SqlCall;
@@ -75,6 +76,33 @@ class AgedStoreTest {
           (read, cost) -> LINEAR.stream().anyMatch(read::startsWith) ? cost * SMALL / LARGE : cost);
       assertGrowth(small, large);
     }
+  }
+
+  /// One call deletes 10,000 rows, so even the smaller actor has more.
+  @Test
+  void buffersOfACleanUpDoNotGrowWithTheExpiredActor() throws Exception {
+    try (PostgresServer server = TestPostgres.start()) {
+      PGSimpleDataSource source = withStatistics(server);
+      assertGrowth(costsOfCleanUp(source, 30_000), costsOfCleanUp(source, 300_000));
+    }
+  }
+
+  private Map<String, Double> costsOfCleanUp(PGSimpleDataSource source, int size)
+      throws SQLException {
+    Map<String, Double> costs = new HashMap<>();
+    try (Store store = inNewSchema(source, size)) {
+      store.serves("account");
+      assertFalse(store.deleteEmpty(StoreFixture.NOW)); // the first call creates the tables
+      HugeActor.addExpired(source, size);
+      Map<String, Runnable> call =
+          Map.of("clean-up", () -> assertTrue(store.deleteEmpty(StoreFixture.NOW)));
+      measureEach("without statistics", call, source, costs);
+      Sql.run(source, "analyze");
+      measureEach("with statistics", call, source, costs);
+      assertEquals(
+          List.of("" + (size - 20_000)), Sql.run(source, "select count(*) from talma_row"));
+    }
+    return costs;
   }
 
   private static PGSimpleDataSource withStatistics(PostgresServer server) throws Exception {

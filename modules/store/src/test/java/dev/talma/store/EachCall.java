@@ -436,6 +436,7 @@ final class EachCall implements References {
     var wanted = Intervention.erase(actor, "operator");
     var _ = admin.groups(100);
     var _ = admin.recent("flow", Optional.empty(), NOW.plus(Duration.ofDays(1)), "", PAGE);
+    var _ = admin.recent("flow", Optional.of("DONE"), NOW.plus(Duration.ofDays(1)), "", PAGE);
     var _ = admin.actors("account", Optional.empty(), "", PAGE);
     var _ = admin.actors("flow", Optional.of("DONE"), "", PAGE);
     var _ = admin.read(actor);

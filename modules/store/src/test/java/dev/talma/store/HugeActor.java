@@ -70,6 +70,19 @@ final class HugeActor {
     Sql.run(source, SQL.formatted(size));
   }
 
+  /// Adds an actor whose state has expired long ago, so that the clean-up deletes its rows.
+  static void addExpired(DataSource source, int size) throws SQLException {
+    Sql.run(
+        source,
+        """
+        insert into talma_state (type, name, epoch, revision, changed, expires, rows_epoch, rows_expire)
+          values ('account', 'expired', 1, 1, '2020-01-01Z', '2020-01-01Z', 1, true);
+        insert into talma_row
+          select 'account', 'expired', 'items', n::text, '1' from generate_series(1, %d) as n\
+        """
+            .formatted(size));
+  }
+
   /// {@return the reads by their names} Each checks the size of its result, because an empty result
   /// could be cheap with any plan.
   static Map<String, Runnable> reads(Store store, int size) {
