@@ -64,9 +64,12 @@ record Routes(Cluster node, WorkflowType<Purchase, Done> purchases) implements H
     } catch (TalmaException _) {
       call.sendResponseHeaders(503, -1); // the outcome is open: the client repeats its request
     } catch (RuntimeException e) {
-      LoggerFactory.getLogger(Routes.class).warn("{} has failed", call.getRequestURI(), e);
-      boolean hasOtherInput = e.getCause() instanceof ReusedIdException; // thrown by start
-      call.sendResponseHeaders(hasOtherInput ? 409 : 500, -1);
+      if (e.getCause() instanceof ReusedIdException) { // the workflow has another input
+        call.sendResponseHeaders(409, -1);
+      } else {
+        LoggerFactory.getLogger(Routes.class).error("{} has failed", call.getRequestURI(), e);
+        call.sendResponseHeaders(500, -1);
+      }
     }
   }
 
@@ -74,6 +77,7 @@ record Routes(Cluster node, WorkflowType<Purchase, Done> purchases) implements H
     call.getResponseHeaders().set("Content-Type", "text/event-stream");
     call.getResponseHeaders().set("X-Accel-Buffering", "no");
     call.sendResponseHeaders(200, 0);
+    call.getResponseBody().flush(); // or the headers wait for the first event
     events
         .latestOnly()
         .forEach(
