@@ -98,9 +98,11 @@ public final class ActorType<M> {
   /// @param name the name of the type, as for [#of(String, Class, Supplier)]
   /// @param protocol the class of the messages
   /// @param state the class of the state
-  /// @param initial returns the state of an actor that has no stored or moved state
+  /// @param initial runs at each start, and returns the initial state. A stored or moved state
+  ///   replaces its result
   /// @param step takes the state and a message, and returns the next state. If it throws, the actor
-  ///   continues with its next message
+  ///   continues with its next message. Unless the type is durable, a change in place then remains,
+  ///   so check before you change
   /// @param <M> the type of the messages
   /// @param <S> the type of the state
   /// @throws IllegalArgumentException if the name is not legal

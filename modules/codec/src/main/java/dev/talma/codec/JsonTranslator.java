@@ -148,7 +148,7 @@ public final class JsonTranslator implements Translator {
     }
   }
 
-  /// {@return a translator that refuses to read a set or a map whose entries have become equal}
+  /// {@return a translator that rejects a set or a map whose entries have become equal}
   /// That happens if a list has become a set, or if its elements have lost a field.
   public JsonTranslator refusingMerges() {
     return new JsonTranslator(type, json, history, true);

@@ -513,7 +513,7 @@ public final class WorkflowType<I, R> {
   }
 
   /// Sends a message to a workflow as a part of a durable actor's commit. The call does not wait. If the
-  /// actor's step is stored, the message arrives exactly once, after the actor's earlier calls for this workflow.
+  /// actor's commit succeeds, the message arrives exactly once, after the actor's earlier calls for this workflow.
   ///
   /// *Failure*: if the workflow has ended or closed its inbox, the message is a dead letter. If the
   /// workflow does not exist, or its journal is full, the message is retried, and then parked.

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /// Selects stored workflows. An empty component selects all.
 ///
-/// @param name the beginning of the name, in which `*` stands for any text
+/// @param name the beginning of the name, in which `*` matches any string
 /// @param since the earliest time of the last change
 /// @param before the last change is before this time
 /// @param cause a part of the status or of a present exception, in any case. An older node ignores it
