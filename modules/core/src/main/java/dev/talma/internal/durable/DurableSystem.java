@@ -103,7 +103,7 @@ public final class DurableSystem {
     long deadline = System.nanoTime() + nanos;
     while (true) {
       try {
-        if (!writer.awaitClosed(deadline - System.nanoTime()) && !writer.awaitLastCalls()) {
+        if (!writer.awaitClosed(deadline - System.nanoTime()) && !writer.awaitLastCalls(deadline)) {
           log.storeNotClosed(store, new StoreException("A call to the store does not return"));
         }
         break;

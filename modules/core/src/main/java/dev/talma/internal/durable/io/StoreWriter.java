@@ -321,8 +321,11 @@ public final class StoreWriter {
 
   /// Waits only if all steps are stored, and the store is waiting for its last background calls.
   /// Those waits have their own limits, which a short shutdown timeout must not cut off.
-  public boolean awaitLastCalls() throws InterruptedException {
-    return otherCalls.isClosed() && awaitClosed(LAST_CALLS.toNanos());
+  ///
+  /// @param timedOut the [System#nanoTime()] at which that timeout has ended
+  public boolean awaitLastCalls(long timedOut) throws InterruptedException {
+    return otherCalls.isClosed()
+        && awaitClosed(timedOut - System.nanoTime() + LAST_CALLS.toNanos());
   }
 
   private void closeStore() {
