@@ -7,6 +7,7 @@ import dev.talma.ActorSystem;
 import dev.talma.cluster.Cluster;
 import dev.talma.store.Stores;
 import dev.talma.workflow.WorkflowType;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +42,7 @@ class PoolAfterShutdownTest extends Service {
   }
 
   @AfterEach
-  void releasePool() {
+  void releasePool() throws SQLException {
     pool.close();
   }
 
@@ -73,7 +74,7 @@ class PoolAfterShutdownTest extends Service {
   }
 
   @Test
-  void scanOnlyReturnsAConnectionThatComesAfterTheShutdown() throws InterruptedException {
+  void scanOnlyReturnsAConnectionThatComesAfterTheShutdown() throws Exception {
     pool.slowThreads = "talma-steps";
     pool.ignoresInterrupts = true;
     ActorSystem system = shopWithAnOrder();

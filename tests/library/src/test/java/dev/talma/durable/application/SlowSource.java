@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +29,7 @@ final class SlowSource implements AutoCloseable {
   volatile boolean ignoresInterrupts;
 
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+  private final List<Connection> returned = new ArrayList<>();
   private volatile Thread waiting;
 
   SlowSource(DataSource real) {
@@ -67,10 +69,22 @@ final class SlowSource implements AutoCloseable {
             lateCalls.add(method.getName());
           }
           if (method.getName().equals("close")) {
-            users.decrementAndGet();
+            takeBack(real);
+            return null;
           }
           return call(real, method, arguments);
         });
+  }
+
+  /// Keeps the connection open, as a pool does. Otherwise, the store would soon notice that this is no
+  /// pool, and would stop asking for new connections.
+  private synchronized void takeBack(Connection real) throws SQLException {
+    users.decrementAndGet();
+    if (released.isDone()) {
+      real.close();
+    } else {
+      returned.add(real);
+    }
   }
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -86,9 +100,12 @@ final class SlowSource implements AutoCloseable {
     }
   }
 
-  /// Gives the waiting threads their connections.
+  /// Gives the waiting threads their connections, and closes those that were returned.
   @Override
-  public void close() {
+  public synchronized void close() throws SQLException {
     released.complete(true);
+    for (Connection connection : returned) {
+      connection.close();
+    }
   }
 }
