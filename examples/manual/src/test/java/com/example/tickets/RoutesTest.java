@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.sun.net.httpserver.HttpServer;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.store.MemoryStore;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +18,7 @@ class RoutesTest {
   void workflowWithAnotherInputGetsAFinalAnswer() throws Exception {
     var purchases = Purchase.type(new FakeBank());
     var store = new MemoryStore();
-    var web = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    var web = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     try (var cluster =
             DevelopmentCluster.start(
                 1,
