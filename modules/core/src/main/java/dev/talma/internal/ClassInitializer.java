@@ -92,6 +92,8 @@ final class ClassInitializer implements Runnable {
       internal.dispatch.LoopSpin
       internal.dispatch.LoopSpin$Result
       internal.dispatch.RetryQueue
+      internal.dispatch.RunOrder
+      internal.dispatch.TaskSlot
       internal.dispatch.Worker
       internal.durable.actor.ReminderProblems
       internal.durable.actor.Reminders

@@ -13,7 +13,7 @@ final class Lane {
 
   /// The last actor that the owner has made ready to run. This actor runs next, while its message
   /// is still in the processor's cache.
-  final AtomicReference<@Nullable Task> runNext = new AtomicReference<>();
+  final TaskSlot runNext = TaskSlot.empty();
 
   /// More actors that are ready. Only the owner adds actors; any worker may remove them.
   final ConcurrentLinkedQueue<Task> runQueue = new ConcurrentLinkedQueue<>();

@@ -1,11 +1,14 @@
 package dev.talma.internal.dispatch;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which actor a [Worker] runs next, and when the worker lets other virtual threads run.
+/// Decides which actor a [Worker] runs next, and when the worker lets other virtual threads run. This
+/// object has all counters that the worker changes for each message, so it is [Padded].
 ///
-/// *Threading*: only the thread of the worker.
-final class RunOrder {
+/// *Threading*: only the thread of the worker, except for [#ticks()].
+abstract sealed class RunOrder extends Padded {
   /// How often in a row the worker takes the actor in [Lane#runNext] first. After this number of
   /// actors, the worker takes an actor from a queue.
   private static final int MAX_NEXT = 32;
@@ -22,6 +25,25 @@ final class RunOrder {
   /// queue. Threads that are not workers put actors into the global queue.
   private static final int LOOK_AT_GLOBAL_EVERY = 16;
 
+  private static final VarHandle TICKS;
+
+  static {
+    try {
+      TICKS = MethodHandles.lookup().findVarHandle(RunOrder.class, "ticks", long.class);
+    } catch (ReflectiveOperationException e) {
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  @SuppressWarnings("unused") // the fields only take up space
+  private static final class WithPaddingAtEnd extends RunOrder {
+    private long p1, p2, p3, p4, p5, p6, p7;
+
+    WithPaddingAtEnd(Dispatcher dispatcher) {
+      super(dispatcher);
+    }
+  }
+
   private final Dispatcher dispatcher;
   private final TimeSlice slice;
 
@@ -34,12 +56,31 @@ final class RunOrder {
   private int nextRuns;
   private int turns;
 
+  /// The number of messages until the slice reads the clock.
+  private int untilReading = 1;
+
+  /// The number of messages that the worker has handled. It is written in opaque mode, because the
+  /// [LaneMonitor] needs no exact value.
+  private long ticks;
+
   /// The time since which the worker has run without a yield.
   private long runsSince;
 
-  RunOrder(Dispatcher dispatcher) {
+  private RunOrder(Dispatcher dispatcher) {
     this.dispatcher = dispatcher;
     this.slice = new TimeSlice(dispatcher.share);
+  }
+
+  static RunOrder of(Dispatcher dispatcher) {
+    return new WithPaddingAtEnd(dispatcher);
+  }
+
+  void tick() {
+    TICKS.setOpaque(this, ticks + 1);
+  }
+
+  long ticks() {
+    return (long) TICKS.getOpaque(this);
   }
 
   /// {@return the actor to run next; null if no actor is ready}
@@ -72,7 +113,12 @@ final class RunOrder {
 
   /// Counts a message. {@return whether the running actor may handle another one}
   boolean continuesAfterMessage(Lane held) {
-    if (!slice.isOverAfterMessage()) {
+    if (--untilReading > 0) {
+      return true;
+    }
+    boolean isOver = slice.isOverNow();
+    untilReading = slice.stride();
+    if (!isOver) {
       return true;
     }
     isSliceOver = dispatcher.hasWorkFor(held) || dispatcher.carriers.queues.haveThreads();
