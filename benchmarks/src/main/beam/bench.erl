@@ -344,9 +344,11 @@ blocked(N) ->
     [Sleeper ! block || Sleeper <- Sleepers],
     Sent = erlang:monotonic_time(nanosecond),
     Quick ! {ping, Me},
-    receive {pong, Handled} -> sample("quick", (Handled - Sent) / 1.0e6) after ?PATIENCE -> error(no_pong) end,
+    Handled = receive {pong, Time} -> Time after ?PATIENCE -> error(no_pong) end,
     await_times(done, N),
-    sample("all", (erlang:monotonic_time(nanosecond) - Begin) / 1.0e6).
+    sample("all", (erlang:monotonic_time(nanosecond) - Begin) / 1.0e6),
+    sample("quick", (Handled - Sent) / 1.0e6),
+    sample("quick-total", (Handled - Begin) / 1.0e6).
 
 %% Measures one call without and with busy processes, as MixedProbe does. Returns their rate.
 mixed(Name, Call) ->

@@ -6,8 +6,8 @@ import dev.talma.benchmarks.Svg.Color;
 import java.util.List;
 import java.util.Set;
 
-/// Draws rows of a published table, each as a panel with one bar for each system. The rows differ in
-/// their units, so each panel has its own scale, which begins at zero.
+/// Draws rows of a published table, each as a panel with one bar for each system. A peer's bar is that of
+/// its best set-up in the row. The rows differ in their units, so each panel has its own scale, which begins at zero.
 ///
 /// @param keys the [lines][Line#key()] of the rows to draw
 record BarPlot(String title, PublishedTable table, List<String> keys) {
@@ -25,7 +25,8 @@ record BarPlot(String title, PublishedTable table, List<String> keys) {
   String svg(Report report) {
     List<Entry> rows = keys.stream().map(table::entry).filter(it -> it.isShownFor(report)).toList();
     // A panel also has a line for its title, one for its unit, and an empty one.
-    int panelHeight = (table.columns().size() + 3) * LINE_HEIGHT;
+    int bars = rows.stream().mapToInt(row -> bars(report, row).size()).max().orElse(0);
+    int panelHeight = (bars + 3) * LINE_HEIGHT;
     int height = TOP + Math.ceilDiv(rows.size(), PANELS_PER_ROW) * panelHeight + 6;
     var svg = new Svg(height, title, report.caption("publish"));
     for (int i = 0; i < rows.size(); i++) {
@@ -45,7 +46,7 @@ record BarPlot(String title, PublishedTable table, List<String> keys) {
     svg.text("strong", "start", left, top, entry.title());
     svg.text("", "start", left, top + LINE_HEIGHT - 3, scale);
 
-    List<Column> columns = table.measured(report, entry);
+    List<Column> columns = bars(report, entry);
     Set<Side> best = table.best(report, entry);
     double highest =
         columns.stream().mapToDouble(it -> report.sample(key, it.side()).value()).max().orElse(0);
@@ -61,6 +62,12 @@ record BarPlot(String title, PublishedTable table, List<String> keys) {
       svg.text(style, "start", zero + length + 6, y, report.figure(key, side));
       y += LINE_HEIGHT;
     }
+  }
+
+  private List<Column> bars(Report report, Entry entry) {
+    return table.measured(report, entry).stream()
+        .filter(column -> report.bestSetup(entry.key(), column.side()) == column.side())
+        .toList();
   }
 
   private int nameWidth() {

@@ -4,6 +4,7 @@ import static dev.talma.benchmarks.Side.BEAM;
 import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
+import static dev.talma.benchmarks.Side.PEKKO_TUNED;
 
 import dev.talma.benchmarks.workload.Ask;
 import dev.talma.benchmarks.workload.AskingActors;
@@ -49,7 +50,30 @@ final class Catalogue {
             OverloadRows.all(),
             Stream.of(MixedRow.row()))
         .flatMap(rows -> rows)
+        .map(Catalogue::withTunedPeers)
         .toList();
+  }
+
+  /// The rows of one published table share their set-ups.
+  private static Row withTunedPeers(Row row) {
+    return switch (row.name()) {
+      case "ping-pong",
+          "ping-pong-32",
+          "fan-in",
+          "ring",
+          "spawn",
+          "gen-server",
+          "fork-join-create",
+          "fork-join-throughput",
+          "big",
+          "skynet" ->
+          Tuning.BEAM_MESSAGES.addTo(Tuning.PEKKO_MESSAGES.addTo(row));
+      case "ask", "ask-partners", "ask-random", "ask-named" -> Tuning.PEKKO_ASKS.addTo(row);
+      case "blocked-sleep", "blocked-lock", "blocked-monitor" -> Tuning.PEKKO_BLOCKING.addTo(row);
+      case "mixed" -> Tuning.PEKKO_MIXED.addTo(row);
+      case "cluster-messages", "cluster-messages-tls" -> Tuning.PEKKO_CLUSTER.addTo(row);
+      default -> row;
+    };
   }
 
   private static Stream<Row> local() {
@@ -66,7 +90,7 @@ final class Catalogue {
             "32 pairs at the same time; ns per round trip",
             jmh("ping-pong, 32 pairs", PingPong.class, Map.of("pairs", "32"))
                 .with(BEAM, new Job.Beam("ping-pong-32"))
-                .target(EVENTS, ofPekko(1))
+                .target(EVENTS, ofPekko(1), ofTunedPekko(0.9))
                 .target(LOOP, ofPekko(2.5), ofBeam(1))),
         standard(
             "fan-in",
@@ -80,7 +104,7 @@ final class Catalogue {
             "one token in a ring of 500 actors; ns per hop",
             jmh("ring of 500", Ring.class, Map.of())
                 .with(BEAM, new Job.Beam("ring"))
-                .target(EVENTS, ofPekko(1))
+                .target(EVENTS, ofPekko(1), ofTunedPekko(0.6))
                 .target(LOOP, ofPekko(2.5), ofBeam(1.5))),
         standard(
             "spawn",
@@ -94,17 +118,17 @@ final class Catalogue {
         standard(
             "ask-partners",
             "25 actors each ask a partner 25,000 times (Pekko: plain messages); ns per ask",
-            asks("25 actors ask partners", AskingActors.class, Map.of("shape", "PARTNERS"))
+            jmh("25 actors ask partners", AskingActors.class, Map.of("shape", "PARTNERS"))
                 .target(EVENTS, ofPekko(1.5))),
         standard(
             "ask-random",
             "1,000 actors ask 1,000 others at random (Pekko: plain messages); ns per ask",
-            asks("1,000 actors ask at random", AskingActors.class, Map.of("shape", "RANDOM"))
+            jmh("1,000 actors ask at random", AskingActors.class, Map.of("shape", "RANDOM"))
                 .target(EVENTS, ofPekko(1))),
         standard(
             "ask-named",
             "200 virtual threads ask named actors, as in a web server; ns per ask",
-            asks("200 virtual threads ask named actors", AskingThreads.class, Map.of())
+            jmh("200 virtual threads ask named actors", AskingThreads.class, Map.of())
                 .target(EVENTS, ofPekko(0.5))),
         genServer(),
         heap(),
@@ -127,7 +151,9 @@ final class Catalogue {
         classic(
             "big",
             "120 actors ping each other at random; ns per ping with its pong",
-            jmh("big", Big.class, Map.of()).with(BEAM, new Job.Beam("big"))),
+            jmh("big", Big.class, Map.of())
+                .with(BEAM, new Job.Beam("big"))
+                .target(EVENTS, ofTunedPekko(0.6))),
         skynet(),
         selective(),
         observer(),
@@ -160,41 +186,29 @@ final class Catalogue {
   private static Row ask() {
     var fromThread =
         Line.of("ask-thread", "ask, from a thread", "ns")
-            .with(PEKKO, ask(Ask.class, "pekkoFromThread", Map.of()))
-            .with(EVENTS, ask(Ask.class, "eventsFromThread", Map.of()))
-            .with(LOOP, ask(Ask.class, "loopFromThread", Map.of()))
+            .with(PEKKO, benchmark(Ask.class, "pekkoFromThread"))
+            .with(EVENTS, benchmark(Ask.class, "eventsFromThread"))
+            .with(LOOP, benchmark(Ask.class, "loopFromThread"))
             .target(EVENTS, ofPekko(0.4));
     // Pekko's ask returns a future, and an actor must not wait for a future. So Pekko's actors use
     // context.ask, which is slower than an ask from a thread. The target compares Talma's ask with
     // Pekko's faster ask.
     var fromActor =
         Line.of("ask-actor", "ask, from an actor (Pekko: from a thread)", "ns")
-            .with(PEKKO, ask(Ask.class, "pekkoFromThread", Map.of()))
-            .with(EVENTS, ask(Ask.class, "eventsFromActor", Map.of()))
-            .with(LOOP, ask(Ask.class, "loopFromActor", Map.of()))
+            .with(PEKKO, benchmark(Ask.class, "pekkoFromThread"))
+            .with(EVENTS, benchmark(Ask.class, "eventsFromActor"))
+            .with(LOOP, benchmark(Ask.class, "loopFromActor"))
             .with(BEAM, new Job.Beam("ask"))
             .target(EVENTS, ofPekko(0.25), ofBeam(1.5))
             .target(LOOP, ofPekko(0.25), ofBeam(1.5));
     var inFull =
         Line.of("ask-watching", "  (Pekko: context.ask; BEAM: with a monitor)", "ns")
-            .with(PEKKO, ask(Ask.class, "pekkoFromActor", Map.of()))
-            .with(EVENTS, ask(Ask.class, "eventsFromActor", Map.of()))
-            .with(LOOP, ask(Ask.class, "loopFromActor", Map.of()))
+            .with(PEKKO, benchmark(Ask.class, "pekkoFromActor"))
+            .with(EVENTS, benchmark(Ask.class, "eventsFromActor"))
+            .with(LOOP, benchmark(Ask.class, "loopFromActor"))
             .with(BEAM, new Job.Beam("ask"), "monitored");
     return standard(
         "ask", "one ask after the other to one actor; ns per ask", fromThread, fromActor, inFull);
-  }
-
-  /// As [#jmh(String, Class, Map)], for asks.
-  private static Line asks(String title, Class<?> benchmark, Map<String, String> parameters) {
-    return line(title, side -> ask(benchmark, side.key(), parameters));
-  }
-
-  /// The JVM touches its whole heap at the start. Asks fill the heap so slowly that they would
-  /// still use new pages after the warm-up. In a virtual machine, these page faults can take more
-  /// time than the asks.
-  private static Job ask(Class<?> benchmark, String method, Map<String, String> parameters) {
-    return jmh(benchmark, method, parameters, "-XX:+AlwaysPreTouch");
   }
 
   private static Row genServer() {
@@ -248,22 +262,27 @@ final class Catalogue {
   private static Row blocked(String name, String description, String how) {
     var all =
         Line.of(name + "-all", "10,000 blocked 100 ms (%s), all done".formatted(how), "ms")
-            .target(EVENTS, new Target.AtMost(1_000))
+            .target(EVENTS, new Target.AtMost(1_000), ofTunedPekko(1))
             .target(LOOP, new Target.AtMost(1_000));
     var quick =
         Line.of(name + "-quick", "  a quick actor behind them", "ms")
             .target(EVENTS, new Target.AtMost(20))
             .target(LOOP, new Target.AtMost(20));
+    var total =
+        Line.of(name + "-quick-total", "  the same, from the first send", "ms")
+            .target(EVENTS, ofTunedPekko(2));
     for (var side : JVM) {
       var job = new Job.Probe(BlockedProbe.class.getName(), List.of(side.key(), how), List.of());
       all = all.with(side, job, "all");
       quick = quick.with(side, job, "quick");
+      total = total.with(side, job, "quick-total");
     }
     if (how.equals("sleep")) {
       all = all.with(BEAM, new Job.Beam(name), "all");
       quick = quick.with(BEAM, new Job.Beam(name), "quick");
+      total = total.with(BEAM, new Job.Beam(name), "quick-total");
     }
-    return standard(name, description, all, quick).with(Row.Processes.ONE);
+    return standard(name, description, all, quick, total).with(Row.Processes.ONE);
   }
 
   private static Row selective() {
@@ -396,14 +415,21 @@ final class Catalogue {
     return jmh(benchmark, method, Map.of());
   }
 
+  /// The JVM touches its whole heap at the start. Otherwise, a benchmark still uses new pages after its
+  /// warm-up. In a virtual machine, these page faults can take more time than the messages.
   private static Job jmh(
       Class<?> benchmark, String method, Map<String, String> parameters, String... options) {
     var name = benchmark.getName() + "." + method;
-    return new Job.Jmh(name, parameters, List.of(options), Job.Pace.NORMAL);
+    var all = Stream.concat(Stream.of("-XX:+AlwaysPreTouch"), Stream.of(options)).toList();
+    return new Job.Jmh(name, parameters, all, Job.Pace.NORMAL);
   }
 
   private static Target ofPekko(double limit) {
     return new Target.Ratio(PEKKO, limit);
+  }
+
+  private static Target ofTunedPekko(double limit) {
+    return new Target.Ratio(PEKKO_TUNED, limit);
   }
 
   private static Target ofBeam(double limit) {

@@ -4,6 +4,7 @@ import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.GROUPS;
 import static dev.talma.benchmarks.Side.PEKKO;
 import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
+import static dev.talma.benchmarks.Side.PEKKO_TUNED;
 import static dev.talma.benchmarks.Side.SINGLE;
 
 import dev.talma.benchmarks.durable.DurableProbe;
@@ -28,7 +29,7 @@ final class DurableRows {
         row(
             "postgres",
             "PostgreSQL",
-            List.of(PEKKO, PEKKO_EVENTS, EVENTS),
+            List.of(PEKKO, PEKKO_EVENTS, PEKKO_TUNED, EVENTS),
             HALF_OF_GROUPS,
             new Target.AtLeastRatio(PEKKO, 5)),
         work("sqlite", "SQLite"),

@@ -44,5 +44,10 @@ sealed interface Job {
   /// A measurement with the Erlang script `bench.erl`.
   ///
   /// @param row the name of the measurement in the script
-  record Beam(String row) implements Job {}
+  /// @param flags further flags of `erl`
+  record Beam(String row, List<String> flags) implements Job {
+    Beam(String row) {
+      this(row, List.of());
+    }
+  }
 }

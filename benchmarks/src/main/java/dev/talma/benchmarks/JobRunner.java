@@ -120,6 +120,7 @@ final class JobRunner implements AutoCloseable {
     compileForBeam();
     var command =
         new ArrayList<>(List.of("erl", "-noshell", "+P", "4000000", "-pa", directory.toString()));
+    command.addAll(job.flags());
     command.addAll(List.of("-s", "bench", "main", "-extra", job.row()));
     command.add(
         Integer.toString(

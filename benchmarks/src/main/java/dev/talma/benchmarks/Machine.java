@@ -1,5 +1,7 @@
 package dev.talma.benchmarks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -7,6 +9,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// The machine and the JDK of a measurement.
@@ -17,7 +20,15 @@ import java.util.OptionalDouble;
 /// @param cores the number of cores
 /// @param system the operating system
 /// @param wakeUp the time that the machine needs to wake a parked thread
-record Machine(String date, String jdk, String processor, int cores, String system, WakeUp wakeUp) {
+/// @param otp the release of Erlang/OTP, such as `29`, if the machine has one
+record Machine(
+    String date,
+    String jdk,
+    String processor,
+    int cores,
+    String system,
+    WakeUp wakeUp,
+    Optional<String> otp) {
 
   /// {@return the data of this machine} Takes almost a second, for the measurement of the wake-up
   /// time.
@@ -33,7 +44,18 @@ record Machine(String date, String jdk, String processor, int cores, String syst
                 System.getProperty("os.name"),
                 System.getProperty("os.version"),
                 System.getProperty("os.arch")),
-        WakeUp.measure());
+        WakeUp.measure(),
+        otpRelease());
+  }
+
+  private static Optional<String> otpRelease() {
+    String print = "io:put_chars(erlang:system_info(otp_release)), halt().";
+    try (var output =
+        new ProcessBuilder("erl", "-noshell", "-eval", print).start().inputReader(UTF_8)) {
+      return output.lines().findFirst();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
   }
 
   private static String processorName() {

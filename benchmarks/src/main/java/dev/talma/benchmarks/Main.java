@@ -103,12 +103,12 @@ public final class Main {
     var sides = EnumSet.copyOf(options.sides());
     boolean beam = JobRunner.hasBeam();
     if (!beam) {
-      sides.remove(Side.BEAM);
+      sides.removeIf(side -> side.untuned() == Side.BEAM);
     }
     var machine = Machine.here();
     System.out.printf(
         """
-        %s · %s
+        %s · %s%s
         %d cores, %s, %s%s
         %s
         %s
@@ -116,6 +116,7 @@ public final class Main {
         """,
         machine.date(),
         machine.jdk(),
+        machine.otp().map(release -> " · Erlang/OTP " + release).orElse(""),
         machine.cores(),
         machine.processor(),
         machine.system(),

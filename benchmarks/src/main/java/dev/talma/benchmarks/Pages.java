@@ -1,10 +1,8 @@
 package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.Side.DBOS;
-import static dev.talma.benchmarks.Side.DBOS_50;
 import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.PEKKO;
-import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +60,7 @@ final class Pages {
     | date | %s |
     | machine | %s cores, %s, %s |
     | JDK | %s |
-    | options | `%s` |
+    %s| options | `%s` |
     | JMH | %s |
     """
         .formatted(
@@ -72,6 +70,7 @@ final class Pages {
             report.fact("processor"),
             report.fact("system"),
             report.fact("jdk"),
+            report.findFact("otp").map("| Erlang/OTP | %s |\n"::formatted).orElse(""),
             report.fact("flags"),
             report.fact("effort"));
   }
@@ -81,20 +80,17 @@ final class Pages {
     return "| | Talma | other library |\n|---|---|---|\n"
         + beside("ask to a handler on another node", "cluster-messages-ask", PEKKO)
         + beside(
-            "stored changes of 1,000 handlers in PostgreSQL",
-            "durable-postgres-changes",
-            PEKKO,
-            PEKKO_EVENTS)
-        + beside("workflows of three steps, 200 callers", "workflows-many", DBOS, DBOS_50)
-        + beside("the same, one caller", "workflows-one", DBOS, DBOS_50);
+            "stored changes of 1,000 handlers in PostgreSQL", "durable-postgres-changes", PEKKO)
+        + beside("workflows of three steps, 200 callers", "workflows-many", DBOS)
+        + beside("the same, one caller", "workflows-one", DBOS);
   }
 
-  /// @param setups the set-ups of one library; the first one gives its name, and the best one its figure
-  private String beside(String title, String key, Side... setups) {
-    Side peer = report.leader(key, List.of(setups));
+  /// {@return a row with Talma's figure, and with that of the peer's best set-up}
+  private String beside(String title, String key, Side library) {
+    Side peer = report.bestSetup(key, library);
     Set<Side> best = report.best(key, List.of(EVENTS, peer));
     return "| %s | %s | %s: %s |\n"
-        .formatted(title, figure(key, EVENTS, best), setups[0].title(), figure(key, peer, best));
+        .formatted(title, figure(key, EVENTS, best), library.title(), figure(key, peer, best));
   }
 
   private String figure(String key, Side side, Set<Side> best) {

@@ -2,13 +2,16 @@ package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.PublishedPlots.FIRST_MINUTES;
 import static dev.talma.benchmarks.Side.BEAM;
+import static dev.talma.benchmarks.Side.BEAM_TUNED;
 import static dev.talma.benchmarks.Side.DBOS;
+import static dev.talma.benchmarks.Side.DBOS_25;
 import static dev.talma.benchmarks.Side.DBOS_50;
 import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.GROUPS;
 import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
 import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
+import static dev.talma.benchmarks.Side.PEKKO_TUNED;
 import static dev.talma.benchmarks.Side.SINGLE;
 import static dev.talma.benchmarks.Side.SINK;
 
@@ -17,15 +20,18 @@ import dev.talma.benchmarks.PublishedTable.Entry;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The tables of the page about performance. Their rows have to be measured within 45 minutes on two
+/// The tables of the page about performance. Their rows have to be measured within an hour on two
 /// cores. A row that a peer wins stays.
 final class PublishedTables {
   private static final Column TALMA = new Column(EVENTS, "Talma");
   private static final List<Column> ON_THE_JVM =
       List.of(column(PEKKO), column(LOOP), column(EVENTS));
   private static final List<Column> WITH_THE_BEAM =
-      List.of(column(PEKKO), column(LOOP), column(EVENTS), column(BEAM));
+      List.of(column(PEKKO), column(PEKKO_TUNED), column(LOOP), column(EVENTS), column(BEAM));
+  private static final List<Column> WITH_THE_TUNED_BEAM =
+      Stream.concat(WITH_THE_BEAM.stream(), Stream.of(column(BEAM_TUNED))).toList();
 
   static final List<PublishedTable> ALL =
       List.of(
@@ -59,7 +65,7 @@ final class PublishedTables {
   static PublishedTable messages() {
     return table(
         "messages",
-        WITH_THE_BEAM,
+        WITH_THE_TUNED_BEAM,
         entry("ping-pong, 1 pair", "ping-pong-1-pair"),
         entry("ping-pong, 32 pairs", "ping-pong-32-pairs"),
         entry("fan-in", "fan-in"),
@@ -74,7 +80,7 @@ final class PublishedTables {
   private static PublishedTable classic() {
     return table(
         "classic",
-        WITH_THE_BEAM,
+        WITH_THE_TUNED_BEAM,
         entry("fork-join, for each new actor", "fork-join-create"),
         entry("fork-join, for each message", "fork-join-throughput"),
         entry("big, for each ping and its pong", "big"),
@@ -100,10 +106,13 @@ final class PublishedTables {
         WITH_THE_BEAM,
         entry("sleep: all are done", "blocked-sleep-all"),
         entry("sleep: the quick actor answers", "blocked-sleep-quick"),
+        entry("the same, from the first send", "blocked-sleep-quick-total"),
         entry("`ReentrantLock`: all are done", "blocked-lock-all"),
         entry("`ReentrantLock`: the quick actor answers", "blocked-lock-quick"),
+        entry("the same, from the first send", "blocked-lock-quick-total"),
         entry("`synchronized`: all are done", "blocked-monitor-all"),
-        entry("`synchronized`: the quick actor answers", "blocked-monitor-quick"));
+        entry("`synchronized`: the quick actor answers", "blocked-monitor-quick"),
+        entry("the same, from the first send", "blocked-monitor-quick-total"));
   }
 
   private static PublishedTable newJvm() {
@@ -135,7 +144,7 @@ final class PublishedTables {
   private static PublishedTable cluster() {
     return table(
         "cluster",
-        List.of(column(PEKKO), TALMA),
+        List.of(column(PEKKO), column(PEKKO_TUNED), TALMA),
         entry("100-byte message, one way", "cluster-messages-message"),
         entry("ask, one after the other, median", "cluster-messages-ask"),
         entry("ask, while 64 asks are pending", "cluster-messages-ask-64"));
@@ -159,6 +168,7 @@ final class PublishedTables {
         List.of(
             new Column(PEKKO, "Pekko, states"),
             new Column(PEKKO_EVENTS, "Pekko, events"),
+            new Column(PEKKO_TUNED, "Pekko, events, tuned"),
             TALMA,
             new Column(GROUPS, "JDBC, groups"),
             new Column(SINGLE, "JDBC, single")),
@@ -172,6 +182,7 @@ final class PublishedTables {
         "workflows",
         List.of(
             new Column(DBOS, "DBOS, 10 connections"),
+            column(DBOS_25),
             column(DBOS_50),
             TALMA,
             new Column(GROUPS, "JDBC")),

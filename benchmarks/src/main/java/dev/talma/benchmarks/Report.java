@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The figures of a file that [JsonReport] has written.
 final class Report {
@@ -25,6 +26,11 @@ final class Report {
   /// {@return a fact about the run, such as `processor`}
   String fact(String name) {
     return json.getString(name);
+  }
+
+  /// {@return a fact that the file may lack}
+  Optional<String> findFact(String name) {
+    return json.hasPath(name) ? Optional.of(fact(name)) : Optional.empty();
   }
 
   /// {@return one line with the command and the machine of the run}
@@ -95,6 +101,15 @@ final class Report {
   Side leader(String key, List<Side> sides) {
     Comparator<Side> byMedian = Comparator.comparingDouble(side -> sample(key, side).value());
     return isRate(key) ? Collections.max(sides, byMedian) : Collections.min(sides, byMedian);
+  }
+
+  /// {@return the measured set-up of the same system that has the best median}
+  Side bestSetup(String key, Side side) {
+    List<Side> setups =
+        Stream.of(Side.values())
+            .filter(each -> each.untuned() == side.untuned() && find(key, each).isPresent())
+            .toList();
+    return setups.isEmpty() ? side : leader(key, setups);
   }
 
   /// {@return the systems with the best figure} Figures that are printed as the same number tie.

@@ -38,9 +38,9 @@ final class Svg {
       return switch (side) {
         case EVENTS -> BLUE;
         case LOOP -> SKY;
-        case PEKKO, PEKKO_EVENTS -> ORANGE;
-        case DBOS, DBOS_50 -> GREEN;
-        case BEAM -> PURPLE;
+        case PEKKO, PEKKO_EVENTS, PEKKO_TUNED -> ORANGE;
+        case DBOS, DBOS_25, DBOS_50 -> GREEN;
+        case BEAM, BEAM_TUNED -> PURPLE;
         case SINK, BASELINE, GROUPS, SINGLE -> GRAY;
       };
     }

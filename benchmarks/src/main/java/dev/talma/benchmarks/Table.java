@@ -19,7 +19,14 @@ final class Table {
 
   /// The systems with which the table compares the two styles of Talma.
   private static final List<Side> BASELINES =
-      List.of(Side.PEKKO, Side.DBOS, Side.SINK, Side.BASELINE, Side.GROUPS, Side.SINGLE);
+      List.of(
+          Side.PEKKO,
+          Side.PEKKO_TUNED,
+          Side.DBOS,
+          Side.SINK,
+          Side.BASELINE,
+          Side.GROUPS,
+          Side.SINGLE);
 
   private final Set<Side> sides;
   private final boolean showsTargets;

@@ -9,6 +9,7 @@ import dev.talma.benchmarks.durable.CpuProbe;
 import dev.talma.benchmarks.durable.DistanceProbe;
 import dev.talma.benchmarks.durable.FirstMinutesProbe;
 import dev.talma.benchmarks.durable.LimitProbe;
+import dev.talma.benchmarks.durable.ResilientCostProbe;
 import dev.talma.benchmarks.durable.ShopProbe;
 import dev.talma.benchmarks.durable.SignalsProbe;
 import dev.talma.benchmarks.durable.WorkflowProbe;
@@ -26,6 +27,7 @@ final class WorkflowRows {
   static Stream<Row> all() {
     return Stream.of(
         rates(),
+        resilientCost(),
         firstMinutes(),
         shop(),
         cpu(),
@@ -55,7 +57,7 @@ final class WorkflowRows {
 
   private static Line line(Job job, String metric, String title, String unit) {
     Line line = Line.of("workflows-" + metric, title, unit);
-    for (Side side : List.of(DBOS, DBOS_50, EVENTS, Side.GROUPS)) {
+    for (Side side : List.of(DBOS, Side.DBOS_25, DBOS_50, EVENTS, Side.GROUPS)) {
       line = line.with(side, job, side.key() + "-" + metric);
     }
     return line;
@@ -64,6 +66,23 @@ final class WorkflowRows {
   private static Line atLeast(double ratio, Line line) {
     return line.target(
         EVENTS, new Target.AtLeastRatio(DBOS, ratio), new Target.AtLeastRatio(DBOS_50, ratio));
+  }
+
+  private static Row resilientCost() {
+    String name = "workflows-resilient";
+    var job =
+        new Job.Probe(
+            ResilientCostProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(6));
+    var limit = new Target.AtMost(110);
+    return new Row(
+        name,
+        "the time of a resilient workflow, in percent of one that is not strict",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            DurableRows.line(name, job, "many", "resilient ÷ not strict, 200 callers", "%")
+                .target(EVENTS, limit),
+            DurableRows.line(name, job, "one", "  one caller", "%").target(EVENTS, limit)));
   }
 
   private static Row shop() {

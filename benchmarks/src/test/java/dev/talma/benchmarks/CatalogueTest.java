@@ -28,7 +28,10 @@ final class CatalogueTest {
   }
 
   static Stream<Job.Jmh> benchmarks() {
-    return jobs(Job.Jmh.class).filter(job -> job.pace() == Job.Pace.NORMAL);
+    return jobs(Job.Jmh.class)
+        .filter(job -> job.pace() == Job.Pace.NORMAL)
+        .map(job -> new Job.Jmh(job.name(), job.parameters(), List.of(), job.pace()))
+        .distinct(); // the test starts no JVM, so it ignores the options
   }
 
   private static <J extends Job> Stream<J> jobs(Class<J> kind) {

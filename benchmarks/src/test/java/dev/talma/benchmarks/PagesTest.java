@@ -16,7 +16,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +39,8 @@ final class PagesTest {
   }
 
   private static Report report(List<Result> results) {
-    var machine = new Machine("today", "25", "fast", 2, "Linux", new WakeUp(5, 0.2));
+    var machine =
+        new Machine("today", "25", "fast", 2, "Linux", new WakeUp(5, 0.2), Optional.of("29"));
     return new Report(JsonReport.of(machine, Effort.QUICK, Options.parse().forks(), results));
   }
 
@@ -45,6 +48,19 @@ final class PagesTest {
     return PublishedTables.rows().stream()
         .flatMap(row -> row.lines().stream())
         .collect(Collectors.toMap(Line::key, line -> line));
+  }
+
+  private static Map<Path, String> pagesOfRun(ToDoubleBiFunction<Line, Side> figure)
+      throws IOException {
+    List<Result> results = new ArrayList<>();
+    for (Line line : publishedLines().values()) {
+      var cells = new EnumMap<Side, Cell>(Side.class);
+      for (Side side : line.sources().keySet()) {
+        cells.put(side, measured(figure.applyAsDouble(line, side), false));
+      }
+      results.add(new Result(line, cells));
+    }
+    return new Pages(report(results)).in(Path.of(".."));
   }
 
   private static String row(String unit, Cell peer) {
@@ -72,6 +88,31 @@ final class PagesTest {
       assertTrue(text.contains(report.figure("workflows-many", Side.EVENTS)), file);
       assertFalse(text.contains(PublishedTables.workflows().entry("workflows-signals").title()));
     }
+  }
+
+  @Test
+  void fileWithoutTunedPeersGetsNoColumnsForThem() throws IOException {
+    var report = new Report(Files.readString(Path.of("src/test/resources/release-9.json")));
+    assertEquals(
+        "| | | Pekko | Talma loop | Talma handler | BEAM |",
+        PublishedTables.messages().markdown(report).lines().findFirst().orElseThrow());
+  }
+
+  @Test
+  void readmeAndItsPlotShowTheBestSetUpOfEachPeer() throws IOException {
+    Set<Side> faster = Set.of(Side.PEKKO_TUNED, Side.BEAM, Side.DBOS_25);
+    Map<Path, String> files =
+        pagesOfRun(
+            (line, side) -> faster.contains(side) == line.unit().equals("1/s") ? 7_777 : 1_111);
+
+    String readme = files.get(Path.of("../README.md"));
+    assertTrue(readme.contains("| Pekko: **1,111 µs** |"), readme);
+    assertTrue(readme.contains("| Pekko: **7,777/s** |"), readme);
+    assertTrue(readme.contains("| DBOS: **7,777/s** |"), readme);
+    String plot = files.get(Path.of("../docs/manual/plots/messages.svg"));
+    assertTrue(plot.contains(">Pekko, tuned<") && plot.contains(">BEAM<"), plot);
+    assertFalse(plot.contains(">BEAM, tuned<"), plot);
+    assertTrue(files.get(Path.of("../docs/manual/performance.md")).contains("| Erlang/OTP | 29 |"));
   }
 
   @Test
@@ -121,14 +162,7 @@ final class PagesTest {
 
   @Test
   void runMeasuresAllThatThePagesAndPlotsNeed() throws IOException {
-    List<Result> results = new ArrayList<>();
-    for (Line line : publishedLines().values()) {
-      var cells = new EnumMap<Side, Cell>(Side.class);
-      line.sources().keySet().forEach(side -> cells.put(side, measured(4_321, false)));
-      results.add(new Result(line, cells));
-    }
-    new Pages(report(results))
-        .in(Path.of(".."))
+    pagesOfRun((_, _) -> 4_321)
         .forEach((file, text) -> assertTrue(text.contains("4,321"), file.toString()));
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
@@ -14,7 +15,8 @@ import org.xml.sax.InputSource;
 
 final class PlotTest {
   private static final Machine MACHINE =
-      new Machine("today", "25", "Fast & Small <1>", 2, "Linux", new WakeUp(5, 0.2));
+      new Machine(
+          "today", "25", "Fast & Small <1>", 2, "Linux", new WakeUp(5, 0.2), Optional.empty());
 
   private static String report(Line line, Map<Side, Cell> cells) {
     return JsonReport.of(

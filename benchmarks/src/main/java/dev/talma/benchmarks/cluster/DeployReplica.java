@@ -12,13 +12,12 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// A replica of the service that [DeployProbe] replaces. It prints `ready` once, and `ran KEY` for each
 /// attempt of a step. It closes in order at the end of its standard input.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class DeployReplica {
   static final Duration LONG_STEP = Duration.ofSeconds(60);
   private static final Duration COVERS_LONG_STEP = LONG_STEP.plusSeconds(30);
 
   static final WorkflowType<String, Done> ORDER =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "order",
           String.class,
           Done.class,
@@ -30,7 +29,7 @@ public final class DeployReplica {
           });
 
   static final WorkflowType<String, Done> EXPORT =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "export",
               String.class,
               Done.class,

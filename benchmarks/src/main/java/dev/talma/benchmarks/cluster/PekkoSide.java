@@ -20,8 +20,8 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
-/// Sends messages with Pekko Typed over Artery's TCP. All settings have their defaults, except that
-/// the send queue is as long as Talma's queue. When its send queue is full, Pekko drops messages.
+/// Sends messages with Pekko Typed over Artery's TCP. Unless Pekko is tuned, all settings have their
+/// defaults, except that the send queue is as long as Talma's queue. When its send queue is full, Pekko drops messages.
 final class PekkoSide {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

@@ -3,6 +3,7 @@ package dev.talma.benchmarks.durable;
 import static dev.talma.benchmarks.durable.DurableProbe.print;
 
 import dev.talma.ActorSystem;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.stream.IntStream;
 ///
 /// Ten parents of 1,000 children take turns with one of 10,000. Prints `sample METRIC N` for `small`
 /// and `large` (milliseconds for each child), and for their ratio `growth`.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class ChildrenProbe {
   private static final int SMALL = 1_000;
   private static final int LARGE = 10_000;
@@ -22,19 +22,22 @@ public final class ChildrenProbe {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private static final WorkflowType<Integer, Integer> INVOICE =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "invoice", Integer.class, Integer.class, (_, flow) -> flow.receive(Integer.class))
           .withMessages(Integer.class);
 
   private static final WorkflowType<Integer, Integer> BILLING =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "billing",
           Integer.class,
           Integer.class,
           (size, flow) ->
               flow.all(
                       IntStream.range(0, size)
-                          .mapToObj(i -> flow.child(INVOICE, flow.name() + "-" + i, i))
+                          .mapToObj(
+                              i ->
+                                  flow.child(
+                                      INVOICE, flow.name() + "-" + i, i, StepOptions.independent()))
                           .toList())
                   .size());
 

@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.LongAdder;
 
 /// Starts a system on a backlog of a million items from all sources, and asks actors of another type
 /// until the backlog is gone. The backlog consists of copies of rows that a system has written.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class DrainProbe {
   private static final int REMINDERS = 200_000;
   private static final int SENDERS = 4_000;
@@ -57,7 +56,7 @@ public final class DrainProbe {
           .durable();
 
   private final WorkflowType<Boolean, Done> flows =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "flow",
               Boolean.class,
               Done.class,

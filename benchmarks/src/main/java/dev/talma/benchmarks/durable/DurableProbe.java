@@ -10,7 +10,7 @@ import java.util.List;
 /// database.
 ///
 /// In each round, prints `sample SIDE N`, the changes per second, for the systems `events`,
-/// `groups` and `single`, and on PostgreSQL also `pekko` and `pekko-events`. For actors, prints
+/// `groups` and `single`, and on PostgreSQL also `pekko`, `pekko-events` and `pekko-tuned`. For actors, prints
 /// `sample SIDE-median MS` and `sample SIDE-slow MS`, too: the median and the 99th percentile of
 /// the time until the reply. [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class DurableProbe {
@@ -33,10 +33,14 @@ public final class DurableProbe {
     } else {
       try (var database = new PostgresDatabase();
           var states = PekkoAccounts.ofStates(database.url());
-          var events = PekkoAccounts.ofEvents(database.url())) {
+          var events = PekkoAccounts.ofEvents(database.url());
+          var tuned = PekkoAccounts.ofEventsTuned(database.url())) {
         measure(
             database,
-            List.of(new Actors("pekko", states), new Actors("pekko-events", events)),
+            List.of(
+                new Actors("pekko", states),
+                new Actors("pekko-events", events),
+                new Actors("pekko-tuned", tuned)),
             rounds);
       }
     }

@@ -18,7 +18,6 @@ import java.util.function.Predicate;
 /// Without arguments, it prints the steps per second of `plain`, `roomy` and `full`. With two sizes
 /// of a backlog, it prints the ends per second of `small` and `large`, their `growth`, and the
 /// `heap` (MB).
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class LimitProbe {
   private static final int CALLERS = 200;
   private static final int STEPS = 10;
@@ -27,7 +26,7 @@ public final class LimitProbe {
   private static final AtomicInteger NAMES = new AtomicInteger();
 
   private static final WorkflowType<Boolean, Done> CALLING =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "calling",
           Boolean.class,
           Done.class,
@@ -42,7 +41,7 @@ public final class LimitProbe {
           });
 
   private static final WorkflowType<Integer, Done> IMPORT =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "import",
           Integer.class,
           Done.class,

@@ -12,12 +12,17 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/// Pekko's side of the [MixedProbe], with the default dispatcher and scheduler.
+/// Pekko's side of the [MixedProbe].
 final class MixedPekko implements MixedProbe.Service {
+  /// Unless Pekko is tuned, this name stands for the default dispatcher.
+  private static final Props BUSY = DispatcherSelector.fromConfig("busy-dispatcher");
+
   private sealed interface Message {}
 
   private record Begin() implements Message {}
@@ -34,7 +39,9 @@ final class MixedPekko implements MixedProbe.Service {
 
   private static Behavior<Message> idle(ActorContext<Message> ctx) {
     List<ActorRef<String>> busy =
-        IntStream.range(0, MixedProbe.ACTORS).mapToObj(_ -> ctx.spawnAnonymous(worker())).toList();
+        IntStream.range(0, MixedProbe.ACTORS)
+            .mapToObj(_ -> ctx.spawnAnonymous(worker(), BUSY))
+            .toList();
     return Behaviors.receiveMessage(
         message -> {
           switch (message) {

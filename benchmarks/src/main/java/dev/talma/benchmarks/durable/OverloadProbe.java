@@ -26,7 +26,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 ///
 /// The services wait and do not compute, so each load has a service of its own, and all run at once.
 /// Arguments: `one`, `many`, `workflows` or `pekko`.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class OverloadProbe {
   /// The offered loads, in percent of the capacity.
   public static final List<Integer> LOADS = List.of(50, 100, 200, 300, 500);
@@ -109,7 +108,7 @@ public final class OverloadProbe {
   private IntConsumer workflows(ActorSystem system) {
     var supplier = new Semaphore(WORKERS, true);
     var type =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "order" + load,
                 Integer.class,
                 Done.class,

@@ -61,8 +61,8 @@ public final class PekkoAccounts implements Accounts {
   /// Stores each event. The plugin writes the events of many actors with one commit.
   private static final class EventBehavior
       extends EventSourcedBehavior<Deposit, Deposited, Account> {
-    EventBehavior(int account) {
-      super(PersistenceId.ofUniqueId("account-" + account));
+    EventBehavior(String id) {
+      super(PersistenceId.ofUniqueId(id));
     }
 
     @Override
@@ -89,18 +89,27 @@ public final class PekkoAccounts implements Accounts {
   ///
   /// @param url the address of the database
   static PekkoAccounts ofStates(String url) {
-    return new PekkoAccounts("states", url, StateBehavior::new);
+    return new PekkoAccounts("states", config(url, "application"), StateBehavior::new);
   }
 
   /// {@return accounts that store events}
   ///
   /// @param url the address of the database
   static PekkoAccounts ofEvents(String url) {
-    return new PekkoAccounts("events", url, EventBehavior::new);
+    return new PekkoAccounts(
+        "events", config(url, "application"), i -> new EventBehavior("account-" + i));
   }
 
-  private PekkoAccounts(String name, String url, IntFunction<Behavior<Deposit>> account) {
-    system = ActorSystem.create(Behaviors.empty(), name, config(url));
+  /// {@return further accounts that store events, with the settings of `tuned/durable.conf`}
+  ///
+  /// @param url the address of the database
+  static PekkoAccounts ofEventsTuned(String url) {
+    return new PekkoAccounts(
+        "tuned", config(url, "tuned/durable"), i -> new EventBehavior("tuned-" + i));
+  }
+
+  private PekkoAccounts(String name, Config config, IntFunction<Behavior<Deposit>> account) {
+    system = ActorSystem.create(Behaviors.empty(), name, config);
     SchemaUtils.createIfNotExists(system.classicSystem()).toCompletableFuture().join();
     accounts =
         IntStream.range(0, COUNT)
@@ -108,8 +117,8 @@ public final class PekkoAccounts implements Accounts {
             .toList();
   }
 
-  /// {@return the defaults of the plugin, with one pool of connections for the journal}
-  private static Config config(String url) {
+  /// {@return the settings of a resource, with one pool of connections for the journal}
+  private static Config config(String url, String resource) {
     return ConfigFactory.parseString(
             """
             pekko {
@@ -125,7 +134,7 @@ public final class PekkoAccounts implements Accounts {
             jdbc-durable-state-store.slick = ${database}
             """
                 .formatted(Deposited.class.getName(), Account.class.getName(), url))
-        .withFallback(ConfigFactory.load())
+        .withFallback(ConfigFactory.load(resource))
         .resolve();
   }
 

@@ -85,6 +85,15 @@ final class PostgresDatabase implements Database {
     return Stores.postgres(source);
   }
 
+  /// {@return a store that shares only the server with other stores}
+  Store storeInNewSchema(String schema) throws SQLException {
+    execute("create schema " + schema);
+    var inSchema = new PGSimpleDataSource();
+    inSchema.setUrl(url());
+    inSchema.setCurrentSchema(schema);
+    return Stores.postgres(inSchema);
+  }
+
   @Override
   public Connection connect() throws SQLException {
     return source.getConnection();

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 
 /// Rehearses a million states with 100,000 open workflows, and a tenth of them.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class RehearsalProbe {
   private static final int STATES = 1_000_000;
   private static final int MOST_ROUNDS = 3;
@@ -29,7 +28,7 @@ public final class RehearsalProbe {
           .durable();
 
   private static final WorkflowType<String, Done> ORDER =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "order",
           String.class,
           Done.class,

@@ -3,6 +3,7 @@ package dev.talma.benchmarks.durable;
 import static dev.talma.benchmarks.durable.DurableProbe.print;
 
 import dev.talma.postgres.TcpProxy;
+import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URL;
@@ -13,7 +14,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -61,19 +61,20 @@ public final class ShopProbe {
     List<String> all = List.of(TalmaShop.VISIT, TalmaShop.ORDER);
     database.execute("create schema events; create schema baseline");
     List<Side> sides = new ArrayList<>();
-    sides.add(new Side("events", new TalmaShop(url + "&currentSchema=events"), all));
-    Optional<Path> baseline = Optional.ofNullable(System.getenv(BASELINE)).map(Path::of);
-    if (baseline.isPresent()) {
-      sides.add(new Side("baseline", shopOf(baseline.get(), url + "&currentSchema=baseline"), all));
+    String jars = System.getenv(BASELINE);
+    ClassLoader baseline = jars == null ? null : loaderOf(Path.of(jars));
+    boolean isResilient = baseline == null || hasResilientWorkflows(baseline);
+    sides.add(new Side("events", new TalmaShop(url + "&currentSchema=events", isResilient), all));
+    if (baseline != null) {
+      var shop = shopOf(baseline, url + "&currentSchema=baseline", isResilient);
+      sides.add(new Side("baseline", shop, all));
     }
     sides.add(new Side("dbos-50", new DbosShop(url), List.of(TalmaShop.ORDER)));
     return sides;
   }
 
-  /// {@return a shop whose classes, and those of Talma and its libraries, have a loader of their own}
-  @SuppressWarnings("unchecked") // the interface of TalmaShop
-  private static BiConsumer<String, String> shopOf(Path jars, String url)
-      throws IOException, ReflectiveOperationException {
+  /// {@return a class loader for the shop, with another version of Talma and of its libraries}
+  private static ClassLoader loaderOf(Path jars) throws IOException {
     List<URL> path = new ArrayList<>();
     try (Stream<Path> files = Files.list(jars)) {
       for (Path jar : files.filter(it -> it.toString().endsWith(".jar")).sorted().toList()) {
@@ -84,10 +85,23 @@ public final class ShopProbe {
       throw new IllegalArgumentException(BASELINE + " has no jars of Talma: " + jars);
     }
     path.add(TalmaShop.class.getProtectionDomain().getCodeSource().getLocation());
-    var loader = new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    return new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+  }
+
+  private static boolean hasResilientWorkflows(ClassLoader loader) throws ClassNotFoundException {
+    return Stream.of(loader.loadClass(WorkflowType.class.getName()).getMethods())
+        .anyMatch(method -> method.getName().equals("resilient"));
+  }
+
+  @SuppressWarnings("unchecked") // the interface of TalmaShop
+  private static BiConsumer<String, String> shopOf(
+      ClassLoader loader, String url, boolean isResilient) throws ReflectiveOperationException {
     Class<?> _ = Class.forName("org.postgresql.Driver", true, loader);
     return (BiConsumer<String, String>)
-        loader.loadClass(TalmaShop.class.getName()).getConstructor(String.class).newInstance(url);
+        loader
+            .loadClass(TalmaShop.class.getName())
+            .getConstructor(String.class, boolean.class)
+            .newInstance(url, isResilient);
   }
 
   private static void measure(PostgresDatabase database, List<Side> sides, int rounds)

@@ -5,14 +5,16 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.store.Stores;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// A shop on Talma, with the default settings. It uses only the API of release 5, and shows only
-/// interfaces of the JDK. So [ShopProbe] can load it a second time, with the jars of another version.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
+/// A shop on Talma, with the default settings. Apart from its resilient workflows, it needs only the API
+/// of release 5, and it shows only interfaces of the JDK. So [ShopProbe] can load it a second time, with
+/// the jars of another version.
 public final class TalmaShop implements BiConsumer<String, String>, AutoCloseable {
   /// The operation that uses all parts of the shop.
   static final String VISIT = "visit";
@@ -61,38 +63,19 @@ public final class TalmaShop implements BiConsumer<String, String>, AutoCloseabl
           .durable()
           .withEvents(Paid.class);
 
-  private static final WorkflowType<String, String> SHIPMENT =
-      WorkflowType.of(
-          "shipment",
-          String.class,
-          String.class,
-          (input, flow) -> {
-            String packed = flow.step("pack", String.class, _ -> input + "+");
-            return flow.step("send", String.class, _ -> packed + "+");
-          });
-
-  /// The input names the product to reserve. It is empty for none.
-  private static final WorkflowType<String, String> ORDERS =
-      WorkflowType.of(
-              "order",
-              String.class,
-              String.class,
-              (product, flow) -> {
-                if (!product.isEmpty()) {
-                  int _ = flow.ask("reserve", PRODUCT, product, new Add());
-                }
-                String priced = flow.step("price", String.class, _ -> "+");
-                String payment = flow.receive(String.class);
-                return flow.child(SHIPMENT, flow.name(), payment + priced).get();
-              })
-          .withMessages(String.class);
-
+  private final boolean isResilient;
+  private final WorkflowType<String, String> shipments;
+  private final WorkflowType<String, String> orders;
   private final ActorSystem system;
 
   /// Starts the shop.
   ///
   /// @param url leads to an empty schema
-  public TalmaShop(String url) {
+  /// @param isResilient must be false for a version without `WorkflowType.resilient`
+  public TalmaShop(String url, boolean isResilient) {
+    this.isResilient = isResilient;
+    shipments = workflows("shipment", TalmaShop::ship);
+    orders = workflows("order", this::sell).withMessages(String.class);
     var source = new PGSimpleDataSource();
     source.setUrl(url);
     system =
@@ -101,7 +84,33 @@ public final class TalmaShop implements BiConsumer<String, String>, AutoCloseabl
             s ->
                 s.withStore(Stores.postgres(source))
                     .withAskTimeout(PATIENCE)
-                    .withTypes(PRODUCT, CART, LEDGER, ACCOUNT, SHIPMENT.actors(), ORDERS.actors()));
+                    .withTypes(
+                        PRODUCT, CART, LEDGER, ACCOUNT, shipments.actors(), orders.actors()));
+  }
+
+  @SuppressWarnings("deprecation") // for the versions before release 8
+  private WorkflowType<String, String> workflows(String name, Workflow.Body<String, String> body) {
+    return isResilient
+        ? WorkflowType.resilient(name, String.class, String.class, body)
+        : WorkflowType.of(name, String.class, String.class, body);
+  }
+
+  private static String ship(String input, Workflow flow) {
+    String packed = flow.step("pack", String.class, _ -> input + "+");
+    return flow.step("send", String.class, _ -> packed + "+");
+  }
+
+  /// @param product names the product to reserve. It is empty for none
+  @SuppressWarnings("deprecation") // for the versions before release 8
+  private String sell(String product, Workflow flow) {
+    if (!product.isEmpty()) {
+      int _ = flow.ask("reserve", PRODUCT, product, new Add());
+    }
+    String priced = flow.step("price", String.class, _ -> "+");
+    String parcel = flow.receive(String.class) + priced;
+    return isResilient
+        ? flow.child(shipments, flow.name(), parcel, StepOptions.independent()).get()
+        : flow.child(shipments, flow.name(), parcel).get();
   }
 
   private static ActorType<Add> counter(String name) {
@@ -137,7 +146,7 @@ public final class TalmaShop implements BiConsumer<String, String>, AutoCloseabl
   }
 
   private void order(String name, String product) {
-    var order = ORDERS.on(system, name).start(product);
+    var order = orders.on(system, name).start(product);
     order.deliver("payment", name);
     String result = order.result(PATIENCE);
     if (!result.equals(name + "+++")) {

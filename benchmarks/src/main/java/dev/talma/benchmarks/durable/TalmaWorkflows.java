@@ -2,34 +2,43 @@ package dev.talma.benchmarks.durable;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.Store;
+import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /// Workflows of Talma, with the default settings.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 final class TalmaWorkflows implements WorkflowEngine {
-  private static final WorkflowType<String, String> THREE =
-      WorkflowType.of(
-          "three",
-          String.class,
-          String.class,
-          (input, flow) -> {
-            String a = flow.step("a", String.class, _ -> input + "+");
-            String b = flow.step("b", String.class, _ -> a + "+");
-            return flow.step("c", String.class, _ -> b + "+");
-          });
-
+  private final WorkflowType<String, String> type;
   private final ActorSystem system;
 
+  /// Runs `resilient` workflows.
   TalmaWorkflows(Store store) {
-    system = ActorSystem.create("workflows", s -> s.withStore(store).withTypes(THREE.actors()));
-    var _ = THREE.on(system, "none").status(); // returns when the tables exist
+    this(store, WorkflowType.resilient("three", String.class, String.class, TalmaWorkflows::three));
+  }
+
+  private TalmaWorkflows(Store store, WorkflowType<String, String> type) {
+    this.type = type;
+    system = ActorSystem.create("workflows", s -> s.withStore(store).withTypes(type.actors()));
+    var _ = type.on(system, "none").status(); // returns when the tables exist
+  }
+
+  /// {@return an engine whose workflows are not strict, and do not keep trying}
+  @SuppressWarnings("deprecation") // the baseline for the cost of resilient workflows
+  static TalmaWorkflows nonStrict(Store store) {
+    return new TalmaWorkflows(
+        store, WorkflowType.of("three", String.class, String.class, TalmaWorkflows::three));
+  }
+
+  private static String three(String input, Workflow flow) {
+    String a = flow.step("a", String.class, _ -> input + "+");
+    String b = flow.step("b", String.class, _ -> a + "+");
+    return flow.step("c", String.class, _ -> b + "+");
   }
 
   @Override
   public String run(String name) {
-    return THREE.on(system, name).start(name).result(Duration.ofMinutes(1));
+    return type.on(system, name).start(name).result(Duration.ofMinutes(1));
   }
 
   @Override

@@ -1,23 +1,20 @@
 package dev.talma.benchmarks.durable;
 
 import static dev.talma.benchmarks.durable.DurableProbe.print;
+import static dev.talma.benchmarks.durable.NewWorkflows.MANY;
+import static dev.talma.benchmarks.durable.NewWorkflows.ONE;
 
-import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 
 /// Measures workflows of three steps. The engines take turns in this process, on one database.
 ///
-/// In each round, prints `sample SIDE-METRIC N` for the sides `dbos`, `dbos-50`, `events` and `groups`. The
+/// In each round, prints `sample SIDE-METRIC N` for the sides `dbos`, `dbos-25`, `dbos-50`, `events` and `groups`. The
 /// metrics are `many` and `one` (per second), `many-median` (milliseconds) and `many-log` (bytes).
 /// [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class WorkflowProbe {
 
   private static final int WARMUPS = 2;
-  private static final int MOST_TURNS_TO_COMPILE = 30;
-  private static final Duration MANY = Duration.ofSeconds(3);
-  private static final Duration ONE = Duration.ofSeconds(1);
 
   private WorkflowProbe() {}
 
@@ -27,12 +24,14 @@ public final class WorkflowProbe {
   public static void main(String... args) throws Exception {
     try (var database = new PostgresDatabase();
         var dbos = new DbosWorkflows(database.url(), 10); // its default
+        var medium = new DbosWorkflows(database.url(), 25);
         var larger = new DbosWorkflows(database.url(), 50);
         var talma = new TalmaWorkflows(database.store());
         var floor = new JdbcWorkflows(database.url())) {
       var sides =
           List.of(
               new Side("dbos", dbos),
+              new Side("dbos-25", medium),
               new Side("dbos-50", larger),
               new Side("events", talma),
               new Side("groups", floor));
@@ -43,7 +42,7 @@ public final class WorkflowProbe {
         if (i == -WARMUPS) {
           database.analyze(); // without statistics, plans for empty tables can stay
           for (Side side : sides) {
-            side.runUntilCompiled();
+            NewWorkflows.runUntilCompiled(List.of(side.workflows));
           }
           database.analyze();
         }
@@ -64,20 +63,6 @@ public final class WorkflowProbe {
   private record Side(String key, WorkflowEngine engine, NewWorkflows workflows) {
     Side(String key, WorkflowEngine engine) {
       this(key, engine, new NewWorkflows(engine));
-    }
-
-    /// On slow cores, the JIT compiler takes a minute, and would count as the engine's work.
-    void runUntilCompiled() throws InterruptedException {
-      var compiler = ManagementFactory.getCompilationMXBean();
-      for (int i = 0; i < MOST_TURNS_TO_COMPILE; i++) {
-        long before = compiler.getTotalCompilationTime();
-        var _ = Callers.run(workflows, NewWorkflows.CALLERS, MANY);
-        var _ = Callers.run(workflows, 1, ONE);
-        if (compiler.getTotalCompilationTime() - before < MANY.toMillis() / 10) {
-          break;
-        }
-      }
-      engine.rest();
     }
 
     void measure(PostgresDatabase database, int round) throws InterruptedException, SQLException {

@@ -21,7 +21,6 @@ import java.util.function.IntFunction;
 ///
 /// Prints `sample METRIC N` for `started` and `ended` (per second), and `heap` and `restarted`
 /// (MB). [dev.talma.benchmarks.Main] runs this program in a new JVM.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class WorkflowQueueProbe {
   private static final int CALLERS = 200;
   private static final int RUNNING = 100;
@@ -33,7 +32,7 @@ public final class WorkflowQueueProbe {
   private static final Semaphore SERVICE = new Semaphore(0);
 
   private static final WorkflowType<Integer, Done> IMPORT =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "import",
               Integer.class,
               Done.class,

@@ -21,13 +21,12 @@ import java.util.concurrent.locks.LockSupport;
 ///
 /// Prints `sample METRIC N` for `short` and `long` (kB), `growth`, `started` and `woken` (per
 /// second), and `heap` (MB). [dev.talma.benchmarks.Main] runs this program in a new JVM.
-@SuppressWarnings("deprecation") // measures workflows from WorkflowType.of
 public final class WorkflowSizeProbe {
   private static final int CALLERS = 200;
   private static final Duration SLEEP = Duration.ofDays(3);
 
   private static final WorkflowType<Integer, Done> STEPS =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "steps",
           Integer.class,
           Done.class,
@@ -39,7 +38,7 @@ public final class WorkflowSizeProbe {
           });
 
   private static final WorkflowType<Integer, Integer> SLEEPER =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "sleeper",
           Integer.class,
           Integer.class,

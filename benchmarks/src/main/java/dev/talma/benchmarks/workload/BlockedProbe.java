@@ -6,10 +6,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Measures a system in which 10,000 actors block at the same time, each for 100 ms. The first
-/// figure is the time until all blocked actors have finished. The second figure is the time until
-/// one more actor, which gets its message last, has answered.
+/// figure, `all`, is the time until all blocked actors have finished. One more actor gets its message
+/// last. The time until it has answered counts from its own message in `quick`, and from the first
+/// message in `quick-total`. A system with slow sends has a short first time, but no short second one.
 ///
-/// Prints `sample all MS` and `sample quick MS`. Prints `atleast` instead of `sample` if the true
+/// Prints `sample METRIC MS`. Prints `atleast` instead of `sample` if the true
 /// time is longer than the probe waits. [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class BlockedProbe {
   private static final int ACTORS = 10_000;
@@ -82,10 +83,11 @@ public final class BlockedProbe {
     boolean all = await(done, begin);
     long allNanos = System.nanoTime() - begin;
     boolean quick = await(answered, begin);
-    long quickNanos = (quick ? answerTime.get() : System.nanoTime()) - sent.get();
+    long answer = quick ? answerTime.get() : System.nanoTime();
     if (counts || !all || !quick) {
       print(all, "all", allNanos);
-      print(quick, "quick", quickNanos);
+      print(quick, "quick", answer - sent.get());
+      print(quick, "quick-total", answer - begin);
     }
     return all && quick;
   }
