@@ -143,7 +143,8 @@ final class FaultInjector {
   private boolean isIdle(ActorSystem system) {
     return detectors
         .computeIfAbsent(
-            system, _ -> new IdleDetector(system, Optional.of(clock.virtual), clock::waitingActors))
+            system,
+            _ -> new IdleDetector(system, Optional.of(clock.virtual), _ -> clock.waitingActors()))
         .allIdle();
   }
 

@@ -1,6 +1,8 @@
 package dev.talma.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests `settle` while many actors send each other messages. When `settle` returns, no actor may
 /// have work left.
@@ -66,6 +70,37 @@ class IdleDetectorTest {
         assertEquals(0, actors.stream().mapToInt(ActorRef::waiting).sum());
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void busyActorAtAGateExcusesNoOtherActor(boolean isLoop) {
+    try (var system = TestSystem.create("gates")) {
+      var context = new TestContext(system, Duration.ofSeconds(20));
+      Gate known = context.gate("counts as idle");
+      Gate unknown = Gate.closed("counts as active");
+      ActorRef<String> held = holdAt(known, system, isLoop);
+      ActorRef<String> active = holdAt(unknown, system, isLoop);
+
+      TestContext impatient = context.with(Duration.ofMillis(50));
+      var error = assertThrows(ExpectationError.class, () -> impatient.settle(held));
+      assertTrue(error.getMessage().contains(active.path()), error.getMessage());
+
+      context.settle(active);
+      context.settle(held, active);
+      unknown.open();
+      context.settle(held);
+      known.open();
+    }
+  }
+
+  private static ActorRef<String> holdAt(Gate gate, TestSystem system, boolean isLoop) {
+    Actor<String> handler = Actor.handler(() -> (_, _) -> gate.pass());
+    ActorRef<String> actor =
+        system.spawn(isLoop ? (mailbox, ctx) -> handler.run(mailbox, ctx) : handler);
+    actor.send("wait");
+    gate.awaitArrival();
+    return actor;
   }
 
   private void spawnAll(TestSystem system, CrashScript script) {
