@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/// The floor: the load and the four commits of a workflow in plain JDBC, on copies of Talma's tables.
+/// The floor: the load and the four commits of a resilient workflow in plain JDBC, on copies of Talma's tables.
 /// A caller that gets a connection writes the workflows of all waiting callers, so a single caller
 /// hands nothing to another thread.
 final class JdbcWorkflows implements WorkflowEngine {
@@ -36,15 +36,16 @@ select type, name, %d, 'STEP java.lang.String a', to_json(name || '+'), repeat('
           NAMES
               + " select nextval('talma_epoch'), (select body from floor_state as s where s.type = 'three' and s.name = r.name) from r",
           NAMES
-              + ", e as (insert into floor_entry (type, name, number, tag, body, times) select 'three', name, 0, 'INPUT java.lang.String input', to_json(name), repeat('1', 17) from r)"
+              + ", e as (insert into floor_entry (type, name, number, tag, body, times) select 'three', name, 0, 'INPUT java.lang.String input', to_json(name), repeat('1', 17) from r"
+              + " union all select 'three', name, 1, 'MESSAGE !strict WorkflowType.strict() ', 'null'::json, repeat('1', 17) from r)"
               + " insert into floor_state (type, name, epoch, revision, wake, changed, body, label, has_work) select 'three', name, 1, 1, now(), now(), %s, 'RUNNING', true from r"
                   .formatted(STATE.formatted(300)),
-          STEP.formatted("", "", 1),
           STEP.formatted("", "", 2),
+          STEP.formatted("", "", 3),
           STEP.formatted(
               ", wake = null, label = 'DONE', has_work = false, body = " + STATE.formatted(340),
               ", e as (insert into floor_ended (type, name, label, at) select type, name, 'DONE', now() from s)",
-              3));
+              4));
 
   private record Waiting(String name, CompletableFuture<String> result) {}
 
