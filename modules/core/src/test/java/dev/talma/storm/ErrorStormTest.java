@@ -40,6 +40,11 @@ class ErrorStormTest {
   }
 
   @Test
+  void handlerSurvivesItsFirstWakeUpInAFullHeap() throws IOException, InterruptedException {
+    run(FirstWakeUpInFullHeap.class, "first-wake-up", true, "-Xmx16m", "-XX:+UseSerialGC");
+  }
+
+  @Test
   void busyLoopsSurviveAFullHeap() throws IOException, InterruptedException {
     String carriers = "-Djdk.virtualThreadScheduler.parallelism=2";
     run(BacklogInFullHeap.class, "backlog", true, "-Xmx16m", "-XX:+UseG1GC", carriers);

@@ -143,8 +143,7 @@ final class FaultInjector {
   private boolean isIdle(ActorSystem system) {
     return detectors
         .computeIfAbsent(
-            system,
-            _ -> new IdleDetector(system, Optional.of(clock.virtual), _ -> clock.waitingActors()))
+            system, _ -> new IdleDetector(system, Optional.of(clock.virtual), clock::waitingActors))
         .allIdle();
   }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.ToIntFunction;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,18 +44,14 @@ final class IdleDetector {
 
   private final ActorSystem system;
   private final Optional<VirtualTime> time;
-  private final ToIntFunction<List<ActorRef<?>>> heldAtGates;
+  private final IntSupplier heldAtGates;
 
   /// The number of crashes and ends at the time when the detector last found all actors idle.
   private volatile long endsWhenIdle;
 
   /// @param time the virtual clock of the system, if it has one
-  /// @param heldAtGates gives the number of actors that wait at a gate; these actors count as idle. It
-  ///   leaves out the busy actors that it gets, or each of them would excuse another active actor
-  IdleDetector(
-      ActorSystem system,
-      Optional<VirtualTime> time,
-      ToIntFunction<List<ActorRef<?>>> heldAtGates) {
+  /// @param heldAtGates gives the number of actors that wait at a gate; these actors count as idle
+  IdleDetector(ActorSystem system, Optional<VirtualTime> time, IntSupplier heldAtGates) {
     this.system = system;
     this.time = time;
     this.heldAtGates = heldAtGates;
@@ -92,7 +88,7 @@ final class IdleDetector {
     }
     boolean afterEnds = ends(before) != endsWhenIdle || !look(exempt).restarting.isEmpty();
     for (int look = 1; look <= (afterEnds ? LOOKS_AFTER_ENDS : LOOKS); look++) {
-      if (!snapshotIsIdle(List.of(busy), exempt, before.live())) {
+      if (!snapshotIsIdle(exempt, before.live())) {
         return false;
       }
       if (afterEnds) {
@@ -123,15 +119,15 @@ final class IdleDetector {
     return counters.started() - counters.live() + counters.crashes();
   }
 
-  private boolean snapshotIsIdle(List<ActorRef<?>> busy, Set<String> exempt, long live) {
+  private boolean snapshotIsIdle(Set<String> exempt, long live) {
     if (time.isPresent() && time.get().hasWakingThreads()) {
       return false;
     }
-    int heldBefore = heldAtGates.applyAsInt(busy);
+    int heldBefore = heldAtGates.getAsInt();
     Look look = look(exempt);
     // an actor at a gate counts as active here, so all other actors are idle if the number of
     // active actors equals the number of actors at gates
-    if (look.active.size() > heldBefore || heldAtGates.applyAsInt(busy) != heldBefore) {
+    if (look.active.size() > heldBefore || heldAtGates.getAsInt() != heldBefore) {
       return false;
     }
     return look.actors == live && (look.restarting.isEmpty() || restartsWait());

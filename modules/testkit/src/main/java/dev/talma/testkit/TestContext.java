@@ -3,10 +3,8 @@ package dev.talma.testkit;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
-import dev.talma.admin.ActorThreads;
 import dev.talma.observation.SystemEvent;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +27,8 @@ final class TestContext {
     this.patience = Deadline.check(patience);
     this.gates = new CopyOnWriteArrayList<>();
     this.listeners = new CopyOnWriteArrayList<>();
-    this.idleDetector = new IdleDetector(system, time(), this::heldAtGates);
+    this.idleDetector =
+        new IdleDetector(system, time(), () -> gates.stream().mapToInt(Gate::waiting).sum());
   }
 
   private TestContext(TestContext other, Duration patience) {
@@ -73,15 +72,6 @@ final class TestContext {
     Gate gate = new Gate(name, patience, this::failure);
     gates.add(gate);
     return gate;
-  }
-
-  /// {@return the number of callers at the gates, without the given actors}
-  private int heldAtGates(List<ActorRef<?>> busy) {
-    // The gates come first, because the thread of an actor only stays the same while it waits.
-    List<Thread> held = new ArrayList<>();
-    gates.forEach(gate -> held.addAll(gate.waitingThreads()));
-    busy.forEach(actor -> ActorThreads.of(actor).ifPresent(held::remove));
-    return held.size();
   }
 
   void openGates() {
