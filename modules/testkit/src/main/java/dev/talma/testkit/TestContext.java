@@ -27,8 +27,7 @@ final class TestContext {
     this.patience = Deadline.check(patience);
     this.gates = new CopyOnWriteArrayList<>();
     this.listeners = new CopyOnWriteArrayList<>();
-    this.idleDetector =
-        new IdleDetector(system, time(), () -> gates.stream().mapToInt(Gate::waiting).sum());
+    this.idleDetector = IdleDetector.withGates(system, time(), gates);
   }
 
   private TestContext(TestContext other, Duration patience) {

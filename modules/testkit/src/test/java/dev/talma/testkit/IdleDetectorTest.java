@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Backoff;
+import dev.talma.Handler;
 import dev.talma.Restart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,32 +77,66 @@ class IdleDetectorTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void busyActorAtAGateExcusesNoOtherActor(boolean isLoop) {
+  void busyActorAtAGateExcusesNoRunningActor(boolean isLoop) {
+    var isDone = new AtomicBoolean();
     try (var system = TestSystem.create("gates")) {
       var context = new TestContext(system, Duration.ofSeconds(20));
-      Gate known = context.gate("counts as idle");
-      Gate unknown = Gate.closed("counts as active");
-      ActorRef<String> held = holdAt(known, system, isLoop);
-      ActorRef<String> active = holdAt(unknown, system, isLoop);
+      Gate gate = context.gate("held");
+      ActorRef<String> busy = start(system, isLoop, (_, _) -> gate.pass());
+      ActorRef<String> _ = start(system, isLoop, (_, _) -> gate.pass());
+      gate.awaitArrivals(2);
+      ActorRef<String> running =
+          start(
+              system,
+              isLoop,
+              (_, _) -> {
+                while (!isDone.get()) {
+                  Thread.yield();
+                }
+              });
+      try {
+        TestContext impatient = context.with(Duration.ofMillis(50));
+        var error = assertThrows(ExpectationError.class, () -> impatient.settle(busy));
+        assertTrue(error.getMessage().contains(running.path()), error.getMessage());
 
-      TestContext impatient = context.with(Duration.ofMillis(50));
-      var error = assertThrows(ExpectationError.class, () -> impatient.settle(held));
-      assertTrue(error.getMessage().contains(active.path()), error.getMessage());
-
-      context.settle(active);
-      context.settle(held, active);
-      unknown.open();
-      context.settle(held);
-      known.open();
+        context.settle(busy, running);
+        isDone.set(true);
+        context.settle(busy);
+      } finally {
+        isDone.set(true);
+        gate.open();
+      }
     }
   }
 
-  private static ActorRef<String> holdAt(Gate gate, TestSystem system, boolean isLoop) {
-    Actor<String> handler = Actor.handler(() -> (_, _) -> gate.pass());
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void actorThatIsBlockedByABusyActorAtAGateNeedNotBeNamed(boolean isLoop) {
+    try (var system = TestSystem.create("gates")) {
+      Gate gate = system.gate("held");
+      var hasPassed = new CountDownLatch(1);
+      ActorRef<String> busy =
+          start(
+              system,
+              isLoop,
+              (_, _) -> {
+                gate.pass();
+                hasPassed.countDown();
+              });
+      ActorRef<String> _ = start(system, isLoop, (_, _) -> hasPassed.await());
+      gate.awaitArrival();
+
+      system.settle(busy);
+      assertEquals(1, hasPassed.getCount());
+    }
+  }
+
+  /// {@return a new actor that has got one message}
+  private static ActorRef<String> start(TestSystem system, boolean isLoop, Handler<String> code) {
+    Actor<String> handler = Actor.handler(() -> code);
     ActorRef<String> actor =
         system.spawn(isLoop ? (mailbox, ctx) -> handler.run(mailbox, ctx) : handler);
-    actor.send("wait");
-    gate.awaitArrival();
+    actor.send("begin");
     return actor;
   }
 
