@@ -43,7 +43,7 @@ record Options(
         durable            durable actors on SQLite and PostgreSQL, in about ten minutes
         all                all rows
         list               only list the rows
-        publish            measures the rows of docs/manual/performance.md in about 45 minutes,
+        publish            measures the rows of docs/manual/performance.md in about an hour,
                            and writes its tables and plots; with a file, takes the figures from there
         plot               draws the row 'scale' or 'overload' of a file that --json has written
 

@@ -65,7 +65,10 @@ final class WorkflowRows {
 
   private static Line atLeast(double ratio, Line line) {
     return line.target(
-        EVENTS, new Target.AtLeastRatio(DBOS, ratio), new Target.AtLeastRatio(DBOS_50, ratio));
+        EVENTS,
+        new Target.AtLeastRatio(DBOS, ratio),
+        new Target.AtLeastRatio(Side.DBOS_25, ratio),
+        new Target.AtLeastRatio(DBOS_50, ratio));
   }
 
   private static Row resilientCost() {

@@ -8,8 +8,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.util.List;
 import java.util.Map;
+import org.apache.pekko.actor.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TuningTest {
@@ -21,9 +23,22 @@ final class TuningTest {
     Config tuned = ConfigFactory.parseResources("tuned/" + name + ".conf");
     assertFalse(tuned.isEmpty());
     for (var setting : tuned.entrySet()) {
-      String path = setting.getKey().replace("busy-dispatcher", "pekko.actor.default-dispatcher");
-      boolean isOfDriver = path.contains(".db.properties.");
-      assertTrue(isOfDriver || known.hasPath(path), path);
+      String path =
+          setting.getKey().replace("separate-dispatcher", "pekko.actor.default-dispatcher");
+      boolean isNotOfPekko = path.equals("busy-dispatcher") || path.contains(".db.properties.");
+      assertTrue(isNotOfPekko || known.hasPath(path), path);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"application, pekko.actor.default-dispatcher", "tuned/mixed, separate-dispatcher"})
+  void busyActorsHaveTheirOwnDispatcherOnlyIfTuned(String resource, String dispatcher) {
+    var system = ActorSystem.create("tuning", ConfigFactory.load(resource));
+    try {
+      assertEquals(dispatcher, system.dispatchers().lookup("busy-dispatcher").id());
+    } finally {
+      var _ = system.terminate();
+      var _ = system.getWhenTerminated().toCompletableFuture().join();
     }
   }
 
