@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,14 +96,23 @@ final class IdleDetector {
   /// {@return whether all actors are idle, except actors that wait at gates and the given busy
   /// actors}
   boolean allIdle(ActorRef<?>... busy) {
-    Set<String> exempt = paths(busy);
+    return allIdle(paths(busy), active -> !runsInPlaceOfBusyActor(active, List.of(busy)));
+  }
+
+  /// {@return whether [#allIdle] holds if each busy actor at a gate excuses any one other actor}
+  boolean allIdleOrExcused(ActorRef<?>... busy) {
+    return allIdle(paths(busy), _ -> true);
+  }
+
+  /// @param mayBeActive judges the active actors, if they are not more than the callers at gates
+  private boolean allIdle(Set<String> exempt, Predicate<List<ActorSnapshot>> mayBeActive) {
     Counters before = system.counters();
     if (before.ending() > 0) {
       return false;
     }
     boolean afterEnds = ends(before) != endsWhenIdle || !look(exempt).restarting.isEmpty();
     for (int look = 1; look <= (afterEnds ? LOOKS_AFTER_ENDS : LOOKS); look++) {
-      if (!snapshotIsIdle(List.of(busy), exempt, before.live())) {
+      if (!snapshotIsIdle(exempt, mayBeActive, before.live())) {
         return false;
       }
       if (afterEnds) {
@@ -133,7 +143,8 @@ final class IdleDetector {
     return counters.started() - counters.live() + counters.crashes();
   }
 
-  private boolean snapshotIsIdle(List<ActorRef<?>> busy, Set<String> exempt, long live) {
+  private boolean snapshotIsIdle(
+      Set<String> exempt, Predicate<List<ActorSnapshot>> mayBeActive, long live) {
     if (time.isPresent() && time.get().hasWakingThreads()) {
       return false;
     }
@@ -145,7 +156,7 @@ final class IdleDetector {
       return false;
     }
     return look.actors == live
-        && !runsInPlaceOfBusyActor(look.active, busy)
+        && mayBeActive.test(look.active)
         && (look.restarting.isEmpty() || restartsWait());
   }
 
@@ -168,8 +179,8 @@ final class IdleDetector {
         running++;
       }
     }
-    return running
-        > ofNoActor.size(); // such a thread may work for an actor, as that of a store does
+    // A thread that runs no actor may work for one, as that of a store does.
+    return running > ofNoActor.size();
   }
 
   /// {@return whether restarting actors wait until the test moves the clock} Restarting actors that

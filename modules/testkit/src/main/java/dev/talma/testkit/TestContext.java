@@ -151,10 +151,18 @@ final class TestContext {
   }
 
   private void awaitIdle(ActorRef<?>... busy) {
-    Await.until(
-        "all actors are idle",
-        patience,
-        () -> idleDetector.allIdle(busy),
-        text -> failure(text + Texts.line("not idle", idleDetector.active(busy))));
+    try {
+      Await.until(
+          "all actors are idle",
+          patience,
+          () -> idleDetector.allIdle(busy),
+          text -> failure(text + Texts.line("not idle", idleDetector.active(busy))));
+    } catch (ExpectationError notIdle) {
+      // An actor can wait for a busy actor at a gate without a blocked thread, as a parent does
+      // before its restart.
+      if (Thread.currentThread().isInterrupted() || !idleDetector.allIdleOrExcused(busy)) {
+        throw notIdle;
+      }
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.talma.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -77,7 +78,7 @@ class IdleDetectorTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void busyActorAtAGateExcusesNoRunningActor(boolean isLoop) {
+  void busyActorAtAGateExcusesARunningActorOnlyAfterThePatience(boolean isLoop) {
     var isDone = new AtomicBoolean();
     try (var system = TestSystem.create("gates")) {
       var context = new TestContext(system, Duration.ofSeconds(20));
@@ -85,21 +86,23 @@ class IdleDetectorTest {
       ActorRef<String> busy = start(system, isLoop, (_, _) -> gate.pass());
       ActorRef<String> _ = start(system, isLoop, (_, _) -> gate.pass());
       gate.awaitArrivals(2);
-      ActorRef<String> running =
-          start(
-              system,
-              isLoop,
-              (_, _) -> {
-                while (!isDone.get()) {
-                  Thread.yield();
-                }
-              });
+      Handler<String> spin =
+          (_, _) -> {
+            while (!isDone.get()) {
+              Thread.yield();
+            }
+          };
+      ActorRef<String> running = start(system, isLoop, spin);
       try {
-        TestContext impatient = context.with(Duration.ofMillis(50));
-        var error = assertThrows(ExpectationError.class, () -> impatient.settle(busy));
-        assertTrue(error.getMessage().contains(running.path()), error.getMessage());
-
         context.settle(busy, running);
+        assertFalse(context.isIdle(List.of(busy)));
+        TestContext impatient = context.with(Duration.ofMillis(50));
+        impatient.settle(busy);
+
+        ActorRef<String> second = start(system, isLoop, spin);
+        var error = assertThrows(ExpectationError.class, () -> impatient.settle(busy));
+        assertTrue(error.getMessage().contains(second.path()), error.getMessage());
+
         isDone.set(true);
         context.settle(busy);
       } finally {
