@@ -62,6 +62,7 @@ final class Catalogue {
           "fan-in",
           "ring",
           "spawn",
+          "heap",
           "gen-server",
           "fork-join-create",
           "fork-join-throughput",

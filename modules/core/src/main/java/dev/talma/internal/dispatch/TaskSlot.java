@@ -15,9 +15,8 @@ abstract sealed class TaskSlot extends Padded {
     } catch (ReflectiveOperationException e) {
       throw new ExceptionInInitializerError(e);
     }
-    // The JVM links each call of a VarHandle at its first use, which needs memory. In a full heap,
-    // a
-    // woken actor would then get into no queue.
+    // The JVM links each call of a VarHandle at its first use, which needs memory.
+    // In a full heap, a woken actor would then get into no queue.
     TaskSlot slot = empty();
     slot.setOpaque(slot.getOpaque());
     boolean _ = slot.compareAndSet(slot.getAndSet(null), null);
