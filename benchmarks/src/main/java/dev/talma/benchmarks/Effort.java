@@ -21,7 +21,7 @@ record Effort(
     Duration iteration,
     int rounds) {
 
-  /// Measures all rows with targets in about eight minutes. The warm-up takes more than two
+  /// Measures all rows with targets in about ten minutes. The warm-up takes more than two
   /// seconds, because benchmarks that create actors need that long until the JVM has compiled their
   /// code.
   static final Effort QUICK =

@@ -39,7 +39,7 @@ record Options(
              ./talma bench plot FILE.json FILE.svg
 
         NAME...            these rows; by default the main rows, without the next two
-        cluster            messages and changes in a cluster, in about seven minutes
+        cluster            messages and changes in a cluster, in about ten minutes
         durable            durable actors on SQLite and PostgreSQL, in about ten minutes
         all                all rows
         list               only list the rows
