@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
+import dev.talma.observation.Problem;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Cancellation;
@@ -352,11 +353,17 @@ class LimitsTest extends WorkflowTestBase {
                 Retry.upTo(1).withTimeout(Duration.ofSeconds(5)),
                 _ -> begun.complete(true) + release.join()));
     begun.join();
-    advanceUntil("it is reported", () -> !system().problems().now().isEmpty());
-    assertContains("hung_steps", system().problems().now());
-    assertContains("the step \"deaf\" of job:1", system().problems().now());
+    advanceUntil("it is reported", () -> !hungSteps().isEmpty());
+    assertContains("the step \"deaf\" of job:1", hungSteps());
     release.complete("late");
-    Await.until("the problem is over", PATIENCE, () -> system().problems().now().isEmpty());
+    Await.until("the problem is over", PATIENCE, () -> hungSteps().isEmpty());
+  }
+
+  /// The timeout also makes the workflow stuck, which the next look at the store reports.
+  private List<Problem> hungSteps() {
+    return system().problems().now().stream()
+        .filter(problem -> problem.kind().name().equals("hung_steps"))
+        .toList();
   }
 
   @Test
