@@ -9,8 +9,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Holds the figures of the README equal to those of the page about performance. Another library has
-/// the faster one of its two settings.
+/// the figure of its best set-up.
 class ReadmeFiguresTest {
+  private static final Comparator<String> HIGHER =
+      Comparator.comparingDouble(figure -> Double.parseDouble(figure.replaceAll("[^0-9.]", "")));
+
   private final List<List<List<String>>> measured = tables("docs/manual/performance.md");
 
   @Test
@@ -20,12 +23,10 @@ class ReadmeFiguresTest {
     String ask = "ask, one after the other, median";
     var expected =
         List.of(
-            List.of(figure(ask, "Talma"), "Pekko: " + figure(ask, "Pekko")),
-            List.of(
-                figure(changes, "Talma"),
-                "Pekko: " + best(changes, "Pekko, states", "Pekko, events")),
-            List.of(figure(flows, "Talma"), "DBOS: " + bestOfDbos(flows)),
-            List.of(figure("one caller", "Talma"), "DBOS: " + bestOfDbos("one caller")));
+            List.of(figure(ask, "Talma"), best(ask, "Pekko", HIGHER.reversed())),
+            List.of(figure(changes, "Talma"), best(changes, "Pekko", HIGHER)),
+            List.of(figure(flows, "Talma"), best(flows, "DBOS", HIGHER)),
+            List.of(figure("one caller", "Talma"), best("one caller", "DBOS", HIGHER)));
 
     assertEquals(
         expected,
@@ -36,30 +37,30 @@ class ReadmeFiguresTest {
             .toList());
   }
 
-  private String bestOfDbos(String name) {
-    return best(name, "DBOS, 10 connections", "DBOS, 50 connections");
+  private String best(String name, String peer, Comparator<String> better) {
+    return peer + ": " + figures(name, peer).stream().max(better).orElseThrow();
   }
 
-  private String best(String name, String... columns) {
-    return Stream.of(columns)
-        .map(column -> figure(name, column))
-        .max(Comparator.comparingDouble(rate -> Double.parseDouble(rate.replaceAll("[^0-9.]", ""))))
-        .orElseThrow();
+  private String figure(String name, String library) {
+    List<String> found = figures(name, library);
+    assertEquals(1, found.size(), () -> "figures of " + name + " for " + library + ": " + found);
+    return found.getFirst();
   }
 
-  /// {@return the only figure in a row and a column, with the unit from the row's second cell}
-  private String figure(String name, String column) {
+  /// {@return a row's figure for each set-up of a library, with the unit from the row's second cell}
+  private List<String> figures(String name, String library) {
     List<String> found = new ArrayList<>();
     for (var table : measured) {
-      int index = table.getFirst().indexOf(column);
+      List<String> columns = table.getFirst();
       for (var row : table) {
-        if (index >= 0 && row.getFirst().equals(name)) {
-          found.add((row.get(index) + " " + row.get(1)).replace(" 1/s", "/s"));
+        for (int index = 0; index < columns.size(); index++) {
+          if (row.getFirst().equals(name) && columns.get(index).startsWith(library)) {
+            found.add((row.get(index) + " " + row.get(1)).replace(" 1/s", "/s"));
+          }
         }
       }
     }
-    assertEquals(1, found.size(), () -> "figures of " + name + " for " + column + ": " + found);
-    return found.getFirst();
+    return found;
   }
 
   /// {@return the cells of each row of each table of a page}
