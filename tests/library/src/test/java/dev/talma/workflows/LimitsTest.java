@@ -353,16 +353,17 @@ class LimitsTest extends WorkflowTestBase {
                 Retry.upTo(1).withTimeout(Duration.ofSeconds(5)),
                 _ -> begun.complete(true) + release.join()));
     begun.join();
-    advanceUntil("it is reported", () -> !hungSteps().isEmpty());
-    assertContains("the step \"deaf\" of job:1", hungSteps());
+    advanceUntil("it is reported", () -> !problemsExceptStuck().isEmpty());
+    assertContains("hung_steps", problemsExceptStuck());
+    assertContains("the step \"deaf\" of job:1", problemsExceptStuck());
     release.complete("late");
-    Await.until("the problem is over", PATIENCE, () -> hungSteps().isEmpty());
+    Await.until("the problem is over", PATIENCE, () -> problemsExceptStuck().isEmpty());
   }
 
-  /// The timeout also makes the workflow stuck, which the next look at the store reports.
-  private List<Problem> hungSteps() {
+  /// A timeout also makes the workflow stuck, which the next look at the store reports.
+  private List<Problem> problemsExceptStuck() {
     return system().problems().now().stream()
-        .filter(problem -> problem.kind().name().equals("hung_steps"))
+        .filter(problem -> !problem.kind().equals(Problem.Kind.STUCK_WORKFLOWS))
         .toList();
   }
 
