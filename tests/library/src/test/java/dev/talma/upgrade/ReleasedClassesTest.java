@@ -26,7 +26,8 @@ class ReleasedClassesTest {
         ReleasedCode.RELEASE_7,
         ReleasedCode.RELEASE_8,
         ReleasedCode.RELEASE_9,
-        ReleasedCode.RELEASE_10
+        ReleasedCode.RELEASE_10,
+        ReleasedCode.RELEASE_11
       })
   void ownClassesFitThoseOfARelease(String commit, @TempDir Path folder) throws IOException {
     Path file = folder.resolve("schemas.json");

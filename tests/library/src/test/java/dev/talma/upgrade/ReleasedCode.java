@@ -38,9 +38,10 @@ public final class ReleasedCode {
   static final String RELEASE_8 = "9c94381bd936ec0a95106b38baafdc4a37292187";
   static final String RELEASE_9 = "6ce4a811ee3b6f5c8746cdb2d794ce1adf11e6b9";
   static final String RELEASE_10 = "05cd320b65ba5b47875d4b03f2bb3250b8de523e";
+  static final String RELEASE_11 = "8c6fb8904aa50774edb4b0b7b7647b6df954d923";
 
   /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
-  static final String COMMIT = RELEASE_10;
+  static final String COMMIT = RELEASE_11;
 
   private static final List<String> MODULES =
       List.of("core", "codec", "store", "cluster", "workflow", "observer");

@@ -55,7 +55,8 @@ class ReleasedObserverTest {
         ReleasedCode.RELEASE_7,
         ReleasedCode.RELEASE_8,
         ReleasedCode.RELEASE_9,
-        ReleasedCode.RELEASE_10
+        ReleasedCode.RELEASE_10,
+        ReleasedCode.RELEASE_11
       })
   void pagesWorkInBothDirections(String commit, @TempDir Path folder) throws Exception {
     String url = TestPostgres.newDatabase("select 1").getUrl();
