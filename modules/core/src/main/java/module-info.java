@@ -21,7 +21,6 @@ module dev.talma {
       dev.talma.observer,
       dev.talma.spring,
       dev.talma.store,
-      dev.talma.testkit,
       dev.talma.workflow;
   exports dev.talma.admission to
       dev.talma.workflow;

@@ -29,13 +29,6 @@ public final class Inspections {
         : Optional.empty();
   }
 
-  /// See [dev.talma.admin.ActorThreads#of].
-  public static Optional<Thread> thread(ActorRef<?> actor) {
-    ActorCell<?> cell =
-        AbstractActorRef.here(actor instanceof ViaRef<?> via ? via.target() : actor);
-    return Optional.ofNullable(cell == null ? null : cell.runningThread());
-  }
-
   private record OfActor(ActorRuntime<?> cell) implements ActorInspection {
 
     @Override

@@ -3,7 +3,6 @@ package dev.talma.testkit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -59,7 +58,6 @@ public final class Gate {
   private long passed;
 
   private static final class WaitingCaller {
-    private final Thread thread = Thread.currentThread();
     private boolean released;
   }
 
@@ -213,15 +211,6 @@ public final class Gate {
     lock.lock();
     try {
       return callers.size();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  List<Thread> waitingThreads() {
-    lock.lock();
-    try {
-      return callers.stream().map(caller -> caller.thread).toList();
     } finally {
       lock.unlock();
     }

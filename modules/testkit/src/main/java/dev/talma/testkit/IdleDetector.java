@@ -2,7 +2,6 @@ package dev.talma.testkit;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
-import dev.talma.admin.ActorThreads;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import java.util.ArrayDeque;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,7 +45,6 @@ final class IdleDetector {
   private final ActorSystem system;
   private final Optional<VirtualTime> time;
   private final IntSupplier heldAtGates;
-  private final List<Gate> gates;
 
   /// The number of crashes and ends at the time when the detector last found all actors idle.
   private volatile long endsWhenIdle;
@@ -55,21 +52,9 @@ final class IdleDetector {
   /// @param time the virtual clock of the system, if it has one
   /// @param heldAtGates gives the number of actors that wait at a gate; these actors count as idle
   IdleDetector(ActorSystem system, Optional<VirtualTime> time, IntSupplier heldAtGates) {
-    this(system, time, heldAtGates, List.of());
-  }
-
-  private IdleDetector(
-      ActorSystem system, Optional<VirtualTime> time, IntSupplier heldAtGates, List<Gate> gates) {
     this.system = system;
     this.time = time;
     this.heldAtGates = heldAtGates;
-    this.gates = gates;
-  }
-
-  /// @param gates the gates whose actors count as idle; the list may grow later
-  static IdleDetector withGates(ActorSystem system, Optional<VirtualTime> time, List<Gate> gates) {
-    return new IdleDetector(
-        system, time, () -> gates.stream().mapToInt(Gate::waiting).sum(), gates);
   }
 
   /// The result of one snapshot: the active actors, the restarting actors, and the number of all
@@ -96,23 +81,14 @@ final class IdleDetector {
   /// {@return whether all actors are idle, except actors that wait at gates and the given busy
   /// actors}
   boolean allIdle(ActorRef<?>... busy) {
-    return allIdle(paths(busy), active -> !runsInPlaceOfBusyActor(active, List.of(busy)));
-  }
-
-  /// {@return whether [#allIdle] holds if each busy actor at a gate excuses any one other actor}
-  boolean allIdleOrExcused(ActorRef<?>... busy) {
-    return allIdle(paths(busy), _ -> true);
-  }
-
-  /// @param mayBeActive judges the active actors, if they are not more than the callers at gates
-  private boolean allIdle(Set<String> exempt, Predicate<List<ActorSnapshot>> mayBeActive) {
+    Set<String> exempt = paths(busy);
     Counters before = system.counters();
     if (before.ending() > 0) {
       return false;
     }
     boolean afterEnds = ends(before) != endsWhenIdle || !look(exempt).restarting.isEmpty();
     for (int look = 1; look <= (afterEnds ? LOOKS_AFTER_ENDS : LOOKS); look++) {
-      if (!snapshotIsIdle(exempt, mayBeActive, before.live())) {
+      if (!snapshotIsIdle(exempt, before.live())) {
         return false;
       }
       if (afterEnds) {
@@ -143,8 +119,7 @@ final class IdleDetector {
     return counters.started() - counters.live() + counters.crashes();
   }
 
-  private boolean snapshotIsIdle(
-      Set<String> exempt, Predicate<List<ActorSnapshot>> mayBeActive, long live) {
+  private boolean snapshotIsIdle(Set<String> exempt, long live) {
     if (time.isPresent() && time.get().hasWakingThreads()) {
       return false;
     }
@@ -155,32 +130,7 @@ final class IdleDetector {
     if (look.active.size() > heldBefore || heldAtGates.getAsInt() != heldBefore) {
       return false;
     }
-    return look.actors == live
-        && mayBeActive.test(look.active)
-        && (look.restarting.isEmpty() || restartsWait());
-  }
-
-  /// A busy actor at a gate is not among the active actors, so its place in the count of the gates is
-  /// free. An actor that is blocked or stops may take that place, because it most likely waits for the
-  /// busy actor. {@return whether an actor that can continue has taken such a place}
-  private boolean runsInPlaceOfBusyActor(List<ActorSnapshot> active, List<ActorRef<?>> busy) {
-    // The gates come first, because the thread of an actor only stays the same while it waits.
-    List<Thread> ofNoActor = new ArrayList<>();
-    gates.forEach(gate -> ofNoActor.addAll(gate.waitingThreads()));
-    if (!ofNoActor.removeAll(busy.stream().flatMap(it -> ActorThreads.of(it).stream()).toList())) {
-      return false;
-    }
-    int running = 0;
-    for (ActorSnapshot actor : active) {
-      Optional<Thread> thread = actor.ref().flatMap(ActorThreads::of);
-      thread.ifPresent(ofNoActor::remove);
-      boolean isBlocked = thread.filter(it -> it.getState() != Thread.State.RUNNABLE).isPresent();
-      if (!isBlocked && actor.state() != ActorSnapshot.State.STOPPING) {
-        running++;
-      }
-    }
-    // A thread that runs no actor may work for one, as that of a store does.
-    return running > ofNoActor.size();
+    return look.actors == live && (look.restarting.isEmpty() || restartsWait());
   }
 
   /// {@return whether restarting actors wait until the test moves the clock} Restarting actors that

@@ -27,7 +27,8 @@ final class TestContext {
     this.patience = Deadline.check(patience);
     this.gates = new CopyOnWriteArrayList<>();
     this.listeners = new CopyOnWriteArrayList<>();
-    this.idleDetector = IdleDetector.withGates(system, time(), gates);
+    this.idleDetector =
+        new IdleDetector(system, time(), () -> gates.stream().mapToInt(Gate::waiting).sum());
   }
 
   private TestContext(TestContext other, Duration patience) {
@@ -151,18 +152,10 @@ final class TestContext {
   }
 
   private void awaitIdle(ActorRef<?>... busy) {
-    try {
-      Await.until(
-          "all actors are idle",
-          patience,
-          () -> idleDetector.allIdle(busy),
-          text -> failure(text + Texts.line("not idle", idleDetector.active(busy))));
-    } catch (ExpectationError notIdle) {
-      // An actor can wait for a busy actor at a gate without a blocked thread, as a parent does
-      // before its restart.
-      if (Thread.currentThread().isInterrupted() || !idleDetector.allIdleOrExcused(busy)) {
-        throw notIdle;
-      }
-    }
+    Await.until(
+        "all actors are idle",
+        patience,
+        () -> idleDetector.allIdle(busy),
+        text -> failure(text + Texts.line("not idle", idleDetector.active(busy))));
   }
 }

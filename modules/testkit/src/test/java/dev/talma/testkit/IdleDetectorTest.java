@@ -78,7 +78,7 @@ class IdleDetectorTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void busyActorAtAGateExcusesARunningActorOnlyAfterThePatience(boolean isLoop) {
+  void busyActorAtAGateExcusesOneRunningActor(boolean isLoop) {
     var isDone = new AtomicBoolean();
     try (var system = TestSystem.create("gates")) {
       var context = new TestContext(system, Duration.ofSeconds(20));
@@ -95,10 +95,10 @@ class IdleDetectorTest {
       ActorRef<String> running = start(system, isLoop, spin);
       try {
         context.settle(busy, running);
-        assertFalse(context.isIdle(List.of(busy)));
-        TestContext impatient = context.with(Duration.ofMillis(50));
-        impatient.settle(busy);
+        assertFalse(context.isIdle(List.of()));
+        assertTrue(context.isIdle(List.of(busy)));
 
+        TestContext impatient = context.with(Duration.ofMillis(50));
         ActorRef<String> second = start(system, isLoop, spin);
         var error = assertThrows(ExpectationError.class, () -> impatient.settle(busy));
         assertTrue(error.getMessage().contains(second.path()), error.getMessage());
@@ -131,6 +131,43 @@ class IdleDetectorTest {
 
       system.settle(busy);
       assertEquals(1, hasPassed.getCount());
+    }
+  }
+
+  /// The patience exceeds the time limit of a test, so the test fails if `advance` uses it up.
+  @Test
+  void advanceDoesNotWaitForAParentThatRestartsAfterItsBusyChild() {
+    try (var system =
+        TestSystem.create(
+            "shop",
+            s -> s.withVirtualTime().toleratingCrashes().withPatience(Duration.ofHours(1)))) {
+      Gate gate = system.gate("printer");
+      Handler<String> shop =
+          (order, ctx) -> {
+            if (order.isEmpty()) {
+              throw new IllegalArgumentException("planned");
+            }
+            ctx.spawn("printer", Actor.<String>handler(() -> (_, _) -> gate.pass())).send(order);
+          };
+      var parent = system.spawn("shop", Actor.handler(() -> shop).supervised(Restart.always()));
+      system.spawn(
+          Actor.stateful(
+              String.class,
+              ctx -> {
+                var _ = ctx.scheduleEvery("tick", Duration.ofSeconds(1));
+                return 0L;
+              },
+              (_, _, _) -> handled.incrementAndGet()));
+      parent.send("invoice");
+      gate.awaitArrival();
+      system.settle();
+      ActorRef<?> printer = system.find("/shop/printer").orElseThrow();
+      parent.send("");
+      Await.until("the parent has crashed", () -> system.counters().crashes() == 1);
+
+      system.advance(Duration.ofSeconds(4), printer);
+
+      Await.until("the timer has fired four times", () -> handled.get() == 4);
     }
   }
 

@@ -52,7 +52,7 @@ class BusyRouteesTest {
       List<String> chosen = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
         var answer = router.askAsync(new Job(false));
-        system.settle(busy);
+        system.settle(); // the busy routee is at a gate, so it counts as idle
         assertEquals(0, busy.waiting(), "jobs behind the slow one");
         chosen.add(answer.join());
       }
