@@ -1,5 +1,6 @@
 package dev.talma.internal.observe;
 
+import dev.talma.internal.support.FullHeap;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
 import java.util.EnumMap;
@@ -46,8 +47,18 @@ public final class SystemCounters {
     restarts.increment();
   }
 
+  /// Waits for memory if the counter needs some, because the end of the actor is counted in any case.
   public void started() {
-    started.increment();
+    for (int pauses = 0; ; pauses++) {
+      try {
+        started.increment();
+        return;
+      } catch (OutOfMemoryError full) {
+        if (!FullHeap.pause(pauses)) {
+          throw full;
+        }
+      }
+    }
   }
 
   public void stopped() {
