@@ -167,6 +167,7 @@ final class ClassInitializer implements Runnable {
       observation.Problem$Severity
       remote.Gateway
       remote.Parcel$Kind
+      remote.RoomClaim
       routing.RouterHandler
       spi.Metrics$AskOutcome
       spi.Tracing$Span

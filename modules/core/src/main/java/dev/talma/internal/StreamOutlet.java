@@ -4,6 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.internal.observe.OpenStreams;
 import dev.talma.observation.DeadLetter;
+import dev.talma.remote.RoomClaim;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,18 +16,41 @@ import org.jspecify.annotations.Nullable;
 /// the event 9. The subscription continues, so the reader also learns how its source ends. A reader
 /// of release 10 knows no such mark, so its subscription ends instead.
 ///
+/// The outlet requests room with its [RoomClaim] before it has an event encoded.
+///
 /// *Threading*: one actor sends. Any thread may report a dropped event.
 ///
 /// @param <E> the type of the events
 public final class StreamOutlet<E> {
   private final ActorRef<E> to;
   private final Object gapMark;
-  private final boolean isRemoteStream;
-  private @Nullable E held;
+
+  /// Null unless the reader is a stream on another node.
+  private final @Nullable RoomClaim claim;
+
+  private @Nullable Event<E> held;
+
+  /// The size of the last event that was encoded for this reader.
+  private int lastBytes;
+
   private boolean isGapMarked;
 
   /// Whether an accepted event was lost, together with its connection.
   private volatile boolean isBroken;
+
+  /// An event that the outlets of a source share. So its first encoding tells all of them its size.
+  ///
+  /// @param <E> the type of the value
+  public static final class Event<E> {
+    private final E value;
+
+    /// 0 until the event has been encoded.
+    private int bytes;
+
+    public Event(E value) {
+      this.value = value;
+    }
+  }
 
   /// What a message does if its connection has no room.
   private enum Room {
@@ -43,24 +67,27 @@ public final class StreamOutlet<E> {
   public StreamOutlet(ActorRef<E> to, Object gapMark) {
     this.to = to;
     this.gapMark = gapMark;
-    this.isRemoteStream = to instanceof RemoteRef<E> remote && OpenStreams.isFollower(remote);
+    this.claim =
+        to instanceof RemoteRef<E> remote && OpenStreams.isFollower(remote)
+            ? remote.route().newRoomClaim()
+            : null;
   }
 
   /// Waits for the lease if the calling actor needs one, so that a lost lease does not look like a
   /// full mailbox. {@return false if the subscription has to end because of a gap}
-  public boolean send(E event) {
+  public boolean send(Event<E> event) {
     ActorCell<?> self = Objects.requireNonNull(Runner.currentCell());
     if (self.gate instanceof LeaseGate lease) {
       lease.await(self);
     }
     if (!(to instanceof AbstractActorRef<E> target)) {
-      return to.trySend(event);
+      return to.trySend(event.value);
     }
-    if (!isRemoteStream) {
-      return target.offer(Envelope.sent(target.system, event, self, self, false));
+    if (claim == null) {
+      return target.offer(Envelope.sent(target.system, event.value, self, self, false));
     }
-    if (held != null && !offer(held, Room.NEEDED) && !isGapMarked) {
-      isGapMarked = offer(gapMark, Room.IGNORED);
+    if (held != null && !offerInTurn(held) && !isGapMarked) {
+      isGapMarked = offer(new Event<>(gapMark), Room.IGNORED);
       if (!isGapMarked) {
         return false;
       }
@@ -76,7 +103,7 @@ public final class StreamOutlet<E> {
 
   /// Sends the held event if there is room. {@return as for [#send]}
   public boolean retry() {
-    if (held != null && offer(held, Room.NEEDED)) {
+    if (held != null && offerInTurn(held)) {
       held = null;
     }
     return !isBroken && (held == null || OpenStreams.takesGapMarks(to));
@@ -84,16 +111,40 @@ public final class StreamOutlet<E> {
 
   /// Sends the held event even without room, before the subscription ends. {@return as for [#send]}
   public boolean finish() {
-    E last = held;
-    held = null;
+    Event<E> last = held;
+    close();
     return last == null ? !isBroken : offer(last, Room.AWAITED);
   }
 
-  private boolean offer(Object message, Room room) {
+  /// Drops the held event, and leaves its room to other readers.
+  public void close() {
+    held = null;
+    if (claim != null) {
+      claim.release();
+    }
+  }
+
+  private boolean offerInTurn(Event<E> event) {
+    RoomClaim room = Objects.requireNonNull(claim);
+    boolean isEstimate = event.bytes == 0;
+    if (!room.request(isEstimate ? lastBytes : event.bytes, isEstimate)) {
+      return false;
+    }
+    boolean isSent = offer(event, Room.NEEDED);
+    lastBytes = event.bytes;
+    if (isSent) {
+      room.release();
+    } else {
+      boolean _ = room.request(event.bytes, false); // joins the queue, now that the size is known
+    }
+    return isSent;
+  }
+
+  private boolean offer(Event<?> event, Room room) {
     if (isBroken) {
       return false;
     }
-    var letter = new Tracked(message, room != Room.NEEDED);
+    var letter = new Tracked(event, room != Room.NEEDED);
     AbstractActorRef<?> target = AbstractActorRef.of(to);
     if (room == Room.AWAITED) {
       target.deliver(letter);
@@ -126,13 +177,15 @@ public final class StreamOutlet<E> {
   private final class Tracked extends Envelope {
     private final Trace trace = Instruments.current(AbstractActorRef.of(to).system);
     private final boolean ignoresLimits;
+    private final Event<?> event;
 
     // The lock of this object guards these fields.
     private boolean isDropped;
     private boolean countsAsSent;
 
-    Tracked(Object message, boolean ignoresLimits) {
-      super(message, to);
+    Tracked(Event<?> event, boolean ignoresLimits) {
+      super(event.value, to);
+      this.event = event;
       this.ignoresLimits = ignoresLimits;
     }
 
@@ -150,6 +203,11 @@ public final class StreamOutlet<E> {
     @Override
     public boolean ignoresLimits() {
       return ignoresLimits;
+    }
+
+    @Override
+    public void onEncoded(int bytes) {
+      event.bytes = bytes;
     }
 
     @Override

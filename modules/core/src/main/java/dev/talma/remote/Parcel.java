@@ -88,4 +88,9 @@ public interface Parcel {
   default boolean ignoresLimits() {
     return false;
   }
+
+  /// Called on the sender's thread when this message for a spawned actor has been encoded.
+  ///
+  /// @param bytes the length of the frame
+  default void onEncoded(int bytes) {}
 }

@@ -18,6 +18,11 @@ public interface Route {
   /// @throws dev.talma.TalmaException if the parcel cannot be sent
   void carry(Parcel parcel);
 
+  /// {@return a new claim on the room in the connection, for a stream that the actor reads}
+  default RoomClaim newRoomClaim() {
+    return RoomClaim.UNLIMITED;
+  }
+
   /// {@return the actor itself, if it runs in this JVM now and the route knows it}
   default Optional<ActorRef<?>> here() {
     return Optional.empty();

@@ -95,11 +95,11 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
                 ctx.monitor(to, _ -> new Left<>(to)),
                 onLeave);
         subscribers.put(to, member);
-        if (!first.stream().allMatch(event -> pass(it -> it.send(event), to, member, ctx))) {
+        if (!first.stream().allMatch(event -> pass(sending(event), to, member, ctx))) {
           remove(to, Subscribe.End.MISSED, ctx);
         }
       }
-      case Event<E>(E event) -> passToAll(it -> it.send(event), ctx);
+      case Event<E>(E event) -> passToAll(sending(event), ctx);
       case Retry<E> _ -> {
         hasRetryTimer = false;
         passToAll(StreamOutlet::retry, ctx);
@@ -108,6 +108,11 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
       case Left<E>(ActorRef<E> subscriber) -> remove(subscriber, Subscribe.End.MISSED, ctx);
       case Rested<E> _ -> ctx.stopNow();
     }
+  }
+
+  private static <E> Predicate<StreamOutlet<E>> sending(E value) {
+    var event = new StreamOutlet.Event<>(value);
+    return outlet -> outlet.send(event);
   }
 
   /// A held event can wait for room, so the other subscribers come first.
@@ -165,6 +170,7 @@ final class Hub<E> implements Handler<Hub.Message<E>> {
     if (member == null) {
       return;
     }
+    member.outlet.close();
     member.monitor.cancel();
     member.onLeave.run();
     if (member.end.isOpen()) {

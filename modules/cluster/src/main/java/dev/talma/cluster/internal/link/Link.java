@@ -2,6 +2,7 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.cluster.NodeId;
 import dev.talma.codec.format.wire.Peer;
+import dev.talma.remote.RoomClaim;
 import dev.talma.spi.SystemMessage;
 import java.lang.reflect.Type;
 import java.util.Set;
@@ -17,6 +18,7 @@ public final class Link {
   private final RecentNames recent = new RecentNames();
   private final SystemMessages systemMessages;
   private final Intake intake;
+  private final RoomQueue roomQueue;
 
   /// The actors of the other node for which too many messages wait there.
   private final Set<Target> busy = ConcurrentHashMap.newKeySet();
@@ -34,6 +36,7 @@ public final class Link {
     this.references = new References(addresses, pipe.peer(), recent);
     this.systemMessages = systemMessages;
     this.intake = intake;
+    this.roomQueue = new RoomQueue(pipe::hasRoom, pipe.maxBytes(), System::nanoTime);
   }
 
   /// Returns whether messages for named actors may use this link. They may not while the link is
@@ -104,6 +107,11 @@ public final class Link {
   /// Returns whether too many messages wait for an actor on the other node.
   public boolean isBusy(Target target) {
     return !busy.isEmpty() && busy.contains(target);
+  }
+
+  /// {@return a claim on the room of the pipe, for the events of a stream that the target reads}
+  public RoomClaim newRoomClaim(Target target) {
+    return roomQueue.newClaim(() -> isBusy(target));
   }
 
   /// {@return a text which says that too many messages wait for an actor on the other node}

@@ -285,16 +285,30 @@ public final class Pipe {
     if (over) {
       return Offer.CLOSED;
     }
-    if ((session != null && session.isOpen()) || !hasRoom(frame)) {
+    if (!queueHasRoom(1, frame.bytes().length)) {
       return Offer.FULL;
     }
     add(frame);
     return Offer.ACCEPTED;
   }
 
-  private boolean hasRoom(Session.Frame frame) {
-    return waiting.isEmpty()
-        || (waiting.size() < room.frames() && bytes + frame.bytes().length <= room.bytes());
+  /// Returns false if [#offer] would return `FULL` for one of so many frames with this total length.
+  boolean hasRoom(int frames, long length) {
+    Session open = direct;
+    return open != null && open.isOpen()
+        ? open.hasRoom(frames, length)
+        : queueHasRoom(frames, length);
+  }
+
+  /// While a session is open, the queue takes only the frames that must not be rejected.
+  private synchronized boolean queueHasRoom(int frames, long length) {
+    return over
+        || ((session == null || !session.isOpen())
+            && room.fits(waiting.size(), bytes, frames, length));
+  }
+
+  long maxBytes() {
+    return room.bytes();
   }
 
   // --- frames that must not be refused

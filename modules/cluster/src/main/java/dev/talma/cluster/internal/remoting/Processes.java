@@ -10,6 +10,7 @@ import dev.talma.remote.EndListener;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;
+import dev.talma.remote.RoomClaim;
 import dev.talma.remote.Route;
 import dev.talma.remote.WeakTable;
 import java.util.Optional;
@@ -172,6 +173,15 @@ public final class Processes {
               () ->
                   LetterFrame.unreachable(
                       parcel, ref, "there is no connection with " + node.name()));
+    }
+
+    @Override
+    public RoomClaim newRoomClaim() {
+      return processes
+          .links
+          .find(node)
+          .map(link -> link.newRoomClaim(target))
+          .orElse(RoomClaim.UNLIMITED);
     }
 
     @Override

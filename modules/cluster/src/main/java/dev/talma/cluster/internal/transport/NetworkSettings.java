@@ -82,6 +82,13 @@ public record NetworkSettings(
                 + " bytes");
       }
     }
+
+    /// {@return whether further frames fit beside the frames that are in a queue} An empty queue
+    /// takes one frame of any length.
+    public boolean fits(long usedFrames, long usedBytes, int moreFrames, long moreBytes) {
+      long allFrames = usedFrames + moreFrames;
+      return allFrames == 1 || (allFrames <= frames && usedBytes + moreBytes <= bytes);
+    }
   }
 
   /// Checks the name of the cluster.

@@ -20,16 +20,14 @@ final class Outbox {
 
   private final Queue<Frame> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong used = new AtomicLong();
-  private final int maxFrames;
-  private final long maxBytes;
+  private final Room room;
   private volatile boolean closed;
 
   /// Whether a frame was refused since the last time when half of the room was free.
   private volatile boolean refused;
 
   Outbox(Room room) {
-    this.maxFrames = room.frames();
-    this.maxBytes = room.bytes();
+    this.room = room;
   }
 
   /// Adds a frame, if there is room and the queue is not closed.
@@ -51,11 +49,16 @@ final class Outbox {
     return closed && queue.remove(frame) ? Offer.CLOSED : Offer.ACCEPTED;
   }
 
+  /// {@return whether so many frames with this total length would be accepted now}
+  boolean hasRoom(int frames, long bytes) {
+    long seen = used.get();
+    return room.fits(seen >>> FRAMES_AT, seen & BYTES, frames, bytes);
+  }
+
   private boolean reserve(int bytes) {
     while (true) {
       long seen = used.get();
-      long frames = seen >>> FRAMES_AT;
-      if (frames > 0 && (frames >= maxFrames || (seen & BYTES) + bytes > maxBytes)) {
+      if (!room.fits(seen >>> FRAMES_AT, seen & BYTES, 1, bytes)) {
         return false;
       }
       if (used.compareAndSet(seen, seen + (1L << FRAMES_AT) + bytes)) {
@@ -69,7 +72,7 @@ final class Outbox {
   /// again, because half of the room is free}
   boolean release(int frames, long bytes) {
     long now = used.addAndGet(-(((long) frames << FRAMES_AT) + bytes));
-    if (!refused || now >>> FRAMES_AT > maxFrames / 2 || (now & BYTES) > maxBytes / 2) {
+    if (!refused || now >>> FRAMES_AT > room.frames() / 2 || (now & BYTES) > room.bytes() / 2) {
       return false;
     }
     refused = false;

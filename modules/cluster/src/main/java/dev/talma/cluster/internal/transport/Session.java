@@ -78,6 +78,13 @@ public interface Session {
   /// @throws IllegalArgumentException if the frame is longer than both nodes allow
   Offer offer(Lane lane, Frame frame);
 
+  /// {@return whether [Lane#MESSAGES] has room for so many frames now}
+  ///
+  /// @param bytes the total length of the frames
+  default boolean hasRoom(int frames, long bytes) {
+    return true;
+  }
+
   /// Called when a frame of [Lane#MESSAGES] was handled. The session then confirms the frame, alone
   /// or together with others. Only one thread at a time may call this method.
   ///

@@ -168,6 +168,11 @@ final class TcpSession implements Session, FrameSink {
     return offer;
   }
 
+  @Override
+  public boolean hasRoom(int frames, long bytes) {
+    return messages.hasRoom(frames, bytes);
+  }
+
   private void execute(Runnable task) {
     try {
       loop.execute(task);

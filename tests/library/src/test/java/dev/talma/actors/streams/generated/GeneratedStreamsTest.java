@@ -6,7 +6,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Generates readers, bursts and faults in a cluster. [Transcript] has the rules that must hold.
+/// Generates readers, bursts and faults in a cluster. [Transcript] and [Overload] have the rules that
+/// must hold.
 @Tag("gate")
 @Tag("rounds")
 class GeneratedStreamsTest {
@@ -33,6 +34,18 @@ class GeneratedStreamsTest {
                   plan.steps(),
                   plan.end()),
           failure);
+    }
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("ST-24")
+  void readersTakeTurnsInALastingOverload(long seed) {
+    Overload.Shape shape = Overload.Shape.of(seed);
+    try (var overload = new Overload(shape)) {
+      overload.run();
+    } catch (AssertionError | RuntimeException failure) {
+      throw new AssertionError("seed %d, with %s".formatted(seed, shape), failure);
     }
   }
 }

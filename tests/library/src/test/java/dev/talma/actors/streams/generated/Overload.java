@@ -1,0 +1,196 @@
+package dev.talma.actors.streams.generated;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.actors.streams.Nodes;
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.ClusterSettings;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.cluster.Outbound;
+import dev.talma.cluster.Timing;
+import dev.talma.store.MemoryStore;
+import dev.talma.streams.ActorStream;
+import dev.talma.streams.Subscribe;
+import dev.talma.streams.Subscribers;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
+import dev.talma.testkit.Probe;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+/// Runs a lasting overload, and judges it. In each round, each source sends one event, but the node of
+/// the readers decodes only a few. Each source also has a reader on its own node.
+final class Overload implements AutoCloseable {
+  private static final int READERS = 36;
+  private static final int ROUNDS = 40;
+  private static final String PADDING = "x".repeat(2_000);
+
+  // An event can reach only static fields while it is encoded or decoded.
+  private static final ScopedValue<Boolean> AT_SOURCE = ScopedValue.newInstance();
+  private static final AtomicInteger ENCODINGS = new AtomicInteger();
+  private static volatile Gate decoding = Gate.closed("decoding");
+
+  /// All that a seed decides.
+  ///
+  /// @param sources how many sources the readers are divided among
+  /// @param room about how many events fit into the connection
+  /// @param perRound how many events the node of the readers decodes in a round
+  record Shape(
+      int sources,
+      int room,
+      int perRound,
+      boolean limitsBytes,
+      Outbound.WhenFull whenFull,
+      boolean isDurable) {
+    static Shape of(long seed) {
+      var random = new SplittableRandom(seed);
+      return new Shape(
+          List.of(1, READERS, 4, 12).get(Math.floorMod(seed, 4)),
+          random.nextInt(6, 13),
+          random.nextInt(5, 8),
+          random.nextBoolean(),
+          Outbound.WhenFull.values()[random.nextInt(Outbound.WhenFull.values().length)],
+          random.nextBoolean());
+    }
+
+    Outbound outbound() {
+      Outbound base = Outbound.defaults().withWhenFull(whenFull);
+      return limitsBytes ? base.withBytes(room * (PADDING.length() + 200L)) : base.withFrames(room);
+    }
+
+    /// {@return how many events a reader may miss in a row} Its next turn comes after those of all
+    /// other readers. The events in the connection, and their late confirmations, can add to that.
+    int maxMissed() {
+      return (READERS + 3 * room) / perRound + 3;
+    }
+  }
+
+  record Board(int version, String padding) {
+    Board {
+      if (!AT_SOURCE.isBound()) {
+        try {
+          decoding.pass();
+        } catch (InterruptedException _) {
+          Thread.currentThread().interrupt();
+        }
+      }
+    }
+
+    @Override
+    public String padding() {
+      ENCODINGS.incrementAndGet();
+      return padding;
+    }
+
+    static Board of(int version) {
+      return ScopedValue.where(AT_SOURCE, true).call(() -> new Board(version, PADDING));
+    }
+  }
+
+  sealed interface Game {}
+
+  record Watch(ActorRef<Board> to) implements Game, Subscribe<Game, Board> {}
+
+  record Change(int version) implements Game {}
+
+  private final Shape shape;
+  private final ActorType<Game> type;
+  private final DevelopmentCluster cluster;
+
+  Overload(Shape shape) {
+    this.shape = shape;
+    var plain = ActorType.of("game", Game.class, () -> Actor.handler(() -> Overload::handle));
+    type = shape.isDurable ? plain.withState(Integer.class).durable() : plain;
+    decoding = Gate.closed("decoding", Nodes.PATIENCE);
+    decoding.open();
+    var store = new MemoryStore();
+    cluster =
+        DevelopmentCluster.start(
+            1,
+            node ->
+                node.withTypes(type)
+                    .withTiming(Timing.wan())
+                    .withOutbound(shape.outbound())
+                    .withSystem(system -> system.withStore(store)));
+  }
+
+  private static void handle(Game message, Context<Game> ctx) {
+    var pages = Subscribers.of(ctx, Watch.class);
+    switch (message) {
+      case Watch watch -> pages.add(watch, Board.of(0));
+      case Change(int version) -> pages.send(Board.of(version));
+    }
+  }
+
+  void run() {
+    Cluster front = cluster.add(ClusterSettings::withClient);
+    List<Probe<Board>> near = read(cluster.node(0), shape.sources);
+    List<Probe<Board>> far = read(front, READERS);
+    decoding.shut();
+    long decodedBefore = decoding.passed();
+    ENCODINGS.set(0);
+
+    for (int version = 1; version <= ROUNDS; version++) {
+      for (int source = 0; source < shape.sources; source++) {
+        cluster.node(0).actor(type, "game-" + source).send(new Change(version));
+      }
+      for (Probe<Board> reader : near) { // while the connection is full
+        assertEquals(version, reader.receive().version());
+      }
+      decoding.letPass(shape.perRound);
+      decoding.awaitPassed(decodedBefore + (long) version * shape.perRound);
+    }
+    decoding.open();
+
+    for (Probe<Board> reader : far) {
+      int missed = longestRunOfMissedEvents(reader);
+      assertTrue(
+          missed <= shape.maxMissed(), reader + " has missed " + missed + " events in a row");
+    }
+    // An encoding is wasted if it finds that the connection has just become full.
+    long wasted = ENCODINGS.get() - (decoding.passed() - decodedBefore);
+    assertTrue(wasted <= ROUNDS + shape.sources, wasted + " encoded events were not sent");
+  }
+
+  private List<Probe<Board>> read(Cluster node, int count) {
+    return IntStream.range(0, count).mapToObj(number -> reader(node, number)).toList();
+  }
+
+  private Probe<Board> reader(Cluster node, int number) {
+    ActorStream<Board> stream =
+        ActorStream.of(node, type, "game-" + number % shape.sources, Watch::new);
+    Probe<Board> reader =
+        Probe.in(node, "reader-" + number, stream.latestOnly().withBuffer(ROUNDS));
+    assertEquals(0, reader.receive().version());
+    return reader;
+  }
+
+  private static int longestRunOfMissedEvents(Probe<Board> reader) {
+    List<Integer> versions = new ArrayList<>(List.of(0));
+    Await.until(
+        reader + " has the last event",
+        Nodes.PATIENCE,
+        () -> {
+          reader.drain().forEach(board -> versions.add(board.version()));
+          return versions.getLast() == ROUNDS;
+        });
+    return IntStream.range(1, versions.size())
+        .map(i -> versions.get(i) - versions.get(i - 1) - 1)
+        .max()
+        .orElseThrow();
+  }
+
+  @Override
+  public void close() {
+    decoding.open();
+    cluster.close();
+  }
+}
