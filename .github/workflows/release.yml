@@ -1,4 +1,4 @@
-# Publishes the version of a tag such as v0.1.0. docs/contributors/releasing.md has the steps.
+# Publishes the version of a tag such as v1.0.0. docs/contributors/releasing.md has the steps.
 name: Release
 on:
   push:

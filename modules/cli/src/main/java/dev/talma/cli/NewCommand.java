@@ -9,6 +9,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -57,6 +58,13 @@ final class NewCommand implements Runnable {
       description = "Maven's group id; by default the package.")
   private String group = "";
 
+  @Option(
+      names = "--repository",
+      paramLabel = "URL",
+      description =
+          "Use the fixed version that ./talma publish has put into this Maven repository or folder.")
+  private @Nullable String repository;
+
   @CommandLine.Spec private CommandLine.Model.@Nullable CommandSpec spec;
 
   @Override
@@ -91,12 +99,30 @@ final class NewCommand implements Runnable {
     require(
         Files.isDirectory(parent) && Files.isWritable(parent),
         "cannot write into the folder " + parent);
+    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
     try {
-      write(project.files(), target);
+      Map<String, String> files = project.files();
+      Optional<PinnedVersion> pinned = pinnedVersion();
+      pinned.ifPresent(it -> files.replaceAll(it::applyTo));
+      write(files, target);
+      pinned.ifPresent(
+          it ->
+              out.printf(
+                  "%nThe project uses Talma %s from %s. ./talma publish puts that version there.%n",
+                  it.version(), it.repository()));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot make " + folder, e);
     }
-    report(project, Objects.requireNonNull(spec).commandLine().getOut());
+    report(project, out);
+  }
+
+  /// `./talma new` runs a jar with a snapshot version, and passes the fixed version as a property.
+  private Optional<PinnedVersion> pinnedVersion() throws IOException {
+    if (repository == null) {
+      return Optional.empty();
+    }
+    String own = ProjectTemplate.versions().getProperty("talma.version");
+    return Optional.of(PinnedVersion.of(System.getProperty("talma.version", own), repository));
   }
 
   private static void require(boolean holds, String otherwise) {

@@ -42,13 +42,11 @@ record ProjectTemplate(
 
   /// {@return the text of each file, by its path in the project}
   Map<String, String> files() throws IOException {
-    var versions = new Properties();
-    versions.load(new StringReader(resource("versions.properties")));
     Map<String, String> gaps =
         new HashMap<>(Map.of("@test@", test(), "@run@", run(), "@group@", group, "my-app", name));
     gaps.put("com.example", packageName);
     gaps.put("<groupId>com.example", "<groupId>" + group);
-    versions.forEach((key, version) -> gaps.put("@" + key + "@", version.toString()));
+    versions().forEach((key, version) -> gaps.put("@" + key + "@", version.toString()));
     Map<String, String> files = new HashMap<>(ManualCopy.files());
     for (String source : Stream.concat(buildFiles(), sources()).toList()) {
       files.put(
@@ -58,6 +56,12 @@ record ProjectTemplate(
                   gap -> Matcher.quoteReplacement(gaps.getOrDefault(gap.group(), gap.group()))));
     }
     return files;
+  }
+
+  static Properties versions() throws IOException {
+    var versions = new Properties();
+    versions.load(new StringReader(resource("versions.properties")));
+    return versions;
   }
 
   private Stream<String> buildFiles() {
