@@ -66,6 +66,7 @@ public final class Sqlite implements Database {
   /// and does not wait. So this method tries again.
   @Override
   public Session connect() throws SQLException {
+    NativeLibrary.load();
     long end = System.nanoTime() + BUSY.toNanos();
     while (true) {
       try {
@@ -222,6 +223,9 @@ public final class Sqlite implements Database {
 
   @Override
   public String advice(SQLException failure) {
+    if (failure instanceof NativeLibrary.NotLoadedException) {
+      return NativeLibrary.ADVICE;
+    }
     return switch (code(failure)) {
       case SQLITE_BUSY, SQLITE_LOCKED -> "Another program writes to the file; end its transaction";
       case SQLITE_CANTOPEN -> "Check that the folder exists and that this process may write to it";
