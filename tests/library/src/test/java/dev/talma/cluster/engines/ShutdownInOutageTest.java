@@ -4,22 +4,28 @@ import static dev.talma.cluster.engines.Nodes.LONG;
 import static dev.talma.cluster.engines.PostgresEngineTest.allowConnections;
 import static dev.talma.cluster.engines.PostgresEngineTest.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
+import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// A node shuts down with busy actors, and the database of the cluster fails in the meantime.
+/// A node shuts down, and the database of the cluster fails before or in the meantime.
 @Tag("long")
 @Timeout(180)
 class ShutdownInOutageTest {
@@ -71,6 +77,36 @@ class ShutdownInOutageTest {
 
       for (String name : names) {
         assertEquals(7, staying.actor(type, name).ask(new Add(0, false), LONG), name);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void warningCountsTheStatesThatAnOutageCosts(boolean hasOutage) throws Exception {
+    PGSimpleDataSource source = TestPostgres.newDatabase("");
+    Duration timeout = hasOutage ? Duration.ofSeconds(2) : LONG;
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.WARN);
+        Nodes nodes = on(source, s -> s.withTypes(type).withLeaveTimeout(timeout)).start(2)) {
+      nodes.awaitEndOfMoves();
+      Cluster leaving = nodes.get(0);
+      for (String name : namesOn(leaving, 5)) {
+        assertEquals(7, leaving.actor(type, name).ask(new Add(7, false), LONG));
+      }
+
+      if (hasOutage) {
+        allowConnections(source, false);
+        Await.until("the node has no lease", LONG, () -> !leaving.isReady());
+      }
+      nodes.leave(leaving);
+      allowConnections(source, true);
+
+      List<String> lines = log.lines("WARN This node leaves");
+      assertEquals(hasOutage ? 1 : 0, lines.size(), lines::toString);
+      for (String line : lines) {
+        for (String part : List.of("of 5 named actors", "needs the database", "withLeaveTimeout")) {
+          assertTrue(line.contains(part), line);
+        }
       }
     }
   }

@@ -6,10 +6,13 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Report;
 import dev.talma.durable.Store;
 import dev.talma.remote.Stay;
+import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +33,7 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
     if (parts.mover.closed().isPresent()) {
       return; // this node was refused, or has left before
     }
-    if (parts.views.view().stream()
-        .flatMap(view -> view.members().stream())
-        .noneMatch(member -> member.serves() && !member.id().equals(id))) {
+    if (!hasSuccessor()) {
       parts.gateway.awaitJobs(); // no other node could take their calls
     }
     long begin = System.nanoTime();
@@ -61,6 +62,12 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
         settings.leaveTimeout().minusNanos(System.nanoTime() - begin));
   }
 
+  private boolean hasSuccessor() {
+    return parts.views.view().stream()
+        .flatMap(view -> view.members().stream())
+        .anyMatch(member -> member.serves() && !member.id().equals(id));
+  }
+
   /// Waits until all named actors have moved, or until the time is over.
   private void handOver() throws InterruptedException {
     long begin = System.nanoTime();
@@ -68,17 +75,49 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
     while (!parts.mover.awaitLeft(left.compareTo(STRANDED) < 0 ? left : STRANDED)) {
       left = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
       if (!left.isPositive()) {
-        if (dismissChildren() && parts.mover.awaitLeft(AFTER_DISMISSAL)) {
-          return;
+        if (!dismissChildren() || !parts.mover.awaitLeft(AFTER_DISMISSAL)) {
+          giveUp(left);
         }
-        logLeaveTimeout();
-      } else if (!parts.actors.isStranded()) {
-        continue;
+        return;
       }
-      if (parts.actors.returnStranded(left) || !left.isPositive()) {
+      if (parts.actors.isStranded() && parts.actors.returnStranded(left)) {
         return;
       }
     }
+  }
+
+  /// Saves the states that can still return to their former nodes, and says what becomes of the others.
+  private void giveUp(Duration left) {
+    Set<String> busy = new LinkedHashSet<>(parts.actors.busy());
+    logBusyActors(busy);
+    boolean _ = parts.actors.returnStranded(left);
+    List<String> lost =
+        parts.actors.activations().unmoved().stream()
+            .filter(path -> hasStateInMemory(path) && !busy.contains(path))
+            .toList();
+    if (!lost.isEmpty() && hasSuccessor()) {
+      parts.log.warn(
+          "This node leaves, and loses the states in memory of {} named actors, such as {}. They could"
+              + " not move within the leave timeout of {} ms. {}. To outlast such a delay, raise"
+              + " withLeaveTimeout or talma.cluster.leave-timeout, and the grace period of the process",
+          lost.size(),
+          PlainText.of(lost.getFirst()),
+          settings.leaveTimeout().toMillis(),
+          whyNothingMoves());
+    } else if (busy.isEmpty()) {
+      parts.log.warn(
+          "This node leaves, although the other nodes have not confirmed that they go on alone");
+    }
+  }
+
+  /// A move begins only when the view says that this node leaves.
+  private String whyNothingMoves() {
+    return parts
+        .views
+        .failure()
+        .map(it -> "A move needs the database of the cluster, which fails: " + PlainText.of(it))
+        .or(parts::outage)
+        .orElse("The other nodes, or the database of the cluster, have not answered in time");
   }
 
   /// Saves the states in memory whose actors only wait for their children. For example, a device has two
@@ -118,8 +157,8 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
         + (shown < children.size() ? " and " + (children.size() - shown) + " more" : "");
   }
 
-  private void logLeaveTimeout() {
-    List<String> busy = new ArrayList<>(parts.actors.busy());
+  private void logBusyActors(Set<String> paths) {
+    List<String> busy = new ArrayList<>(paths);
     var parents = new TreeMap<String, List<String>>();
     parts.actors.stays().forEach((path, stay) -> parents.put(path, stay.awaitedChildren()));
     parents.values().removeIf(List::isEmpty);
@@ -131,7 +170,7 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
           example(parents));
       busy.removeIf(parents::containsKey);
     }
-    if (parents.isEmpty() || !busy.isEmpty()) {
+    if (!busy.isEmpty()) {
       logBusy(busy);
     }
   }
@@ -139,10 +178,7 @@ record Departure(NodeId id, ClusterSettings settings, NodeParts parts) {
   /// @param busy the paths of the actors that still handle a message
   private void logBusy(List<String> busy) {
     List<String> inMemory = busy.stream().filter(path -> !isInSharedStore(path)).toList();
-    if (busy.isEmpty()) {
-      parts.log.warn(
-          "This node leaves, although the other nodes have not confirmed that they go on alone");
-    } else if (inMemory.isEmpty()) {
+    if (inMemory.isEmpty()) {
       parts.log.info(
           "This node leaves while {} durable actors handle a message, such as {}. They go on with"
               + " their stored states on other nodes, and their stored work comes again",
