@@ -110,6 +110,12 @@ groups:
         annotations:
           summary: "An old snapshot keeps the database of {{ $labels.system }} from removing dead rows"
           runbook: docs/reference/problems.md#old_snapshot
+      - alert: CertificateExpires
+        expr: talma_problems{kind="expiring_certificate"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "A TLS certificate of {{ $labels.system }} expires soon, or has expired"
+          runbook: docs/reference/problems.md#expiring_certificate
       - alert: WorkIsBehind
         expr: talma_problems{kind="overload"} > 0
         for: 5m

@@ -219,6 +219,21 @@ tests:
               summary: "An old snapshot keeps the database of a from removing dead rows"
               runbook: docs/reference/problems.md#old_snapshot
       - {alertname: SnapshotIsOld, eval_time: 28m}
+  - name: "CertificateExpires: from the first minute until the renewal"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="expiring_certificate",system="a"}'
+        values: '0 0 1x5 0x20'
+    alert_rule_test:
+      - {alertname: CertificateExpires, eval_time: 1m}
+      - alertname: CertificateExpires
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {kind: expiring_certificate, system: a, severity: ticket}
+            exp_annotations:
+              summary: "A TLS certificate of a expires soon, or has expired"
+              runbook: docs/reference/problems.md#expiring_certificate
+      - {alertname: CertificateExpires, eval_time: 10m}
   - name: "SecondInstanceRuns: a blip, then a lasting problem"
     interval: 1m
     input_series:

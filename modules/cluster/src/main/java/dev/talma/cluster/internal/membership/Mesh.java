@@ -5,6 +5,8 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Suspicion;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
+import dev.talma.cluster.internal.transport.TlsRejectedException;
+import dev.talma.spi.PlainText;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,6 +42,10 @@ final class Mesh {
   /// The pause after the first failed attempt. It is short, because a killed process may close its
   /// sessions before its port. Then the first attempt is reset, and only the second one is refused.
   private static final Duration FIRST_WAIT = Duration.ofMillis(3);
+
+  /// The first attempt may fail only because a cold JVM is slow. So a second attempt comes before any
+  /// request for a relay, unless the first one has had this much time.
+  private static final Duration SLOW_HANDSHAKE = Duration.ofSeconds(6);
 
   private static final int WAIT_FACTOR = 4;
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
@@ -78,6 +84,10 @@ final class Mesh {
     final NodeId id;
     final Address address;
     boolean connecting;
+
+    /// Whether a failure of TLS has been logged since the last direct session.
+    boolean hasLoggedTls;
+
     Duration wait = FIRST_WAIT;
 
     /// When the last session ended.
@@ -219,6 +229,7 @@ final class Mesh {
     }
     link.relayed = relayed;
     link.wasDirect = !relayed;
+    link.hasLoggedTls &= relayed;
     found(link.id);
   }
 
@@ -259,8 +270,16 @@ final class Mesh {
       if (session == null || replaced) {
         lost(link);
       }
-      boolean again = !link.wait.equals(FIRST_WAIT); // the first handshake may have been slow
-      if (again && System.nanoTime() - link.downSince > patience) {
+      if (failure instanceof TlsRejectedException && !link.hasLoggedTls) {
+        link.hasLoggedTls = true;
+        LOG.warn(
+            "The member {} cannot be reached because of TLS. {}",
+            PlainText.of(link.id.toString()),
+            PlainText.of(String.valueOf(failure.getMessage())));
+      }
+      long waited = System.nanoTime() - link.downSince;
+      boolean hadItsChance = !link.wait.equals(FIRST_WAIT) || waited > SLOW_HANDSHAKE.toNanos();
+      if (hadItsChance && waited > patience) {
         ask(link);
       }
       var _ = loop.after(Loop.about(link.wait), () -> connect(link));

@@ -7,6 +7,7 @@ import dev.talma.cluster.internal.membership.Seed.Endpoint;
 import dev.talma.cluster.internal.transport.HostNames;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
+import dev.talma.cluster.internal.transport.TlsRejectedException;
 import dev.talma.cluster.internal.transport.VersionMisfitException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -91,6 +92,9 @@ final class Rejoin {
     /// Whether failed tries are not logged as warnings, because the seed was reached before, or a
     /// warning was logged already.
     boolean quiet;
+
+    /// Whether a failure of TLS has been logged since the last session.
+    boolean hasLoggedTls;
 
     Entry(Address address) {
       this.address = address;
@@ -248,6 +252,7 @@ final class Rejoin {
     if (session != null) {
       entry.sessions.put(endpoint, session);
       entry.quiet = true;
+      entry.hasLoggedTls = false;
       count();
       return;
     }
@@ -257,8 +262,11 @@ final class Rejoin {
     }
     count();
     Address address = endpoint.address();
-    if (!entry.quiet && wait.equals(interval)) {
+    // An earlier line may only have said that the seed did not run yet.
+    boolean isNewTlsFailure = cause instanceof TlsRejectedException && !entry.hasLoggedTls;
+    if (isNewTlsFailure || (!entry.quiet && wait.equals(interval))) {
       entry.quiet = true;
+      entry.hasLoggedTls |= isNewTlsFailure;
       LOG.warn(
           "The seed {} cannot be reached; it is tried every {} ms. {}",
           address,

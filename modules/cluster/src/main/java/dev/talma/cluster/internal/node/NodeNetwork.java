@@ -23,7 +23,7 @@ final class NodeNetwork {
         settings.isInsecure(),
         versions,
         new NetworkSettings.Limits(Wire.MAX_FRAME, messages(settings), NetworkSettings.CONTROL),
-        NetworkSettings.TIMES);
+        NetworkSettings.TIMES.forLease(settings.timing().lease()));
   }
 
   /// {@return how much may wait for one other node}

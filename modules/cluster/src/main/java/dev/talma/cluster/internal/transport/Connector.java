@@ -29,7 +29,8 @@ final class Connector {
   /// How often this node waits for a session that begins over another connection.
   private static final int TRIES = 20;
 
-  private static final long LIMIT_SECONDS = 60;
+  /// How much longer than its handshake an attempt may take.
+  private static final long EXTRA_SECONDS = 60;
 
   /// A way to a node.
   ///
@@ -88,6 +89,10 @@ final class Connector {
     } catch (VersionMisfitException e) {
       attempts.remove(way, result);
       result.completeExceptionally(e);
+    } catch (TlsRejectedException e) {
+      attempts.remove(way, result);
+      result.completeExceptionally(
+          new TlsRejectedException("No session with " + way + ": " + e.getMessage()));
     } catch (ConnectException e) {
       attempts.remove(way, result);
       result.completeExceptionally(
@@ -104,6 +109,7 @@ final class Connector {
     List<String> failures = new ArrayList<>();
     List<InetAddress> ips = scope.settings().allowed(way.first());
     int refused = 0;
+    boolean hasTlsFailed = false;
     for (InetAddress ip : ips) {
       switch (open(way, ip)) {
         case Outcome.Made(TcpSession session) -> {
@@ -118,11 +124,15 @@ final class Connector {
             throw new VersionMisfitException(why);
           }
           refused += kind == Refusal.NOBODY_LISTENS ? 1 : 0;
+          hasTlsFailed |= kind.concernsTls();
           failures.add(ip.getHostAddress() + ": " + why);
         }
       }
     }
     String why = String.join("; ", failures);
+    if (hasTlsFailed) {
+      throw new TlsRejectedException(why);
+    }
     throw refused == ips.size() ? new ConnectException(why) : new IOException(why);
   }
 
@@ -164,7 +174,8 @@ final class Connector {
                   }
                 });
     // The handshake has a time limit of its own. But its timer ends when the network is closed.
-    return outcome.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join();
+    long limit = scope.settings().times().handshake().toSeconds() + EXTRA_SECONDS;
+    return outcome.orTimeout(limit, TimeUnit.SECONDS).join();
   }
 
   /// {@return why a TCP connection could not be opened}

@@ -231,6 +231,17 @@ public final class NettyNetwork implements Network {
         .orElseGet(() -> connector.connect(way));
   }
 
+  /// {@return the certificates on which new connections depend; empty without TLS}
+  public List<CertificateExpiry> certificates() {
+    return scope.tls().map(TlsSource::certificates).orElse(List.of());
+  }
+
+  /// Reads the certificate files again, without waiting. {@return completes when that is done, or
+  /// if the disk hangs}
+  public CompletableFuture<Boolean> reloadCertificates() {
+    return scope.tls().map(TlsSource::refresh).orElse(CompletableFuture.completedFuture(true));
+  }
+
   /// {@return how many pings, pongs and frames of [Session.Lane#CONTROL] this node has sent}
   public long controlFrames() {
     return scope.controlFrames().sum();

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,7 +65,22 @@ public record NetworkSettings(
   ///   accepted nothing; at least two heartbeats
   /// @param connect how long an attempt to connect to an IP address may take
   /// @param handshake how long a new connection may take to become a session
-  public record Times(Duration heartbeat, Duration silence, Duration connect, Duration handshake) {}
+  public record Times(Duration heartbeat, Duration silence, Duration connect, Duration handshake) {
+    private static final Duration MIN_PING = Duration.ofSeconds(1);
+
+    /// {@return these times for nodes that may pause for a lease} A handshake gets that long, too,
+    /// because each failed attempt repeats the work of TLS on a node that is already short of CPU.
+    public Times forLease(Duration lease) {
+      return lease.compareTo(handshake) > 0 ? new Times(heartbeat, silence, connect, lease) : this;
+    }
+
+    /// {@return how long a session may take to answer a ping when a second connection with its peer
+    /// arrives} Slow nodes often connect twice, and a shorter time would close their new session.
+    Duration ping() {
+      Duration third = handshake.dividedBy(3);
+      return third.compareTo(MIN_PING) <= 0 ? MIN_PING : Collections.min(List.of(third, silence));
+    }
+  }
 
   /// Limits how much may wait to be sent.
   ///

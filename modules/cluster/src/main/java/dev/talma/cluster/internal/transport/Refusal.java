@@ -57,6 +57,10 @@ public enum Refusal {
     return alarming;
   }
 
+  boolean concernsTls() {
+    return this == TLS_FAILED || this == TLS_REQUIRED || this == TLS_NOT_SPOKEN;
+  }
+
   static Refusal of(byte code) {
     return Stream.of(values()).filter(refusal -> refusal.code == code).findAny().orElse(MALFORMED);
   }

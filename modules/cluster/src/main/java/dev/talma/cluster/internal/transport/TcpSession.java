@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// reported only when the connection is closed, because frames may still arrive before that.
 final class TcpSession implements Session, FrameSink {
   private static final long FAREWELL_MILLIS = 500;
-  private static final Duration PROBE = Duration.ofSeconds(1);
 
   /// How many handled frames, and how many handled bytes, may wait for their confirmation.
   private static final int CONFIRMED_FRAMES = 256;
@@ -339,10 +338,10 @@ final class TcpSession implements Session, FrameSink {
     sender.drain();
   }
 
-  /// Sends a ping, and closes the session if the peer does not answer within 1 s. Every thread may
+  /// Sends a ping, and closes the session if the peer does not answer in time. Every thread may
   /// call this method.
   void probe() {
-    check(PROBE);
+    check(scope.settings().times().ping());
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -15,6 +16,9 @@ import javax.net.ssl.SSLException;
 /// Creates the TLS handlers of new connections. If the certificate files have changed, this class
 /// reads them again. The handlers use only TLS 1.3, and require a certificate from both nodes.
 final class TlsSource {
+  /// The longest wait of a new connection for the files.
+  private static final long MAX_DISK_MILLIS = 750;
+
   private final Tls tls;
   private final NetworkSettings settings;
   private final Complaints complaints = new Complaints();
@@ -25,12 +29,17 @@ final class TlsSource {
   private CompletableFuture<Boolean> refreshed = CompletableFuture.completedFuture(true);
 
   /// @param files the contents of the files from which the contexts were made
-  private record Contexts(SslContext server, SslContext client, PemFiles files) {}
+  private record Contexts(
+      SslContext server, SslContext client, PemFiles files, List<CertificateExpiry> expiries) {}
 
   TlsSource(Tls tls, NetworkSettings settings) {
     this.tls = tls;
     this.settings = settings;
     this.contexts = contexts(tls, PemFiles.read(tls));
+  }
+
+  List<CertificateExpiry> certificates() {
+    return contexts.expiries();
   }
 
   SslHandler server() {
@@ -59,7 +68,9 @@ final class TlsSource {
       isReading = true;
       refreshed =
           disk.completeOnTimeout(
-                  false, settings.times().handshake().toMillis() / 4, TimeUnit.MILLISECONDS)
+                  false,
+                  Math.min(settings.times().handshake().toMillis() / 4, MAX_DISK_MILLIS),
+                  TimeUnit.MILLISECONDS)
               .thenCompose(hasAnswered -> hasAnswered ? done : disk);
     }
     return refreshed;
@@ -97,7 +108,8 @@ final class TlsSource {
     var client = SslContextBuilder.forClient().keyManager(files.key(), files.chain());
     client.endpointIdentificationAlgorithm(tls.verifiesHostNames() ? "HTTPS" : null);
     try {
-      return new Contexts(context(server, files), context(client, files), files);
+      return new Contexts(
+          context(server, files), context(client, files), files, CertificateExpiry.of(tls, files));
     } catch (SSLException e) {
       throw new IllegalArgumentException("The certificates cannot be used: " + e.getMessage(), e);
     }
