@@ -10,7 +10,11 @@ spec:
   template:
     metadata: { labels: { app: shop } }
     spec:
-      terminationGracePeriodSeconds: 55 # 10 for the sleep, 5 for open requests, 40 for close()
+      terminationGracePeriodSeconds: 75 # 10 for the sleep, 5 for open requests, 60 for close()
+      securityContext: # with those of the containers, this meets the level "restricted"
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile: { type: RuntimeDefault }
       topologySpreadConstraints: # the pods of each version run on different machines
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
@@ -28,6 +32,10 @@ spec:
             failureThreshold: 30
           resources:
             requests: { cpu: 100m, memory: 128Mi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+            readOnlyRootFilesystem: true
       containers:
         - name: shop
           image: example/shop:1.4.2
@@ -59,8 +67,16 @@ spec:
             timeoutSeconds: 5
           lifecycle: # requests arrive until all load balancers have removed the pod
             preStop: { sleep: { seconds: 10 } }
-          volumeMounts: [{ name: tls, mountPath: /tls, readOnly: true }] # for withTls
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - { name: tls, mountPath: /tls, readOnly: true } # for withTls
+            - { name: tmp, mountPath: /tmp } # Tomcat and SQLite write there
       volumes:
+        - name: tmp
+          emptyDir: {}
         - name: tls
           secret: { secretName: shop-tls } # one certificate for all nodes will do
 ---

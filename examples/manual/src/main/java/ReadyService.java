@@ -7,16 +7,20 @@ void main() throws Exception {
   var database = new PGSimpleDataSource();
   database.setUrl(System.getenv("DATABASE_URL")); // jdbc:postgresql://localhost/shop?user=shop
 
+  // All that can fail comes before the join, because actors move to a joined node at once.
+  checkThisVersion(database);
+  // A free port, for this trial. In a container, listen on "0.0.0.0" and 8080.
+  var web = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
+
   Cluster node =
       Cluster.join(
           c ->
               c.withClusterName("shop-production")
                   .withNode("shop-1") // register your types with withTypes(...)
                   .withPostgres(database)
+                  .withLeaveTimeout(Duration.ofSeconds(30)) // outlasts a short outage
                   .withSystem(s -> s.withStore(Stores.postgres(database))));
-
-  // A free port, for this trial. In a container, listen on "0.0.0.0" and 8080.
-  var web = webServer(node, new InetSocketAddress("localhost", 0));
+  addProbesAndShutdown(web, node);
   web.start(); // add your own routes before this call
 
   // A real service would keep running here. This one probes itself, and exits.
@@ -26,8 +30,14 @@ void main() throws Exception {
   System.exit(0);
 }
 
-static HttpServer webServer(Cluster node, InetSocketAddress address) throws IOException {
-  var web = HttpServer.create(address, 0);
+static void checkThisVersion(PGSimpleDataSource database) throws Exception {
+  try (var connection = database.getConnection();
+      var statement = connection.createStatement()) {
+    statement.execute("select 1"); // check your own tables, settings and secrets here
+  }
+}
+
+static void addProbesAndShutdown(HttpServer web, Cluster node) {
   web.setExecutor(Executors.newVirtualThreadPerTaskExecutor()); // no request blocks the probes
   web.createContext(
       "/ready",
@@ -47,5 +57,4 @@ static HttpServer webServer(Cluster node, InetSocketAddress address) throws IOEx
         node.close();
       };
   Runtime.getRuntime().addShutdownHook(new Thread(shutdown)); // runs on SIGTERM and Ctrl-C
-  return web;
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.ClusterSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,12 +73,33 @@ class ManifestTest {
   }
 
   @Test
-  void gracePeriodCoversTheSleepAndTheShutdown() {
+  void podsMeetTheLevelRestrictedAndCanWriteTemporaryFiles() {
+    var pod = manifest.pod();
+    assertTrue(pod.getSecurityContext().getRunAsNonRoot());
+    assertEquals("RuntimeDefault", pod.getSecurityContext().getSeccompProfile().getType());
+    for (var container : List.of(pod.getInitContainers().getFirst(), manifest.container())) {
+      var context = container.getSecurityContext();
+      assertEquals(false, context.getAllowPrivilegeEscalation());
+      assertEquals(List.of("ALL"), context.getCapabilities().getDrop());
+      assertTrue(context.getReadOnlyRootFilesystem());
+    }
+    List<String> writable =
+        pod.getVolumes().stream()
+            .filter(it -> it.getEmptyDir() != null)
+            .map(Volume::getName)
+            .toList();
+    assertTrue(
+        manifest.container().getVolumeMounts().stream()
+            .anyMatch(it -> it.getMountPath().equals("/tmp") && writable.contains(it.getName())));
+  }
+
+  @Test
+  void gracePeriodCoversTheSleepAndTheShutdown() throws IOException {
     var defaults = ClusterSettings.defaults();
     long sleep = manifest.container().getLifecycle().getPreStop().getSleep().getSeconds();
     long requests = 5;
     long steps = 10;
-    long actors = defaults.leaveTimeout().plus(defaults.system().shutdownTimeout()).toSeconds();
+    long actors = Manifest.leaveTimeout().plus(defaults.system().shutdownTimeout()).toSeconds();
     long margin = 5;
     assertTrue(
         manifest.pod().getTerminationGracePeriodSeconds()

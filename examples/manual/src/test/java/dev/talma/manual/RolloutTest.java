@@ -2,9 +2,11 @@ package dev.talma.manual;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.cluster.ClusterSettings;
 import dev.talma.support.JavaProcess;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /// Treats processes of the manual's skeleton as Kubernetes treats the pods of the manual's manifest.
 /// Rounds of requests stand for the waits of the manifest.
@@ -42,7 +45,7 @@ class RolloutTest {
   private static final int EXIT_AFTER_SIGTERM = 143;
 
   private final Manifest manifest;
-  private final String database;
+  private final PGSimpleDataSource database;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
@@ -60,7 +63,7 @@ class RolloutTest {
 
   RolloutTest() throws IOException, SQLException {
     manifest = Manifest.parse(Manifest.text());
-    database = TestPostgres.newDatabase("").getUrl();
+    database = TestPostgres.newDatabase("");
   }
 
   @AfterEach
@@ -124,10 +127,42 @@ class RolloutTest {
     assertEquals(EXIT_AFTER_SIGTERM, pod.process.waitFor());
   }
 
+  @Test
+  @Timeout(180)
+  void podThatStopsDuringAnOutageLosesNoState() throws Exception {
+    Pod stays = start();
+    Pod leaves = start();
+    endpoints.addAll(List.of(stays, leaves));
+    sendRound();
+
+    String name = database.getDatabaseName();
+    try (var admin = TestPostgres.newSchema().getConnection();
+        var sql = admin.createStatement()) {
+      sql.execute("alter database " + name + " allow_connections false");
+      sql.execute(
+          "select pg_terminate_backend(pid) from pg_stat_activity where datname = '" + name + "'");
+      leaves.sigterm();
+      // The outage lasts well beyond the default, at whose end the pod would give up.
+      Duration outage = ClusterSettings.defaults().leaveTimeout().plusSeconds(8);
+      assertFalse(leaves.process.waitFor(outage), "the pod has not waited for the database");
+      sql.execute("alter database " + name + " allow_connections true");
+    }
+    assertEquals(EXIT_AFTER_SIGTERM, leaves.process.waitFor());
+    endpoints.remove(leaves);
+    Await.until(
+        "readiness", PATIENCE, () -> passes(stays, manifest.container().getReadinessProbe()));
+
+    sendRound();
+    assertEquals(List.of(), failures);
+  }
+
   private Pod start() throws IOException {
     Process process =
         JavaProcess.start(
-            Shop.class, ProcessBuilder.Redirect.INHERIT, "shop-" + processes.size(), database);
+            Shop.class,
+            ProcessBuilder.Redirect.INHERIT,
+            "shop-" + processes.size(),
+            database.getUrl());
     processes.add(process);
     var pod = new Pod(process, Integer.parseInt(process.inputReader().readLine()));
     Await.until("the start", PATIENCE, () -> passes(pod, manifest.container().getStartupProbe()));
@@ -154,21 +189,25 @@ class RolloutTest {
     assertEquals(List.of(), failures);
   }
 
-  /// Each round adds 1 to all counters at once, so each reply has to be the number of the round.
   private void sendRounds() {
     while (!isOver && failures.isEmpty()) {
-      int round = rounds.get() + 1;
-      List<Pod> pods = List.copyOf(endpoints);
-      try (var requests = Executors.newVirtualThreadPerTaskExecutor()) {
-        for (int name = 0; name < NAMES; name++) {
-          Pod pod = pods.get((round + name) % pods.size());
-          for (String path : List.of("/cart?" + name, "/wallet?" + name)) {
-            requests.execute(() -> add(pod, path, round));
-          }
+      sendRound();
+    }
+  }
+
+  /// Adds 1 to all counters at once, so each reply has to be the number of the round.
+  private void sendRound() {
+    int round = rounds.get() + 1;
+    List<Pod> pods = List.copyOf(endpoints);
+    try (var requests = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int name = 0; name < NAMES; name++) {
+        Pod pod = pods.get((round + name) % pods.size());
+        for (String path : List.of("/cart?" + name, "/wallet?" + name)) {
+          requests.execute(() -> add(pod, path, round));
         }
       }
-      rounds.set(round);
     }
+    rounds.set(round);
   }
 
   private void add(Pod pod, String path, int expected) {

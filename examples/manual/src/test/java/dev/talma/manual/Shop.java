@@ -36,21 +36,24 @@ final class Shop {
   }
 
   /// @param args the name of the node, and the URL of the database
-  static void main(String[] args) throws ReflectiveOperationException {
+  static void main(String[] args) throws ReflectiveOperationException, IOException {
     var database = new PGSimpleDataSource();
     database.setUrl(args[1]);
     database.setUser("postgres");
     var carts = counters("cart");
     var wallets = counters("wallet").durable();
+    var leaveTimeout = Manifest.leaveTimeout();
+    HttpServer web = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
     Cluster node =
         Cluster.join(
             c ->
                 c.withNode(args[0])
                     .withTiming(Timing.wan()) // the manual's advice for small pods
                     .withPostgres(database)
+                    .withLeaveTimeout(leaveTimeout)
                     .withSystem(s -> s.withStore(Stores.postgres(database)))
                     .withTypes(carts, wallets));
-    HttpServer web = skeleton(node);
+    applySkeleton(web, node);
     for (var type : List.of(carts, wallets)) {
       web.createContext(
           "/" + type.name(),
@@ -67,12 +70,13 @@ final class Shop {
   }
 
   /// Only reflection can name the class of a compact source file.
-  private static HttpServer skeleton(Cluster node) throws ReflectiveOperationException {
+  private static void applySkeleton(HttpServer web, Cluster node)
+      throws ReflectiveOperationException {
     var method =
         Class.forName("ReadyService")
-            .getDeclaredMethod("webServer", Cluster.class, InetSocketAddress.class);
+            .getDeclaredMethod("addProbesAndShutdown", HttpServer.class, Cluster.class);
     method.setAccessible(true);
-    return (HttpServer) method.invoke(null, node, new InetSocketAddress("localhost", 0));
+    method.invoke(null, web, node);
   }
 
   private static void reply(HttpExchange call, int count) throws IOException {
