@@ -7,7 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /// Declares that a record has lost fields on purpose. Their values are ignored, and the next write
-/// of a state erases them.
+/// of a state erases them. No constructor gets these values, so copy them to their new place in an
+/// earlier deploy. A rehearsal counts the states that still have them.
 ///
 /// {@snippet :
 /// @Removed("fax")

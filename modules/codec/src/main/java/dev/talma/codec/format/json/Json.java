@@ -328,7 +328,7 @@ public final class Json {
           value, new FirstWriter(UnknownFields.after(this, value, found), found.hasDefaults));
     }
 
-    private Object read(String text, JsonConverter.From from) {
+    Object read(String text, JsonConverter.From from) {
       try {
         return converter.read(JsonText.parse(text), from);
       } catch (JsonMisfit e) {

@@ -1,6 +1,9 @@
 package dev.talma.codec.format.json;
 
+import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.Writing;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -46,6 +49,9 @@ interface JsonConverter {
   final class From {
     /// Gets the fields that the present classes lack; null if such fields are ignored.
     final UnknownFields.@Nullable Found unknown;
+
+    /// Gets each record that is read, with the stored fields that it lacks; null in most reads.
+    @Nullable BiConsumer<LocalRecord, Map<String, JsonNode>> onLacking;
 
     private final Merges merges;
     private int depth;

@@ -185,6 +185,9 @@ final class JsonRecord implements JsonConverter {
       from.unknown.add(
           record, value, unknown(fields, inUnion, from.unknown.history.removed(record)));
     }
+    if (from.onLacking != null) {
+      from.onLacking.accept(record, unknown(fields, inUnion, Set.of()));
+    }
     return value;
   }
 

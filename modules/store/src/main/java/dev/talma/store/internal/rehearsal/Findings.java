@@ -38,6 +38,9 @@ public final class Findings {
         "Give these rows to withRows under their stored name. To retire them, let the actors clear them first"),
     NO_EVENTS(false, "Call withEvents on the type, if the program still needs these events"),
     NO_REQUEST(false, "If the request was renamed, give it @KnownAs"),
+    DROPPED_FIELD(
+        false,
+        "If the values are still needed, keep the field until each stored state has been rewritten with them in their new place"),
     NEW_PROJECTION(false, "If it should apply only new events, call fromNow"),
     RENAMED_PROJECTION(
         true,

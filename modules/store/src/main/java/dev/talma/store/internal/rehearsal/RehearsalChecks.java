@@ -5,6 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.Done;
 import dev.talma.SystemClosedException;
+import dev.talma.admin.ReminderMessages;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
@@ -197,7 +198,7 @@ public final class RehearsalChecks implements AutoCloseable {
     try {
       switch (table) {
         case STATE -> state(type, item, open);
-        case TIMER, MESSAGE, INBOX, FAILURE -> message(type, item);
+        case TIMER, MESSAGE, INBOX, FAILURE -> message(table, type, item);
         case REPLY -> reply(type, item);
         case EVENT -> event(type, item);
         case ROW -> row(type, item);
@@ -225,16 +226,32 @@ public final class RehearsalChecks implements AutoCloseable {
       } else {
         companion.rehearse(item.owner().name(), state, List.of());
       }
+    } else {
+      Set<String> fields = schemas.dropped(type, storage.references()).inState(item.text());
+      warnOfDropped(Table.STATE, item, fields);
     }
   }
 
-  private void message(ActorType<?> type, Item item) {
+  private void message(Table table, ActorType<?> type, Item item) {
     Object message =
         item.note().isPresent()
             ? storage.readReminder(type.name(), item.text())
             : storage.translator(type.name()).readMessage(item.text());
     if (type.companion().isPresent()) {
       storage.companion(type.name()).rehearseMessage(message);
+    } else {
+      String text = item.note().isPresent() ? ReminderMessages.of(item.text()) : item.text();
+      warnOfDropped(table, item, schemas.dropped(type, storage.references()).inMessage(text));
+    }
+  }
+
+  private void warnOfDropped(Table table, Item item, Set<String> fields) {
+    for (String field : fields) {
+      findings.addExactly(
+          Sort.DROPPED_FIELD,
+          table.kind,
+          item.receiver(),
+          "The new classes drop the stored values of the field " + field);
     }
   }
 
@@ -275,6 +292,8 @@ public final class RehearsalChecks implements AutoCloseable {
     Translator translator =
         schemas.rows().orElseThrow().translator(type, declared, storage.references());
     var _ = translator.snapshot(translator.loadState(item.text()).state(), true);
+    Set<String> fields = schemas.dropped(type, declared, storage.references()).inState(item.text());
+    warnOfDropped(Table.ROW, item, fields);
   }
 
   private void replay(Journalled stored) {

@@ -3,6 +3,8 @@ package dev.talma.store.internal.rehearsal;
 import dev.talma.ActorType;
 import dev.talma.SystemClosedException;
 import dev.talma.codec.JsonTranslator;
+import dev.talma.codec.format.json.DroppedFields;
+import dev.talma.codec.format.json.Json;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Loaded;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The store of a system in a rehearsal. It compares classes with a copy of the stored schemas, and
@@ -35,6 +38,8 @@ public final class RehearsalStore implements Store {
 
   /// The system remembers no refusal, and would compare again for each row.
   private final Map<List<Object>, Schemas.Comparison> compared = new ConcurrentHashMap<>();
+
+  private final Map<String, DroppedFields> dropped = new ConcurrentHashMap<>();
 
   /// The changes of classes, by the texts of their refusals.
   private final Map<String, RefusedClasses.Change> reasons = new ConcurrentHashMap<>();
@@ -109,11 +114,32 @@ public final class RehearsalStore implements Store {
     }
   }
 
+  /// {@return the check of the states and messages of a type for dropped values}
+  DroppedFields dropped(ActorType<?> type, References references) {
+    return dropped(type, type.name(), () -> new Json(type, references));
+  }
+
+  /// {@return the check of the rows of a map, which take the place of states}
+  DroppedFields dropped(ActorType<?> owner, Rows<?> rows, References references) {
+    return dropped(
+        owner,
+        Schemas.keyOfRows(owner, rows.name()),
+        () -> new Json(owner, rows.values().type(), references));
+  }
+
+  private DroppedFields dropped(ActorType<?> owner, String key, Supplier<Json> classes) {
+    return dropped.computeIfAbsent(
+        key, _ -> new DroppedFields(classes.get(), List.copyOf(stored(owner, key).values())));
+  }
+
+  private NavigableMap<Long, String> stored(ActorType<?> owner, String key) {
+    return withValues.contains(owner.name())
+        ? schemas.getOrDefault(key, new TreeMap<>())
+        : new TreeMap<>();
+  }
+
   private Schemas.Comparison compare(ActorType<?> owner, String key, JsonTranslator present) {
-    NavigableMap<Long, String> stored =
-        withValues.contains(owner.name())
-            ? schemas.getOrDefault(key, new TreeMap<>())
-            : new TreeMap<>();
+    NavigableMap<Long, String> stored = stored(owner, key);
     JsonTranslator informed = present.withHistory(List.copyOf(stored.values())).refusingMerges();
     Optional<String> problem = informed.refusal().map(it -> Schemas.problem(name, key, stored, it));
     problem.ifPresent(
