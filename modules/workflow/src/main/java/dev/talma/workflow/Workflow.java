@@ -307,7 +307,7 @@ public interface Workflow {
   /// }
   ///
   /// @return false if a message of any class waits. If true, each later [WorkflowHandle#deliver]
-  ///   throws an exception
+  ///   throws an exception, and each later signal from a durable actor is parked
   boolean tryCloseInbox();
 
   /// Starts another workflow, as a step. The other workflow runs in parallel, and continues if this

@@ -14,6 +14,7 @@ import dev.talma.workflow.internal.type.OpenChildren;
 import dev.talma.workflow.internal.type.Outcomes;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// The messages and cancellations that durable actors send with their commits. No caller waits for the
@@ -21,9 +22,13 @@ import java.util.function.Consumer;
 ///
 /// *Threading*: the sender calls the public methods, and the workflow's actor the others.
 public final class ActorSignals {
+  private static final String CLOSED_INBOX_ADVICE =
+      ". The signal came after tryCloseInbox, so no retry can deliver it. Pass it to another workflow or handle it by hand, and then discard it";
+
   private final Context<Command> ctx;
   private final WorkflowRef<?, ?> self;
   private final Machine machine;
+  private final BooleanSupplier hasClosedInbox;
 
   /// The state machine of the receiving workflow.
   interface Machine {
@@ -33,10 +38,15 @@ public final class ActorSignals {
     Optional<Object> answer(Command request, Consumer<ActorRef<Command>> forward);
   }
 
-  ActorSignals(Context<Command> ctx, WorkflowRef<?, ?> self, Machine machine) {
+  ActorSignals(
+      Context<Command> ctx,
+      WorkflowRef<?, ?> self,
+      Machine machine,
+      BooleanSupplier hasClosedInbox) {
     this.ctx = ctx;
     this.self = self;
     this.machine = machine;
+    this.hasClosedInbox = hasClosedInbox;
   }
 
   /// Adds a message to the commit of the calling actor. Its value begins with a space, like a value from
@@ -69,17 +79,22 @@ public final class ActorSignals {
     return new Command.Deliver(signal.id(), signal.messageClass(), value, signal.sent(), true);
   }
 
+  /// A function that has closed its inbox has said that each signal counts. For example, a meter
+  /// confirms a use to its customer while the month's workflow is already writing the invoice. That
+  /// signal is parked, so an operator can still bill it. No retry could deliver it.
   void receive(Command.Deliver signal) {
     Command.Deliver plain = withJson(signal, signal.message().json().stripLeading());
     Object reply = machine.answer(plain, fork -> ctx.forward(signal, fork)).orElse(null);
     if (!(reply instanceof Command.Answer answer)) {
       return;
     }
-    if (answer.reason().equals(Optional.of(NotDeliveredException.Reason.TOO_LATE))) {
+    if (!answer.reason().equals(Optional.of(NotDeliveredException.Reason.TOO_LATE))) {
+      answer.refusal().ifPresent(this::retry);
+    } else if (hasClosedInbox.getAsBoolean()) {
+      park(answer.refusal().orElseThrow() + CLOSED_INBOX_ADVICE);
+    } else {
       new Outcomes<>(self)
           .discard(Entry.ofMessage(plain.messageClass(), plain.id(), plain.message()));
-    } else {
-      answer.refusal().ifPresent(this::retry);
     }
   }
 
@@ -110,5 +125,9 @@ public final class ActorSignals {
 
   private void retry(String why) {
     BehaviourContext.of(ctx).reject(new IllegalStateException(why), false);
+  }
+
+  private void park(String why) {
+    BehaviourContext.of(ctx).reject(new IllegalStateException(why), true);
   }
 }

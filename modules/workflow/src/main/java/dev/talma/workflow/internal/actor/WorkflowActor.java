@@ -9,6 +9,7 @@ import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.admin.LogSubject;
 import dev.talma.admission.RetryGate;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.UnreadableStateException;
@@ -218,7 +219,7 @@ public final class WorkflowActor {
   }
 
   private ActorSignals signals() {
-    return new ActorSignals(ctx, self, this::answer);
+    return new ActorSignals(ctx, self, this::answer, machine::hasClosedInbox);
   }
 
   private Optional<Object> answer(Command request, Consumer<ActorRef<Command>> forward) {
@@ -403,6 +404,7 @@ public final class WorkflowActor {
           LOG.error("The workflow {} is stuck in {}", self, advice);
       case Action.Notice.NotLaunched(String refusal) ->
           LOG.error("A durable actor or a transaction could not start a workflow. {}", refusal);
+      case Action.Notice.StartedAgain(ActorId starter) -> startedAgain(starter);
       case Action.Notice.Shared(String parent, String other) ->
           LOG.warn(
               "The workflow {} is the child of both {} and {}. It runs once, and each can cancel it. Put flow.name() into the name of a child. This is logged once for each type",
@@ -434,6 +436,15 @@ public final class WorkflowActor {
               "The workflow {} is restarted. It was {}", self, PlainText.of(before.toString()));
       case Action.Notice.Forked(String fork, int entry) ->
           LOG.info("The workflow {} is forked as {}, from its entry {}", self, fork, entry);
+    }
+  }
+
+  private void startedAgain(ActorId starter) {
+    if (companion.runs.logged.isDue(Action.Notice.StartedAgain.class)) {
+      LOG.warn(
+          "The workflow {} has ended, and was started again by {}, which was already sent its outcome. The workflow does not run again, so that actor may wait forever. Give each start a name with a random part, because a counter begins again after an erasure or an expiry. This is logged at most once a minute for each type",
+          self,
+          PlainText.of(starter.toString()));
     }
   }
 

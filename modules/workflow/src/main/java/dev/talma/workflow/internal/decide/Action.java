@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.Request;
+import dev.talma.durable.ActorId;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Cancels;
@@ -161,6 +162,9 @@ public sealed interface Action {
     record Deadlocked(String advice) implements Notice {}
 
     record NotLaunched(String refusal) implements Notice {}
+
+    /// An actor has started an ended workflow whose outcome was already sent to that actor.
+    record StartedAgain(ActorId starter) implements Notice {}
 
     record Shared(String parent, String other) implements Notice {}
 

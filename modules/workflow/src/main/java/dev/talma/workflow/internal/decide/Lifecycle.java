@@ -61,7 +61,7 @@ final class Lifecycle {
       return new Command.Answer(
           Optional.of(NotDeliveredException.Reason.TOO_LATE),
           Optional.of(
-              "Its child %s belongs to another parent. Put flow.name() into the name of a child"
+              "Its child %s belongs to another parent. Put flow.name() into the name of a child, and also flow.id() if the name of an erased parent is used again"
                   .formatted(rules.name())),
           Optional.empty(),
           false);
@@ -124,6 +124,11 @@ final class Lifecycle {
         start(new Command.Start(launch.input(), Optional.empty(), Optional.empty()), event)
             .refusal();
     if (refusal.isEmpty()) {
+      launch
+          .starter()
+          .map(Recipient::actor)
+          .filter(actor -> !state.isOpen() && state.progress().ties().hasTold(actor))
+          .ifPresent(actor -> state.emit(new Action.Notice.StartedAgain(actor)));
       launch.starter().ifPresent(recipients::add);
     } else if (launch.starter().isPresent()) {
       state.emit(

@@ -133,6 +133,11 @@ public final class WorkflowMachine {
     return state.isOpen() ? state.progress().failingCalls().toList() : List.of();
   }
 
+  /// Whether the function has closed its inbox. This stays true after the workflow's end.
+  public boolean hasClosedInbox() {
+    return state.history.has(Encoded.CLOSED);
+  }
+
   /// {@return the stored checkpoint of a step}
   public Optional<Encoded> checkpoint(String key) {
     return Optional.ofNullable(state.extras().checkpoints().get(key));

@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.model;
 
+import dev.talma.durable.ActorId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,11 @@ public record Ties(
     more.putAll(parents);
 
     return withHolders(more);
+  }
+
+  /// Whether an actor was sent an outcome, in whatever message.
+  public boolean hasTold(ActorId actor) {
+    return told.stream().anyMatch(it -> it.actor().equals(actor));
   }
 
   public Ties withoutTold() {

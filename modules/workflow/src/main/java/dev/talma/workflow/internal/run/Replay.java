@@ -50,6 +50,14 @@ public final class Replay {
           : new MismatchException("the " + stored, code);
     }
 
+    /// The replay cannot accept the other order, which may have changed the arguments of a step. For
+    /// example, a loop gives its first item a discount, and an undo would refund the wrong amount.
+    static MismatchException ofOrder(Call stored, Call code) {
+      return new MismatchException(
+          "the journal has the %s where the code has the %s, which the journal has at a later place. If the code is unchanged, it loops in an order that differs between JVMs, as over a HashMap with enum keys, the result of groupingBy, or Set.of. Sort that loop, and let the open workflows loop in the order of their journals. If the code has changed, put the change behind flow.changed"
+              .formatted(stored, code));
+    }
+
     static MismatchException ofMessage(String type) {
       return new MismatchException(
           "the journal has a message of the class %s where the code has no such class in withMessages. This workflow needs the code with that class, and continues by itself when that code is deployed"
@@ -64,7 +72,7 @@ public final class Replay {
 
     MismatchException(String journal, String code) {
       this(
-          "the journal has %s where the code has %s. Put the change behind flow.changed, and keep clocks and random numbers inside steps"
+          "the journal has %s where the code has %s. Put the change behind flow.changed, keep clocks and random numbers inside steps, and give each loop a fixed order"
               .formatted(journal, code));
     }
   }
@@ -100,7 +108,9 @@ public final class Replay {
   Optional<Encoded> next(Call call) {
     Optional<Call> expected = expected();
     if (expected.isPresent() && !expected.get().equals(call)) {
-      throw MismatchException.of(expected.get(), "the " + call);
+      throw expected.get().kind() != Call.Kind.CHANGED && comesLater(call)
+          ? MismatchException.ofOrder(expected.get(), call)
+          : MismatchException.of(expected.get(), "the " + call);
     }
     if (next == stored.size()) {
       requireBegun(Optional.of(call));
@@ -108,6 +118,13 @@ public final class Replay {
     occurrences.merge(call, 1, Integer::sum);
     made++;
     return next < stored.size() ? Optional.of(stored.get(next++).value()) : Optional.empty();
+  }
+
+  /// Whether an earlier run has stored, begun or waited in a call after this place.
+  private boolean comesLater(Call call) {
+    return stored.stream().skip(next).map(Entry::call).anyMatch(call::equals)
+        || pending.map(Pending::toCall).equals(Optional.of(call))
+        || begun.equals(Optional.of(call));
   }
 
   /// Under another name, the step would get another key, and would have its effect again.
