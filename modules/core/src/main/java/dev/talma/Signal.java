@@ -1,7 +1,7 @@
 package dev.talma;
 
 /// Tells an actor that another actor has ended. The signal arrives after all messages from the
-/// ended actor.
+/// ended actor, except that it can overtake the stored messages of a durable actor.
 ///
 /// @see Context#monitor(ActorRef)
 /// @see Context#trapExits()
