@@ -11,6 +11,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -62,55 +63,52 @@ record Unplug(String session, int cents) implements Event, Request<Event, Boolea
 
 record Billed(String session, Outcome<String> outcome) implements Event {}
 
-record Charger(String name, long sessions, boolean isBusy) {
-  String session() {
-    return name + "/" + sessions;
-  }
-}
+record Charger(Optional<String> session) {}
 
 final BlockingQueue<String> display = new LinkedBlockingQueue<>(); // only lets main wait
 
 Charger handle(Charger charger, Event event, Context<Event> ctx) {
   return switch (event) {
-    case Plug plug when charger.isBusy() -> {
+    case Plug plug when charger.session().isPresent() -> {
       ctx.reply(plug, Optional.empty());
       yield charger;
     }
     case Plug plug -> {
-      var busy = new Charger(charger.name(), charger.sessions() + 1, true);
-      bills.start(ctx, busy.session(), plug.card(), end -> new Billed(busy.session(), end));
-      ctx.reply(plug, Optional.of(busy.session()));
-      yield busy;
+      String session = ctx.self().name() + "/" + UUID.randomUUID();
+      bills.start(ctx, session, plug.card(), end -> new Billed(session, end));
+      ctx.reply(plug, Optional.of(session));
+      yield new Charger(Optional.of(session));
     }
-    case Unplug unplug when charger.isBusy() && charger.session().equals(unplug.session()) -> {
+    case Unplug unplug when charger.session().equals(Optional.of(unplug.session())) -> {
       if (unplug.cents() > 0) {
         bills.deliver(ctx, unplug.session(), "stopped", new Stopped(unplug.cents()));
       } else {
         bills.cancel(ctx, unplug.session());
       }
       ctx.reply(unplug, true);
-      yield new Charger(charger.name(), charger.sessions(), false);
+      yield new Charger(Optional.empty());
     }
     case Unplug unplug -> {
       ctx.reply(unplug, false);
       yield charger;
     }
-    case Billed(String session, Outcome<String> outcome) -> {
-      display.add(session + ": " + outcome.result().orElse(outcome.status().phase().name()));
+    case Billed(_, Outcome<String> outcome) -> {
+      display.add(outcome.result().orElse(outcome.status().phase().name()));
       yield charger;
     }
   };
 }
 
+final ActorType<Event> chargers =
+    ActorType.stateful(
+            "charger",
+            Event.class,
+            Charger.class,
+            () -> new Charger(Optional.empty()),
+            this::handle)
+        .durable();
+
 void main() throws InterruptedException {
-  var chargers =
-      ActorType.stateful(
-              "charger",
-              Event.class,
-              Charger.class,
-              ctx -> new Charger(ctx.self().name(), 0, false),
-              this::handle)
-          .durable();
   try (var system =
       ActorSystem.create(
           "grid", s -> s.withStore(new MemoryStore()).withTypes(chargers, bills.actors()))) {

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /// The durable actor of one [Lot]. It takes the bids, informs the viewers, and starts the settlement.
@@ -68,8 +69,9 @@ final class Auctioneer implements Handler<Lot> {
       case Bid bid -> ctx.reply(bid, accept(bid, auction, ctx));
       case Close _ when auction.offers().isEmpty() -> finish(auction.with(Phase.UNSOLD), ctx);
       case Close _ -> {
-        settlements.start(
-            ctx, name + "/" + auction.round(), auction.offers().getFirst(), Settled::new);
+        // The rounds of an erased lot begin again, so the round alone could name an ended workflow.
+        String settlement = name + "/" + auction.round() + "/" + UUID.randomUUID();
+        settlements.start(ctx, settlement, auction.offers().getFirst(), Settled::new);
         ctx.save(auction.with(Phase.SETTLING));
       }
       case Settled(Outcome<Done> outcome) ->

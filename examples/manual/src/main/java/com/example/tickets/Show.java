@@ -36,6 +36,7 @@ sealed interface Show {
       ActorType.stateful(
               "show", Show.class, Seats.class, () -> new Seats(100, Map.of()), Show::handle)
           .durable()
+          .withConstantInitialState()
           .withRequestComparison()
           .withEvents(Sold.class);
 
@@ -76,6 +77,6 @@ sealed interface Show {
     if (next.free() != seats.free()) {
       readers.send(next.free());
     }
-    return next;
+    return next.equals(seats) ? seats : next; // the same object causes no write
   }
 }

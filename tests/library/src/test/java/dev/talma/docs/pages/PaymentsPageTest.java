@@ -119,6 +119,22 @@ class PaymentsPageTest {
     }
   }
 
+  static WorkflowType<Long, String> subscriptions(WorkflowType<Long, String> payments) {
+    return WorkflowType.of(
+            "subscription",
+            Long.class,
+            String.class,
+            (cents, flow) -> {
+              for (int month = 1; month <= 12; month++) {
+                String name = flow.name() + "/" + flow.id() + "/" + month;
+                flow.child(payments, name, cents, StepOptions.undo((_, _) -> {})).get();
+                flow.sleep("month " + month, Duration.ofDays(30));
+              }
+              return "over";
+            })
+        .strict();
+  }
+
   static void onWebhook(WorkflowHandle<Long, String> order, String eventId) {
     try {
       order.deliver(eventId, new Changed());
@@ -250,24 +266,7 @@ class PaymentsPageTest {
 
   @Test
   void cancelledSubscriptionKeepsThePaidMonths() {
-    var subscriptions =
-        WorkflowType.of(
-                "subscription",
-                Long.class,
-                String.class,
-                (cents, flow) -> {
-                  for (int month = 1; month <= 12; month++) {
-                    flow.child(
-                            payments,
-                            flow.name() + "-" + month,
-                            cents,
-                            StepOptions.undo((_, _) -> {}))
-                        .get();
-                    flow.sleep("month " + month, Duration.ofDays(30));
-                  }
-                  return "over";
-                })
-            .strict();
+    var subscriptions = subscriptions(payments);
     try (var system = system()) {
       provider.accept();
       var subscription = subscriptions.on(system, "17").start(900L);
