@@ -50,16 +50,20 @@ public final class Instruments {
 
   private final AtomicBoolean failed = new AtomicBoolean();
 
-  private Instruments(@Nullable Metrics metrics, @Nullable Tracing tracing) {
-    this.metrics = metrics;
-    this.tracing = tracing;
+  /// Null if the system has no metrics.
+  final @Nullable SlowMessages slowMessages;
+
+  private Instruments(SystemSettings settings) {
+    this.metrics = settings.metrics().orElse(null);
+    this.tracing = settings.tracing().orElse(null);
+    this.slowMessages = metrics == null ? null : new SlowMessages(settings.timeSource(), this);
   }
 
   /// {@return the instruments of a system; null if its settings contain none}
   static @Nullable Instruments of(SystemSettings settings) {
     return settings.metrics().isEmpty() && settings.tracing().isEmpty()
         ? null
-        : new Instruments(settings.metrics().orElse(null), settings.tracing().orElse(null));
+        : new Instruments(settings);
   }
 
   /// {@return the result of the user's code; the other value if the code fails or returns null}
@@ -74,7 +78,7 @@ public final class Instruments {
     }
   }
 
-  private void run(Runnable call) {
+  void run(Runnable call) {
     boolean _ =
         call(
             () -> {

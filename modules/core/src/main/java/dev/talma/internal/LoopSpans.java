@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The open spans of an actor of the loop style. The loop can handle two messages at a time: the
 /// message that it has taken last, and the message of a selective receive inside the loop. The span
-/// of a message ends when the actor waits for the next message.
+/// of a message ends when the actor waits for the next message. The same calls begin and end the
+/// time of a message in a [TimedLoopCell].
 ///
 /// The methods do nothing if the system has neither metrics nor tracing. Only the thread of the
 /// actor calls them.
@@ -29,6 +30,24 @@ final class LoopSpans {
     Instruments instruments = cell.system.instruments;
     if (instruments != null) {
       keep(cell, instruments.handle(cell, envelope), isReceived);
+      beginTiming(cell, envelope);
+    }
+  }
+
+  /// Called when a receive has found no message in time.
+  static void onTimeout(ActorRuntime<?> cell) {
+    beginTiming(cell, cell.current);
+  }
+
+  private static void beginTiming(ActorRuntime<?> cell, @Nullable Envelope inHand) {
+    if (cell instanceof TimedLoopCell<?> timed) {
+      timed.beginTiming(inHand);
+    }
+  }
+
+  private static void endTiming(ActorRuntime<?> cell) {
+    if (cell instanceof TimedLoopCell<?> timed) {
+      timed.endTiming();
     }
   }
 
@@ -52,6 +71,7 @@ final class LoopSpans {
       end(cell, null); // the actor has no loop around the selective receive
       return;
     }
+    endTiming(cell);
     LoopSpans spans = of(cell);
     if (spans != null) {
       spans.endReceived(cell, null);
@@ -62,6 +82,7 @@ final class LoopSpans {
   ///
   /// @param thrown the exception that has crashed the actor; null if there is none
   static void end(ActorRuntime<?> cell, @Nullable Throwable thrown) {
+    endTiming(cell);
     LoopSpans spans = of(cell);
     if (spans != null) {
       spans.endReceived(cell, thrown); // first, because this span began last

@@ -47,6 +47,14 @@ public interface Metrics {
     /// @param type the type of the actor, as in [dev.talma.observation.Counters#waiting()]
     default void crashed(String type) {}
 
+    /// Called when an actor has needed more than 10 ms for one message, also if it has thrown an
+    /// exception. Does nothing by default.
+    ///
+    /// @param type the type of the actor, as in [dev.talma.observation.Counters#waiting()]
+    /// @param message the simple name of the message's class
+    /// @param took the time in the actor's code, without the time in the mailbox
+    default void slowMessage(String type, String message, Duration took) {}
+
     /// Called when the store has handled a commit, which contains the changes of one or more
     /// durable actors.
     ///

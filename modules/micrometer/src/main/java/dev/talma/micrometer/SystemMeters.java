@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,6 +30,9 @@ final class SystemMeters implements Metrics.Recorder {
   /// a program with more types probably makes a type for each name by mistake.
   private static final int MAX_TYPES = 100;
 
+  /// How many pairs of a type and a message class have a timer of their own.
+  private static final int MAX_SLOW_MESSAGES = 200;
+
   /// The tag of all further types.
   private static final String OTHER = "other";
 
@@ -42,6 +46,9 @@ final class SystemMeters implements Metrics.Recorder {
   private final Map<String, List<LongSupplier>> waiting = new ConcurrentHashMap<>();
 
   private final Map<Asked, Timer> asks = new ConcurrentHashMap<>();
+
+  /// The lock of this map guards it.
+  private final Map<SlowMessage, Timer> slowMessages = new HashMap<>();
 
   private final Map<String, LongAdder> crashes = new ConcurrentHashMap<>();
 
@@ -57,6 +64,8 @@ final class SystemMeters implements Metrics.Recorder {
   private record Series(Gauge gauge, String tag) {}
 
   private record WorkflowEvent(String type, String event, String cause) {}
+
+  private record SlowMessage(String type, String message) {}
 
   private record Asked(String type, Metrics.AskOutcome outcome) {}
 
@@ -191,6 +200,29 @@ final class SystemMeters implements Metrics.Recorder {
         asked.type(),
         "outcome",
         lowerCase(asked.outcome()));
+  }
+
+  @Override
+  public void slowMessage(String type, String message, Duration took) {
+    var pair = new SlowMessage(tag(type), message);
+    Timer timer;
+    synchronized (slowMessages) {
+      boolean hasOwn = slowMessages.size() < MAX_SLOW_MESSAGES || slowMessages.containsKey(pair);
+      timer =
+          slowMessages.computeIfAbsent(
+              hasOwn ? pair : new SlowMessage(pair.type, OTHER), this::timer);
+    }
+    timer.record(took);
+  }
+
+  private Timer timer(SlowMessage pair) {
+    return meters.timer(
+        "talma.messages.slow",
+        "Time of the messages for which an actor has needed more than 10 ms",
+        "type",
+        pair.type,
+        "message",
+        pair.message);
   }
 
   @Override

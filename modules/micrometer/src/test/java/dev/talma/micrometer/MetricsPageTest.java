@@ -7,6 +7,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
@@ -46,6 +47,8 @@ class MetricsPageTest {
       Pattern.compile("(?m)^\\| `(talma\\.[a-z.]+)` \\| (\\w+) \\| [^|]* \\| ([^|]*)\\|");
   private static final Pattern OUTCOME = Pattern.compile("(?m)^\\| `(\\w+)` ");
   private static final Pattern IN_PROMETHEUS = Pattern.compile("talma_\\w+");
+
+  private static final Path MANUAL = Path.of("../../docs/manual/operations.md");
 
   record Save() implements Request<Save, Integer> {}
 
@@ -89,6 +92,8 @@ class MetricsPageTest {
       var _ =
           Probe.in(
               cluster.node(0), "viewer", ActorStream.of(cluster.node(0), feed.ref(), Watch::new));
+      cluster.node(0).spawn(Actor.handler(() -> MetricsPageTest::takeLong)).send("work");
+      Await.until("a slow message", () -> registry.find("talma.messages.slow").timer() != null);
       Stream.of(Gauge.PROJECTION_LAG, Gauge.BEHIND, Gauge.INBOX_AGE)
           .forEach(gauge -> cluster.node(0).problems().publish(gauge, "sales", 0));
       Await.until(
@@ -107,12 +112,19 @@ class MetricsPageTest {
       Set<String> unknown =
           all(
               IN_PROMETHEUS,
-              page + Files.readString(AlertRulesTest.RULES),
+              page + Files.readString(AlertRulesTest.RULES) + Files.readString(MANUAL),
               name -> name.group().replaceFirst("_seconds_(count|bucket)$", "_seconds"));
       unknown.removeAll(Scrape.of(registry).names());
       assertEquals(Set.of(), unknown, "names that Prometheus does not get");
       assertFalse(
           registry.scrape().contains("\"ada") || registry.scrape().contains(":ada"), "a name");
+    }
+  }
+
+  private static void takeLong(String message, Context<String> ctx) {
+    long begin = System.nanoTime();
+    while (System.nanoTime() - begin <= Duration.ofMillis(10).toNanos()) {
+      Thread.onSpinWait();
     }
   }
 

@@ -77,6 +77,21 @@ class TalmaMetricsTest {
   }
 
   @Test
+  void slowMessagesHaveABoundedNumberOfTimers() {
+    try (var system = TestSystem.create("shop")) {
+      var recorder = new TalmaMetrics(registry).begin(system);
+      for (int i = 0; i < 1_000; i++) {
+        recorder.slowMessage("order", "Message" + i % 500, Duration.ofSeconds(1));
+      }
+      var timers = registry.get("talma.messages.slow");
+      assertEquals(201, timers.timers().size());
+      assertEquals(600, timers.tag("message", "other").timer().count());
+      assertEquals(
+          2, registry.get("talma.messages.slow").tag("message", "Message0").timer().count());
+    }
+  }
+
+  @Test
   void scrapeShowsWhatActorsDo() {
     try (TestSystem system = system("shop")) {
       ActorRef<Order> order = system.actor(ORDER, "1");

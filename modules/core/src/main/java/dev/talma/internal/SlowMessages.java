@@ -1,0 +1,70 @@
+package dev.talma.internal;
+
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.remote.LogThrottle;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+
+/// Reports the messages whose handling has taken long. Only a system with metrics has this object.
+///
+/// *Threading*: any thread. An actor reports its own messages.
+final class SlowMessages {
+  private static final long METRIC_NANOS = 10_000_000;
+  private static final long LOG_NANOS = 1_000_000_000;
+
+  private final TimeSource time;
+  private final Instruments instruments;
+  private final LogThrottle throttle;
+
+  SlowMessages(TimeSource time, Instruments instruments) {
+    this.time = time;
+    this.instruments = instruments;
+    this.throttle = new LogThrottle(time, Duration.ofMinutes(1));
+  }
+
+  /// {@return the time that [#onHandled] needs}
+  long now() {
+    return time.nanoTime();
+  }
+
+  /// Called when the code of an actor has returned from a message, or has thrown an exception.
+  ///
+  /// @param since when that code got the message
+  void onHandled(ActorCell<?> cell, Class<?> message, long since) {
+    long nanos = time.nanoTime() - since;
+    if (nanos > METRIC_NANOS) {
+      report(cell, message, nanos);
+    }
+  }
+
+  private void report(ActorCell<?> cell, Class<?> message, long nanos) {
+    instruments.run(
+        () -> {
+          String type = Instruments.typeOf(cell);
+          if (isTalmasOwn(type)) {
+            return;
+          }
+          String name = nameOf(message);
+          Duration took = Duration.ofNanos(nanos);
+          instruments.report(recorder -> recorder.slowMessage(type, name, took));
+          long omitted = nanos > LOG_NANOS ? throttle.admit(type) : -1;
+          if (omitted >= 0) {
+            RuntimeLog.slowMessage(cell, name, took, omitted);
+          }
+        });
+  }
+
+  /// Some internal actors wait by design, such as the one that runs the steps of a workflow.
+  private static boolean isTalmasOwn(String type) {
+    return type.startsWith("dev.talma.") && type.contains(".internal.");
+  }
+
+  /// A lambda, or an enum constant with a body, has no name of its own that lasts across processes.
+  private static String nameOf(Class<?> message) {
+    Class<?> named = message.isHidden() ? message.getNestHost() : message;
+    while (named.isAnonymousClass()) {
+      named = named.getEnclosingClass();
+    }
+    return named.getSimpleName();
+  }
+}
