@@ -8,7 +8,10 @@ spec:
   minReadySeconds: 10
   selector: { matchLabels: { app: shop } }
   template:
-    metadata: { labels: { app: shop } }
+    metadata:
+      labels: { app: shop }
+      annotations: # without this, the volume tmp keeps the autoscaler from removing the machine
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
       terminationGracePeriodSeconds: 75 # 10 for the sleep, 5 for open requests, 60 for close()
       securityContext: # with those of the containers, this meets the level "restricted"

@@ -7,12 +7,12 @@ import dev.talma.cluster.Cluster;
 import dev.talma.store.Projection;
 import dev.talma.store.Stores;
 import dev.talma.workflow.WorkflowType;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 
 final class Main {
-  static void main(String[] args) throws IOException { // a JDBC URL, the node's name, an HTTP port
+  static void main(String[] args) throws Exception { // a JDBC URL, the node's name, an HTTP port
     HikariDataSource pool = new HikariDataSource();
     pool.setJdbcUrl(args[0]);
     pool.setMaximumPoolSize(16); // six for Talma, and ten for projections and your queries
@@ -23,13 +23,15 @@ final class Main {
         HttpServer.create(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[2])), 0);
 
-    // Join after all slow parts of the start, because actors move here at once.
+    // Check this version before the join: actors move here at once, whatever /ready says.
+    pool.getConnection().close(); // add the checks of your own tables and settings
     Cluster node =
         Cluster.join(
             c ->
                 c.withClusterName("tickets-dev")
                     .withNode(args[1])
                     .withPostgres(pool) // keeps the members
+                    .withLeaveTimeout(Duration.ofSeconds(30))
                     .withSystem(s -> s.withStore(Stores.postgres(pool))) // keeps the states
                     .withTypes(
                         Show.TYPE,

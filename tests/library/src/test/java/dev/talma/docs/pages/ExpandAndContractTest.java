@@ -1,7 +1,5 @@
 package dev.talma.docs.pages;
 
-import dev.talma.durable.Rows;
-import java.util.concurrent.atomic.AtomicReference;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +19,7 @@ import dev.talma.docs.pages.Purses.Player;
 import dev.talma.docs.pages.Purses.Rewrite;
 import dev.talma.docs.pages.Purses.Switched;
 import dev.talma.docs.pages.WorkflowRecipes.Visited;
+import dev.talma.durable.Rows;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.TestWorkflows;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
