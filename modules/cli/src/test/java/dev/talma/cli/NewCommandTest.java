@@ -63,7 +63,10 @@ class NewCommandTest {
     Path project = folder.resolve("shop");
     Run.of("new", project).prints("is ready");
     assertEquals(
-        Files.readAllLines(Path.of("../../docs/manual/one-page.md")),
+        Files.readString(Path.of("../../docs/manual/one-page.md"))
+            .replaceAll("\\[([^]]+)]\\(\\.\\./(guides/[^)]+)\\)", "$1 (Talma's `docs/$2`)")
+            .lines()
+            .toList(),
         Files.readString(project.resolve("AGENTS.md"))
             .replace("talma-manual/", "")
             .lines()
