@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The warning of a rehearsal about the stored values that new classes would drop.
+@SuppressWarnings("SameNameButDifferent") // the versions of a class have one name
 class DroppedFieldsTest {
   @TempDir Path folder;
 

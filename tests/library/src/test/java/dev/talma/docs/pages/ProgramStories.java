@@ -1,7 +1,7 @@
 package dev.talma.docs.pages;
 
 import static dev.talma.docs.pages.Story.ask;
-import static dev.talma.docs.pages.Story.create;
+import static dev.talma.docs.pages.Story.construct;
 import static dev.talma.docs.pages.Story.field;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -32,7 +32,7 @@ final class ProgramStories {
   private ProgramStories() {}
 
   static void charger(Story story) throws Exception {
-    Object program = create("ChargingSession");
+    Object program = construct("ChargingSession");
     ActorType<Object> chargers = field(program, "chargers");
     WorkflowType<String, String> bills = field(program, "bills");
     TestSystem system = story.start(chargers, bills.actors());
@@ -58,7 +58,7 @@ final class ProgramStories {
   }
 
   static void erasure(Story story) throws Exception {
-    ActorType<Object> customers = field(create("EraseCustomer"), "customers");
+    ActorType<Object> customers = field(construct("EraseCustomer"), "customers");
     TestSystem system = story.start(customers);
     ActorRef<Object> customer = system.actor(customers, "4711");
     assertEquals(
@@ -83,13 +83,13 @@ final class ProgramStories {
     var letters = WorkflowType.resilient("letter", personal, personal, (to, _) -> to);
     TestSystem system = story.start(letters.actors());
     var letter = letters.on(system, "1");
-    Object to = create("EncryptedField$Personal", "ada", Optional.of("Mill Lane"));
+    Object to = construct("EncryptedField$Personal", "ada", Optional.of("Mill Lane"));
     if (story.isLast()) {
       assertEquals(
-          create("EncryptedField$Personal", "ada", Optional.empty()),
+          construct("EncryptedField$Personal", "ada", Optional.empty()),
           TestWorkflows.finish(system, letter));
       assertTrue(system.erase(letters.actors(), "1"));
-      to = create("EncryptedField$Personal", "bob", Optional.of("High Street"));
+      to = construct("EncryptedField$Personal", "bob", Optional.of("High Street"));
     }
     assertEquals(to, TestWorkflows.finish(system, letter.start(to)));
   }
@@ -102,14 +102,14 @@ final class ProgramStories {
 
   /// Only the second version has the index.
   static void search(Story story) throws Exception {
-    Object program = create("FindWorkflows");
+    Object program = construct("FindWorkflows");
     WorkflowType<Object, String> orders = field(program, "orders");
     Index<Object> byCustomer = field(program, "byCustomer");
     TestSystem system = story.start(orders.actors());
-    orders.on(system, "" + story.deploy).start(create("FindWorkflows$Order", "ann", "tea"));
+    orders.on(system, "" + story.deploy).start(construct("FindWorkflows$Order", "ann", "tea"));
     if (story.deploy == 3) {
       assertTrue(system.erase(orders.actors(), "1"));
-      orders.on(system, "1").start(create("FindWorkflows$Order", "bob", "rice"));
+      orders.on(system, "1").start(construct("FindWorkflows$Order", "bob", "rice"));
     }
     story.passMinutes(2);
     if (story.isLast()) {
@@ -128,9 +128,9 @@ final class ProgramStories {
 
   @SuppressWarnings("unchecked") // the request comes from the same program
   static void tenants(Story story) throws Exception {
-    ActorType<Object> wallets = field(create("TenantGroups"), "wallets");
+    ActorType<Object> wallets = field(construct("TenantGroups"), "wallets");
     TestSystem system = story.start(wallets);
-    var deposit = (Request<Object, Long>) create("TenantGroups$Deposit", 100L);
+    var deposit = (Request<Object, Long>) construct("TenantGroups$Deposit", 100L);
     if (story.deploy == 3) {
       assertTrue(system.erase(wallets, "acme/ada"));
     }

@@ -10,6 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /// The versions of the purse in `docs/manual/schema-evolution.md`, which splits its coins.
+@SuppressWarnings("SameNameButDifferent") // the versions of a class have one name
 final class Purses {
   private Purses() {}
 

@@ -112,7 +112,7 @@ public final class Story implements AutoCloseable {
   // --- Java code cannot name the classes of a compact source file, or those of the template.
 
   /// Calls the constructor that takes so many arguments.
-  static Object create(String type, Object... arguments) throws ReflectiveOperationException {
+  static Object construct(String type, Object... arguments) throws ReflectiveOperationException {
     return open(Stream.of(Class.forName(type).getDeclaredConstructors())
             .filter(it -> it.getParameterCount() == arguments.length)
             .min(Comparator.comparing(Object::toString))
@@ -130,7 +130,7 @@ public final class Story implements AutoCloseable {
   @SuppressWarnings("unchecked") // the request comes from the same program
   static Object ask(ActorRef<Object> actor, String request, Object... arguments)
       throws ReflectiveOperationException {
-    return actor.ask((Request<Object, ?>) create(request, arguments));
+    return actor.ask((Request<Object, ?>) construct(request, arguments));
   }
 
   static <T extends AccessibleObject> T open(T member) {
