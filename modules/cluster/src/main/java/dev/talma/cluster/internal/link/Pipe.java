@@ -295,9 +295,10 @@ public final class Pipe {
   /// Returns false if [#offer] would return `FULL` for one of so many frames with this total length.
   boolean hasRoom(int frames, long length) {
     Session open = direct;
-    return open != null && open.isOpen()
-        ? open.hasRoom(frames, length)
-        : queueHasRoom(frames, length);
+    if (open != null && open.isOpen()) {
+      return open.hasRoom(frames, length);
+    }
+    return queueHasRoom(frames, length);
   }
 
   /// While a session is open, the queue takes only the frames that must not be rejected.
