@@ -24,7 +24,8 @@ String decide(String customer, Workflow flow) {
 void main() {
   var loans =
       WorkflowType.resilient("loan", String.class, String.class, this::decide)
-          .withMessages(Approved.class);
+          .withMessages(Approved.class)
+          .withOperatorMessages(Approved.class);
   try (var system =
       ActorSystem.create("bank", s -> s.withStore(new MemoryStore()).withTypes(loans.actors()))) {
     var loan = loans.on(system, "4711").start("Ada");

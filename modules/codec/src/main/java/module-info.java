@@ -8,7 +8,8 @@ module dev.talma.codec {
 
   exports dev.talma.codec;
   exports dev.talma.codec.format.json to
-      dev.talma.store;
+      dev.talma.store,
+      dev.talma.workflow;
   exports dev.talma.codec.format.types to
       dev.talma.cluster;
   exports dev.talma.codec.format.wire to

@@ -15,6 +15,9 @@ record Fields(Map<String, Object> values) {
   /// A text whose lines are printed one below the other, such as a stack trace.
   record Lines(String text) {}
 
+  /// A value with another form for people than for JSON.
+  record Shown(Object json, String text) {}
+
   /// A list whose texts are too long for a table.
   record Blocks(List<Fields> all) {}
 

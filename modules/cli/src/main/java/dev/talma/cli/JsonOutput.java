@@ -40,6 +40,7 @@ final class JsonOutput {
       }
       case Optional<?> maybe -> maybe.ifPresentOrElse(it -> write(it, out), out::writeNull);
       case Fields.Json json -> out.writeRawValue(escaped(json.text()));
+      case Fields.Shown shown -> write(shown.json(), out);
       case Fields.Lines lines -> out.writeString(lines.text());
       case Fields.Blocks blocks -> write(blocks.all(), out);
       case Number number -> out.writeNumber(number.toString());

@@ -3,6 +3,7 @@ package dev.talma.cli;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.inspect.PositionFilter;
 import dev.talma.workflow.inspect.WorkflowFilter;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -62,8 +63,79 @@ final class Matches {
           "A key in an index of the type, such as tenant=acme. If repeated, a workflow needs all keys.")
   private List<String> keys = new ArrayList<>();
 
+  @Option(
+      names = "--at",
+      paramLabel = "CALL",
+      description = "The open call, as the summary prints it, such as 'step charge'.")
+  private Optional<String> at = Optional.empty();
+
+  @Option(
+      names = "--not-at",
+      paramLabel = "CALL",
+      description = "An open call other than this one. May be repeated.")
+  private List<String> notAt = new ArrayList<>();
+
+  @Option(
+      names = "--exception",
+      paramLabel = "CLASS",
+      description = "The class of the open call's exception, with or without its package; or none.")
+  private Optional<String> exception = Optional.empty();
+
+  @Option(
+      names = "--at-since",
+      paramLabel = "TIME",
+      description =
+          "The open call has begun since a time or an age. Unlike for --since, retries do not count.")
+  private Optional<String> atSince = Optional.empty();
+
+  @Option(
+      names = "--at-before",
+      paramLabel = "TIME",
+      description = "The open call has begun before a time or an age.")
+  private Optional<String> atBefore = Optional.empty();
+
+  /// The ages count from one moment, so that the count and the change of `all` select alike.
+  private final ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+
+  /// {@return the conditions on the open call; empty if there are none}
+  Optional<PositionFilter> position() {
+    if (at.isEmpty()
+        && notAt.isEmpty()
+        && exception.isEmpty()
+        && atSince.isEmpty()
+        && atBefore.isEmpty()) {
+      return Optional.empty();
+    }
+    if (Stream.concat(at.stream(), notAt.stream()).anyMatch(it -> !it.contains(" "))) {
+      throw CommandFailure.wrongUse(
+          "Write a call with its kind, as workflows summary prints it: --at 'step charge'");
+    }
+    if (phase.filter(Phase::isEnded).isPresent()) {
+      throw CommandFailure.wrongUse(
+          "Only an open workflow is at a call. For an ended one, use --cause, --since or --before");
+    }
+    return Optional.of(
+        new PositionFilter(
+            at,
+            notAt,
+            exception,
+            atSince.map(text -> Times.parse(text, now)),
+            atBefore.map(text -> Times.parse(text, now))));
+  }
+
+  /// Fails for a mistyped type, which must not look like a type without matches.
+  static void requireType(StoreAdmin store, Optional<String> type) {
+    List<String> known = WorkflowFilter.types(store);
+    if (type.isPresent() && !known.contains(type.get())) {
+      throw CommandFailure.notFound(
+          "The store has no workflow of the type %s. Its types are %s"
+              .formatted(type.get(), known));
+    }
+  }
+
   boolean selectsAll() {
     return cause.isEmpty()
+        && position().isEmpty()
         && keys.isEmpty()
         && phase.isEmpty()
         && name.isEmpty()
@@ -77,7 +149,6 @@ final class Matches {
     if (phase.isPresent() && !WorkflowFilter.isPhase(phase.map(Phase::name))) {
       throw CommandFailure.wrongUse("--phase is one of " + WorkflowFilter.phases());
     }
-    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
     var filter =
         new WorkflowFilter(
             type,
@@ -86,13 +157,9 @@ final class Matches {
             since.map(text -> Times.parse(text, now)),
             before.map(text -> Times.parse(text, now)),
             Optional.of(cause).filter(it -> !it.isEmpty()),
-            keys);
-    List<String> known = WorkflowFilter.types(store);
-    if (type.isPresent() && !known.contains(type.get())) {
-      throw CommandFailure.notFound(
-          "The store has no workflow of the type %s. Its types are %s"
-              .formatted(type.get(), known));
-    }
+            keys,
+            position());
+    requireType(store, type);
     var first = Optional.of(filter.page(store, new ActorId(type.orElse(""), after), size));
     return Stream.iterate(
             first,

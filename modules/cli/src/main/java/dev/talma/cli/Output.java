@@ -133,6 +133,7 @@ final class Output {
       case Optional<?> maybe -> maybe.map(Output::text).orElse("");
       case List<?> list -> list.stream().map(Output::text).collect(joining(","));
       case Fields.Json json -> PlainText.of(json.text());
+      case Fields.Shown shown -> PlainText.of(shown.text());
       case Instant time -> time.truncatedTo(ChronoUnit.SECONDS).toString();
       case Double share -> Math.round(share * 100) + " %";
       default -> PlainText.of(value.toString());

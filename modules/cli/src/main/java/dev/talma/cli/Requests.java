@@ -1,5 +1,6 @@
 package dev.talma.cli;
 
+import dev.talma.admin.Operation;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus;
@@ -131,17 +132,27 @@ final class Requests {
     if (!isPreview) {
       return make(List.of(change), store, output);
     }
-    Result result =
-        await(List.of(new Change(change.wanted.asPreview(), change.name)), store).getFirst();
-    if (!result.outcome.equals("failed")) { // the preview comes as a refusal
+    Optional<List<String>> answer =
+        ask(new Change(change.wanted.asPreview(), change.name), store, output);
+    answer.ifPresent(
+        lines ->
+            output.result(
+                new Fields()
+                    .and("summary", lines.getFirst())
+                    .and("steps", lines.subList(1, lines.size())),
+                lines));
+    return answer.isPresent() ? 0 : 1;
+  }
+
+  /// {@return the lines of the answer to a request that changes nothing} Without an answer, prints why.
+  Optional<List<String>> ask(Change question, StoreAdmin store, Output output)
+      throws InterruptedException {
+    Result result = await(List.of(question), store).getFirst();
+    if (!result.outcome.equals("failed")) { // the answer comes as a refusal
       remark(result, output);
-      return 1;
+      return Optional.empty();
     }
-    List<String> lines = result.reason.orElseThrow().lines().toList();
-    output.result(
-        new Fields().and("summary", lines.getFirst()).and("steps", lines.subList(1, lines.size())),
-        lines);
-    return 0;
+    return result.reason.map(it -> it.lines().toList());
   }
 
   /// Makes any number of changes, and prints their sums. Stops if no program takes a whole batch.
@@ -172,7 +183,14 @@ final class Requests {
 
   private static void remark(Result result, Output output) {
     String words = result.outcome.equals("unknown") ? "Not done yet: " : "Not done: ";
-    result.reason.ifPresent(why -> output.remark(words + result.change.wanted + ". " + why));
+    String text = words + result.change.wanted + ". " + result.reason.orElse("");
+    if (!result.isDone()) { // the rejection of a signal has its details in a second line
+      (isForSignals(result.change) ? text.lines() : Stream.of(text)).forEach(output::remark);
+    }
+  }
+
+  private static boolean isForSignals(Change change) {
+    return Operation.of(change.wanted).filter(Operation::isForSignals).isPresent();
   }
 
   /// Each answer begins the timeout again. Then the requests that no system has taken are
@@ -219,7 +237,10 @@ final class Requests {
             "withdrawn",
             Optional.of(
                 "No running program with the type %s has taken the request within %d s, so it is withdrawn."
-                    .formatted(change.wanted.type(), seconds)))
+                        .formatted(change.wanted.type(), seconds)
+                    + (isForSignals(change)
+                        ? " A program with release 11 of Talma or earlier cannot send signals; upgrade it first."
+                        : "")))
         : new Result(
             change,
             "unknown",

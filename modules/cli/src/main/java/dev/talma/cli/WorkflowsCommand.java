@@ -5,15 +5,12 @@ import dev.talma.durable.Intervention;
 import dev.talma.durable.Intervention.Action;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.inspect.CallList;
 import dev.talma.workflow.inspect.Inspection;
-import dev.talma.workflow.inspect.LiveStep;
 import dev.talma.workflow.inspect.Remedy;
-import dev.talma.workflow.inspect.Step;
 import dev.talma.workflow.inspect.Timeline;
 import dev.talma.workflow.inspect.WorkflowFilter;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -23,7 +20,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "workflows", description = "Lists, shows, repairs and ends workflows.")
+@Command(
+    name = "workflows",
+    description = "Lists, shows, repairs and ends workflows.",
+    subcommands = {SummaryCommand.class, SignalCommand.class})
 final class WorkflowsCommand {
 
   private static final String DRY_RUN = "Only shows which steps would run again, and their keys.";
@@ -49,39 +49,28 @@ final class WorkflowsCommand {
       throw CommandFailure.wrongUse("--after needs a TYPE");
     }
     try (StoreAdmin store = database.open()) {
-      output.table(
+      List<StoreAdmin.Row> rows =
           limit.read(
-              n ->
-                  matches
-                      .pages(store, type, after, n)
-                      .flatMap(List::stream)
-                      .limit(n)
-                      .map(row -> listed(store, row))
-                      .toList(),
+              n -> matches.pages(store, type, after, n).flatMap(List::stream).limit(n).toList(),
               output,
-              "TYPE and --after"),
+              "TYPE and --after");
+      output.table(
+          WorkflowTables.listed(store, rows, matches.position()),
           "There is no such workflow.",
-          "type",
-          "name",
-          "phase",
-          "changed",
-          "detail");
+          matches.position().isPresent()
+              ? new String[] {"type", "name", "phase", "at", "since", "detail"}
+              : new String[] {"type", "name", "phase", "changed", "detail"});
     }
-  }
-
-  private static Fields listed(StoreAdmin store, StoreAdmin.Row row) {
-    return new Fields()
-        .and("type", row.actor().type())
-        .and("name", row.actor().name())
-        .and("phase", row.label())
-        .and("changed", row.changed())
-        .and("detail", WorkflowFilter.detail(store, row));
   }
 
   @Command(description = "Shows the status and the timeline of a workflow.")
   void show(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
+      @Option(
+              names = "--calls",
+              description = "Prints one line for each call, instead of the journal's entries.")
+          boolean foldsCalls,
       @Mixin Database database,
       @Mixin Output output) {
     try (StoreAdmin store = database.open()) {
@@ -92,7 +81,7 @@ final class WorkflowsCommand {
         output.remark("Some entries have no times, because an older Talma has stored them.");
       }
       WorkflowStatus status = workflow.status();
-      output.details(
+      Fields fields =
           new Fields()
               .and("type", type)
               .and("name", name)
@@ -104,13 +93,26 @@ final class WorkflowsCommand {
               .and("result", workflow.result().map(Fields.Json::new))
               .and("progress", timeline.progress().map(Fields.Json::new))
               .and("origin", timeline.origin())
-              .and("fork", timeline.fork())
-              .and("timeline", timeline.steps().stream().map(WorkflowsCommand::fields).toList())
-              .and("open", timeline.open().stream().map(WorkflowsCommand::fields).toList())
+              .and("fork", timeline.fork());
+      if (foldsCalls) {
+        CallList calls = workflow.calls(store);
+        fields =
+            fields
+                .and("input", new Fields.Json(timeline.steps().getFirst().value()))
+                .and("undone", calls.undone())
+                .and("calls", calls.lines().stream().map(WorkflowTables::fields).toList());
+      } else {
+        fields =
+            fields
+                .and("timeline", timeline.steps().stream().map(WorkflowTables::fields).toList())
+                .and("open", timeline.open().stream().map(WorkflowTables::fields).toList());
+      }
+      output.details(
+          fields
               .and(Output.TRACE, timeline.trace().map(Fields.Lines::new))
               .and("parents", workflow.parents())
               .and("children", workflow.children())
-              .and("running", workflow.running().stream().map(WorkflowsCommand::fields).toList())
+              .and("running", workflow.running().stream().map(WorkflowTables::fields).toList())
               .and("actions", ActionsCommand.of(workflow, id, store, output)));
     }
   }
@@ -128,29 +130,6 @@ final class WorkflowsCommand {
       export.put("label", head(store, workflow).status().phase().name());
       export.write(file, output);
     }
-  }
-
-  private static Fields fields(LiveStep step) {
-    return new Fields()
-        .and("kind", step.kind())
-        .and("name", step.name().isEmpty() ? "(the first step)" : step.name())
-        .and("attempt", step.attempt())
-        .and("begin", step.since())
-        .and("millis", Math.max(0, Duration.between(step.since(), Instant.now()).toMillis()));
-  }
-
-  private static Fields fields(Step event) {
-    Object value = event.hasResult() ? new Fields.Json(event.value()) : event.value();
-    return new Fields()
-        .and("number", event.number())
-        .and("kind", event.kind())
-        .and("name", event.name())
-        .and("outcome", event.outcome())
-        .and("begin", event.begin())
-        .and("millis", event.millis())
-        .and("attempts", Optional.of(event.attempts()).filter(it -> it > 0))
-        .and(Output.TRACE, event.trace().map(Fields.Lines::new))
-        .and("value", Optional.of(value).filter(_ -> !event.value().isEmpty()));
   }
 
   @Command(description = "Cancels a workflow, whose undos then run.")
@@ -363,7 +342,7 @@ final class WorkflowsCommand {
     }
     if (matches.selectsAll()) {
       throw CommandFailure.wrongUse(
-          "Select workflows with --phase, --name, --key, --cause, --since or --before. --name '*' selects all");
+          "Select workflows with --phase, --name, --key, --cause, --at, --exception, --since or --before. --name '*' selects all");
     }
   }
 
@@ -378,13 +357,13 @@ final class WorkflowsCommand {
         .toList();
   }
 
-  private static void require(Optional<String> refusal) {
+  static void require(Optional<String> refusal) {
     if (refusal.isPresent()) {
       throw CommandFailure.failed(refusal.get());
     }
   }
 
-  private static Inspection head(StoreAdmin store, ActorId workflow) {
+  static Inspection head(StoreAdmin store, ActorId workflow) {
     return found(Inspection.read(store, workflow, _ -> false), workflow);
   }
 

@@ -52,6 +52,9 @@ public interface InputIndexes {
   /// The whole state and the input of a workflow at one moment.
   record Contents(String state, JournalEntry input) {}
 
+  /// The whole state of a workflow, and the tag of its last journal entry, at one moment.
+  record Head(String state, String lastTag) {}
+
   /// {@return the indexes of a store; empty for a custom [StoreAdmin]}
   static Optional<InputIndexes> of(StoreAdmin store) {
     return store instanceof Source source ? Optional.of(source.inputIndexes()) : Optional.empty();
@@ -104,6 +107,9 @@ public interface InputIndexes {
 
   /// {@return the contents of those workflows that exist}
   Map<ActorId, Contents> contents(List<ActorId> workflows);
+
+  /// {@return the heads of those workflows that exist} Reads no value of a journal.
+  Map<ActorId, Head> heads(List<ActorId> workflows);
 
   /// {@return the pairs of a workflow, sorted}
   List<String> pairsOf(ActorId workflow);

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /// @param verb the change
 /// @param arguments the name of the actor, and what the verb needs
 public record Operation(Verb verb, List<String> arguments) {
+  /// The first line of a successful answer to [Verb#LIST_SIGNALS].
+  public static final String SIGNALS = "These signals are allowed:";
+
   /// The names of the constants are stored.
   public enum Verb {
     ERASE(1, "erase the actor %s:%s"),
@@ -39,7 +42,12 @@ public record Operation(Verb verb, List<String> arguments) {
     RELEASE_RETRIES(1, "release the waiting retries of the type %s"),
     PAUSE_JOB(1, "pause the job %s"),
     RESUME_JOB(1, "resume the job %s"),
-    RUN_JOB(1, "run the job %s now");
+    RUN_JOB(1, "run the job %s now"),
+    /// The arguments are the workflow, the id, the class and the JSON. No text has the JSON.
+    SIGNAL(4, "send the signal %4$s with the id \"%3$s\" to the workflow %1$s:%2$s"),
+    /// Changes nothing. The answer comes as a refusal: [#SIGNALS], and a line for each signal that
+    /// the type allows, with its class, a space, and an example.
+    LIST_SIGNALS(1, "list the signals for the workflow %s:%s");
 
     private final int arity;
     private final String words;
@@ -79,6 +87,23 @@ public record Operation(Verb verb, List<String> arguments) {
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
+  }
+
+  /// Whether the operation only asks a question, and so is not recorded.
+  public boolean isPreview() {
+    return verb == Verb.LIST_SIGNALS
+        || ((verb == Verb.RERUN || verb == Verb.OVERRIDE) && Rerun.of(this).isPreview());
+  }
+
+  /// Whether only a node of release 12 or later takes this operation from the store.
+  public boolean isForSignals() {
+    return verb == Verb.SIGNAL || verb == Verb.LIST_SIGNALS;
+  }
+
+  /// {@return the part of a refusal that may be logged and recorded} The further lines of a signal's
+  /// refusal can quote its contents, so only the operator gets them.
+  public String forRecord(String refusal) {
+    return verb == Verb.SIGNAL ? refusal.lines().findFirst().orElse("") : refusal;
   }
 
   public String describe(String type) {

@@ -68,6 +68,20 @@ public record Intervention(Action action, String type, String name, String by) {
     return Operation.Verb.RETRY.of(workflow.type(), by, workflow.name());
   }
 
+  /// {@return a change that sends a signal, which is a message, to a workflow} The workflow's type has to
+  /// allow the class with `withOperatorMessages`. The log and the [ActionLog] have the class and the id
+  /// of the signal, but not its contents.
+  ///
+  /// @param workflow the workflow
+  /// @param id names the signal. A workflow takes only one message with each id
+  /// @param messageClass the simple name of the signal's class
+  /// @param json the signal, with each field that has no default, and no unknown field
+  /// @param by the operator and the tool, for the log
+  public static Intervention signal(
+      ActorId workflow, String id, String messageClass, String json, String by) {
+    return Operation.Verb.SIGNAL.of(workflow.type(), by, workflow.name(), id, messageClass, json);
+  }
+
   /// {@return a change that starts all retries of a type that wait for their [lane][RetryLanes]} The
   /// other processes of the store follow within about 5 s. Later retries wait as before.
   ///

@@ -154,6 +154,12 @@ final class Agent implements Handler<Question> {
           askStore(ask, ctx, store -> store.workflows(ask.question()));
       case Question.CountMatchesByKey ask ->
           askStore(ask, ctx, store -> store.count(ask.question()));
+      case Question.WorkflowsByPosition ask ->
+          askStore(ask, ctx, store -> store.workflows(ask.question()));
+      case Question.CountMatchesByPosition ask ->
+          askStore(ask, ctx, store -> store.count(ask.question()));
+      case Question.CountByAction ask -> askStore(ask, ctx, store -> store.count(ask));
+      case Question.Summarize ask -> askStore(ask, ctx, StoreReader::summary);
       case Question.SearchWorkflows ask -> askStore(ask, ctx, store -> store.search(ask.text()));
       case Question.ParkedIds ask -> askStore(ask, ctx, store -> store.parkedIds(ask));
       case Question.Mend ask ->
@@ -232,6 +238,7 @@ final class Agent implements Handler<Question> {
       letters.put(reason.name(), counters.deadLetters(reason));
     }
     Runtime runtime = Runtime.getRuntime();
+    ProcessHandle.Info process = ProcessHandle.current().info();
     return new Reply.Pulse(
         system.name(),
         Optional.of(Release.CURRENT.toString()),
@@ -246,7 +253,7 @@ final class Agent implements Handler<Question> {
         counters.rejected(),
         runtime.totalMemory() - runtime.freeMemory(),
         runtime.maxMemory(),
-        ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis(),
+        process.totalCpuDuration().orElse(Duration.ZERO).toMillis(),
         runtime.availableProcessors(),
         troubles.after(look, failures, system, steps),
         most(look, Comparator.comparing((Busy each) -> each.age(look)), each -> isLong(each, look)),
@@ -260,7 +267,8 @@ final class Agent implements Handler<Question> {
             .map(ActorType::name)
             .toList(),
         steps.stepsOf(listed),
-        TypeBound.in(system));
+        TypeBound.in(system),
+        process.startInstant());
   }
 
   private static boolean isLong(Busy actor, Look look) {

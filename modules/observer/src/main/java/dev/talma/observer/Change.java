@@ -46,6 +46,18 @@ sealed interface Change {
   /// balancer may pass its request to a node of release 6.
   record MatchesByKey(Matches matches) implements Change {}
 
+  /// As [MatchesByKey], for a filter with a position, which a node of release 11 would ignore.
+  record MatchesByPosition(Matches matches) implements Change {}
+
+  /// See [dev.talma.durable.Intervention#signal].
+  record Signal(ActorId workflow, String id, String messageClass, String json) implements Change {
+    /// A failed ask may be logged with its request.
+    @Override
+    public String toString() {
+      return "Signal[" + workflow + ", " + messageClass + "]";
+    }
+  }
+
   record RetryParked(String actorType, List<String> ids) implements Change {}
 
   record Bounds(String limit, Map<String, String> bounds) implements Change {}

@@ -52,6 +52,9 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
               Optional.empty());
       case Change.MatchesByCause it -> make(it.matches());
       case Change.MatchesByKey it -> make(it.matches());
+      case Change.MatchesByPosition it -> make(it.matches());
+      case Change.Signal it ->
+          one(Intervention.signal(it.workflow(), it.id(), it.messageClass(), it.json(), by));
       case Change.Matches(WorkflowFilter filter, ActorId after, Remedy remedy) -> {
         WorkflowFilter.Page page = filter.page(store, after, BATCH);
         yield all(

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Gives the replies of nodes of release 4 and earlier the fields that the page needs.
+/// Keeps older nodes from misreading a question, and gives the replies of nodes of release 4 and earlier
+/// the fields that the page needs.
 final class OlderNodes {
   private static final Pattern POSITION =
       Pattern.compile(", at position (\\d{1,18}), and tries again");
@@ -19,12 +20,52 @@ final class OlderNodes {
 
   /// {@return a change that an older node either makes as it is meant, or refuses}
   static Change guarded(Change change) {
+    Change.Matches matches =
+        switch (change) {
+          case Change.Matches it -> it;
+          case Change.MatchesByCause it -> it.matches();
+          case Change.MatchesByKey it -> it.matches();
+          default -> null;
+        };
+    if (matches != null && matches.filter().position().isPresent()) {
+      return new Change.MatchesByPosition(matches);
+    }
     if (change instanceof Change.Matches it && !it.filter().keys().isEmpty()) {
       return new Change.MatchesByKey(it);
     }
     return change instanceof Change.Matches it && it.filter().cause().isPresent()
         ? new Change.MatchesByCause(it)
         : change;
+  }
+
+  /// {@return a question that an older node either answers as it is meant, or rejects}
+  static Object guardedQuestion(Object question) {
+    Object plain =
+        switch (question) {
+          case Question.WorkflowsByKey it -> it.question();
+          case Question.CountMatchesByKey it -> it.question();
+          default -> question;
+        };
+    return switch (plain) {
+      case Question.Workflows it when it.filter().position().isPresent() ->
+          new Question.WorkflowsByPosition(it);
+      case Question.CountMatches it when it.filter().position().isPresent() ->
+          new Question.CountMatchesByPosition(it);
+      default -> question;
+    };
+  }
+
+  /// {@return what a node of release 11 cannot do with a question; empty if that node knows the question}
+  static Optional<String> lackedFeature(Object question) {
+    return switch (question) {
+      case Question.Summarize _ -> Optional.of("summarize workflows");
+      case Question.Mend(Change.Signal _, _, _) -> Optional.of("send a signal");
+      case Question.Mend(Change.MatchesByPosition _, _, _),
+          Question.WorkflowsByPosition _,
+          Question.CountMatchesByPosition _ ->
+          Optional.of("filter by call or exception");
+      default -> Optional.empty();
+    };
   }
 
   static Reply completed(Object question, Reply reply) {
@@ -95,7 +136,9 @@ final class OlderNodes {
             0,
             !old.stored().hasMore(),
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
     return new Reply.Workflow(
         old.actorType(), old.name(), old.stored(), old.timeline(), old.now(), Optional.of(facts));
   }
@@ -126,7 +169,8 @@ final class OlderNodes {
         old.hasStore(),
         old.durableTypes(),
         old.steps(),
-        old.bounds());
+        old.bounds(),
+        old.started());
   }
 
   private static Reply.Trouble trouble(Reply.Trouble old) {

@@ -102,6 +102,20 @@ sealed interface Question {
   /// As [WorkflowsByKey].
   record CountMatchesByKey(CountMatches question) implements Question, Request<Question, Reply> {}
 
+  /// Has a filter with a position. A node of release 11 would ignore that field, but it rejects this class.
+  record WorkflowsByPosition(Workflows question) implements Question, Request<Question, Reply> {}
+
+  /// As [WorkflowsByPosition].
+  record CountMatchesByPosition(CountMatches question)
+      implements Question, Request<Question, Reply> {}
+
+  /// Asks how many workflows of the next rows match, and how many of them each action would change.
+  record CountByAction(WorkflowFilter filter, ActorId after)
+      implements Question, Request<Question, Reply> {}
+
+  /// Asks for the summary of the open workflows.
+  record Summarize() implements Question, Request<Question, Reply> {}
+
   /// Asks for the stored workflows whose name or key matches the text of the search box.
   record SearchWorkflows(String text) implements Question, Request<Question, Reply> {}
 

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 /// Passes a [Question] of the browser to the agents of the nodes, and returns their [Replies].
 final class Questions {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
-  private static final Duration FOR_CHANGES = Duration.ofSeconds(30);
+  private static final Duration FOR_LONG_WORK = Duration.ofSeconds(30);
 
   /// Converts questions and replies. A translator is made for stored states and messages; here, the
   /// replies take the place of the state.
@@ -100,7 +100,7 @@ final class Questions {
               it.action(), it.actorType(), it.name(), by.apply(it.reason()), it.reason());
       case Question.Mend it ->
           new Question.Mend(OlderNodes.guarded(it.change()), by.apply(it.reason()), it.reason());
-      default -> question;
+      default -> OlderNodes.guardedQuestion(question);
     };
   }
 
@@ -122,25 +122,33 @@ final class Questions {
     if (!(question instanceof Request<?, ?> request)) {
       return new Reply.Failed("This is no question");
     }
-    Duration timeout = changesStore(question) ? FOR_CHANGES : TIMEOUT;
+    Duration timeout =
+        changesStore(question) || question instanceof Question.Summarize ? FOR_LONG_WORK : TIMEOUT;
     try {
       return agent.ask((Request<Question, Reply>) request, timeout);
     } catch (TalmaException e) {
-      return new Reply.Failed(why(e, timeout));
+      return new Reply.Failed(why(e, timeout, question));
     }
   }
 
-  private static String why(TalmaException failure, Duration timeout) {
+  private static String why(TalmaException failure, Duration timeout, Object question) {
     String text = String.valueOf(failure.getMessage());
     return switch (failure) {
       case AskTimeoutException _ ->
           "No answer within " + timeout.toSeconds() + " s. It may be overloaded, paused or cut off";
       case NodeLostException _ -> "The connection to this node was lost";
       case TargetStoppedException _, NoProcessException _, NotAnsweredException _ -> text;
-      default ->
-          text.contains(Question.class.getName()) // the other node does not know the question
-              ? Nodes.NO_OBSERVER
-              : text;
+      default -> {
+        // The other node names the class that it does not know.
+        boolean lacksQuestion = text.contains(Question.class.getName());
+        yield OlderNodes.lackedFeature(question)
+            .filter(_ -> lacksQuestion || text.contains(Change.class.getName()))
+            .map(
+                it ->
+                    "This node runs an older Talma, which cannot %s. Upgrade the node, or use the page of an upgraded node"
+                        .formatted(it))
+            .orElse(lacksQuestion ? Nodes.NO_OBSERVER : text);
+      }
     };
   }
 

@@ -3,10 +3,13 @@ package dev.talma.observer;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.RowStore;
+import dev.talma.workflow.inspect.AllowedSignal;
+import dev.talma.workflow.inspect.CallList;
 import dev.talma.workflow.inspect.NewestFirst;
 import dev.talma.workflow.inspect.Offers;
 import dev.talma.workflow.inspect.Preview;
 import dev.talma.workflow.inspect.StoredLimit;
+import dev.talma.workflow.inspect.Summary;
 import dev.talma.workflow.inspect.Timeline;
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +54,7 @@ sealed interface Reply {
   /// @param durableTypes the durable types in the settings of the node
   /// @param steps the running steps of the listed workflows, by their paths
   /// @param bounds how much stored work of each type may run; none from an older node
+  /// @param started when its process has started; empty from release 11 and earlier
   record Pulse(
       String system,
       Optional<String> release,
@@ -76,7 +80,8 @@ sealed interface Reply {
       boolean hasStore,
       List<String> durableTypes,
       Map<String, Running> steps,
-      List<TypeBound> bounds)
+      List<TypeBound> bounds,
+      Optional<Instant> started)
       implements Reply {}
 
   /// Something that needs attention.
@@ -295,6 +300,8 @@ sealed interface Reply {
   /// @param isWhole whether the timeline has its end
   /// @param keys the keys in the indexes of the type, each as `index=key`
   /// @param uncompensated the side effects that an ended workflow may have left
+  /// @param calls empty if a node of release 11 or earlier answers
+  /// @param signals those that an operator may send
   record Facts(
       boolean isOpen,
       Offers offers,
@@ -304,7 +311,9 @@ sealed interface Reply {
       int leftOut,
       boolean isWhole,
       List<String> keys,
-      Optional<String> uncompensated) {}
+      Optional<String> uncompensated,
+      Optional<CallList> calls,
+      List<AllowedSignal> signals) {}
 
   /// An attempt of a step.
   ///
@@ -334,6 +343,18 @@ sealed interface Reply {
       List<String> phases,
       List<String> actions,
       List<String> keyedTypes)
+      implements Reply {}
+
+  /// The summary of the open workflows.
+  ///
+  /// @param now the time of the system's clock, from which the ages count
+  record Summarized(List<Summary.Row> rows, Instant now) implements Reply {}
+
+  /// The matches among the next rows.
+  ///
+  /// @param byAction how many of them each action would change
+  /// @param next the place after which further workflows may match
+  record Counted(int matches, Map<String, Integer> byAction, Optional<ActorId> next)
       implements Reply {}
 
   /// A page of parked work; empty after the last page.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.talma.ActorSystem;
 import dev.talma.admin.JobMarks;
 import dev.talma.admin.StoredJob;
+import dev.talma.codec.Removed;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
@@ -20,14 +21,18 @@ import dev.talma.observer.stored.StoredMaps;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.NewestFirst;
+import dev.talma.workflow.inspect.Position;
+import dev.talma.workflow.inspect.PositionFilter;
+import dev.talma.workflow.inspect.Positions;
 import dev.talma.workflow.inspect.Remedy;
 import dev.talma.workflow.inspect.StoredLimit;
-import dev.talma.workflow.inspect.StuckKind;
+import dev.talma.workflow.inspect.Summary;
 import dev.talma.workflow.inspect.WorkflowFilter;
 import java.net.URLDecoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -89,14 +94,17 @@ record StoreReader(ActorSystem system) {
   ///
   /// @param summary the beginning of its state; for a workflow, what it waits for
   /// @param age the time since its last change; empty if the store does not know it
-  /// @param stuck why a workflow is stuck
+  /// @param call see [Position#call()]; empty unless it is an open workflow
+  /// @param callAge the time since that call has begun; empty if it is not stored
+  @Removed("stuck")
   record Entry(
       String path,
       String name,
       Optional<String> label,
       String summary,
       Optional<Long> age,
-      Optional<StuckKind> stuck) {}
+      Optional<String> call,
+      Optional<Long> callAge) {}
 
   /// What the store has on one actor.
   record Found(Optional<Stored> stored, List<ActionLog.Entry> actions) {}
@@ -159,10 +167,25 @@ record StoreReader(ActorSystem system) {
     List<StoreAdmin.Row> rows =
         admin().actors(ask.actorType(), ask.label(), ask.after(), count + 1);
     return new Reply.Entries(
-        rows.stream().limit(count).map(this::entry).toList(), rows.size() > count);
+        rows.stream().limit(count).map(it -> entry(it, Optional.empty())).toList(),
+        rows.size() > count);
   }
 
-  private Entry entry(StoreAdmin.Row row) {
+  /// {@return listed workflows, each with the oldest of its calls that the filter selects}
+  private List<Entry> entries(List<StoreAdmin.Row> rows, Optional<PositionFilter> filter) {
+    Map<ActorId, List<Position>> positions = new Positions(admin()).of(rows);
+    return rows.stream()
+        .map(
+            row ->
+                entry(
+                    row,
+                    positions.getOrDefault(row.actor(), List.of()).stream()
+                        .filter(each -> filter.map(it -> it.matches(each)).orElse(true))
+                        .findFirst()))
+        .toList();
+  }
+
+  private Entry entry(StoreAdmin.Row row, Optional<Position> position) {
     String summary =
         WorkflowFilter.isPhase(row.label())
             ? WorkflowFilter.detail(admin(), row)
@@ -173,7 +196,8 @@ record StoreReader(ActorSystem system) {
         row.label(),
         PlainText.of(Texts.cut(summary, SHORT)),
         row.changed().map(time -> Math.max(0, -until(time))),
-        StuckKind.of(admin(), row));
+        position.map(Position::call),
+        position.flatMap(Position::since).map(time -> Math.max(0, -until(time))));
   }
 
   private static Group group(StoreAdmin.Group stored) {
@@ -205,7 +229,7 @@ record StoreReader(ActorSystem system) {
             .filter(it -> WorkflowFilter.isPhase(it.label()))
             .map(StoreReader::group)
             .toList(),
-        page.rows().stream().map(this::entry).toList(),
+        entries(page.rows(), ask.filter().position()),
         page.next(),
         StoredLimit.all(admin()),
         newest.isPresent(),
@@ -217,7 +241,7 @@ record StoreReader(ActorSystem system) {
 
   Reply search(String text) {
     var found = new WorkflowLookup(admin(), text);
-    return new Reply.Entries(found.rows().stream().map(this::entry).toList(), found.hasMore());
+    return new Reply.Entries(entries(found.rows(), Optional.empty()), found.hasMore());
   }
 
   Reply count(Question.CountMatches ask) {
@@ -225,6 +249,16 @@ record StoreReader(ActorSystem system) {
     long count = page.rows().stream().filter(row -> ask.remedy().includes(admin(), row)).count();
     long revived = page.rows().stream().filter(row -> ask.remedy().revives(admin(), row)).count();
     return new Reply.Mended((int) count, List.of(), page.next(), Optional.of((int) revived));
+  }
+
+  Reply count(Question.CountByAction ask) {
+    WorkflowFilter.Page page = ask.filter().page(admin(), ask.after(), MOST_ROWS);
+    return new Reply.Counted(page.rows().size(), Remedy.countByAction(page.rows()), page.next());
+  }
+
+  Reply summary() {
+    return new Reply.Summarized(
+        Summary.read(admin(), Optional.empty()), system.settings().timeSource().now());
   }
 
   Reply parkedIds(Question.ParkedIds ask) {
@@ -303,7 +337,7 @@ record StoreReader(ActorSystem system) {
             .flatMap(_ -> store.admin())
             .flatMap(admin -> WorkflowReader.read(admin, actor));
     Optional<Reply.Workflow> shown =
-        workflow.map(it -> new WorkflowReader(system).shown(actor, it));
+        workflow.map(it -> new WorkflowReader(system).shown(admin(), actor, it));
     return new Found(
         data.map(it -> stored(store, actor, it, shown)),
         actions(Optional.of(actor), ACTIONS).stream()

@@ -3,8 +3,8 @@ package dev.talma.observer;
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
-import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.inspect.AllowedSignal;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.KeyFilter;
 import dev.talma.workflow.inspect.LiveStep;
@@ -43,9 +43,10 @@ record WorkflowReader(ActorSystem system) {
     return Inspection.read(store, actor, read -> read <= EVENTS || end - System.nanoTime() > 0);
   }
 
-  Reply.Workflow shown(ActorId actor, Inspection workflow) {
+  Reply.Workflow shown(StoreAdmin store, ActorId actor, Inspection workflow) {
     Timeline whole = workflow.timeline();
-    Timeline shown = whole.shortened(EVENTS, whole.steps().size() <= MOST_LISTED ? LONG : SHORT);
+    int longest = whole.steps().size() <= MOST_LISTED ? LONG : SHORT;
+    Timeline shown = whole.shortened(EVENTS, longest);
     Function<Optional<String>, List<String>> sibling =
         name -> paths(name.map(it -> new ActorId(actor.type(), it)).stream().toList());
     List<LiveStep> here =
@@ -68,13 +69,10 @@ record WorkflowReader(ActorSystem system) {
                 .stream().limit(MOST_LISTED).map(this::running).toList(),
             whole.steps().size() - shown.steps().size(),
             !workflow.hasMoreThan(Integer.MAX_VALUE),
-            system
-                .settings()
-                .store()
-                .flatMap(Store::admin)
-                .map(it -> KeyFilter.keysOf(it, actor))
-                .orElse(List.of()),
-            workflow.uncompensated());
+            KeyFilter.keysOf(store, actor),
+            workflow.uncompensated(),
+            Optional.of(workflow.calls(store).shortened(EVENTS, longest)),
+            AllowedSignal.of(system, actor.type()));
     return new Reply.Workflow(
         actor.type(),
         actor.name(),

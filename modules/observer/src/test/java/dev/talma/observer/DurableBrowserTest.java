@@ -147,7 +147,7 @@ class DurableBrowserTest extends OperatorDesk {
       ends("/trip:rome", "Cancel workflow");
       ends("/trip:rome", "Skip undo");
       Await.until("the trip is cancelled", SOON, () -> rome.status().phase() == Phase.CANCELLED);
-      shows(".details", "undo hotel", "skipped", "cancelled");
+      shows(".workflow", "Undone: hotel", "skipped", "cancelled");
       picture("cancelled");
       ends("/trip:atlantis", "Abandon");
       Await.until("the trip has ended", SOON, () -> atlantis.status().phase() == Phase.ABANDONED);
@@ -180,7 +180,7 @@ class DurableBrowserTest extends OperatorDesk {
   private void explore(String view, List<String> links) throws IOException {
     switch (view) {
       case "#store" -> {
-        shows("main", "The bank has declined the payment <img", "No flight leads", "in 30 days");
+        shows("main", "The bank has declined the payment <img", "Show the workflows", "in 30 days");
         picture("store");
         for (int chip = 0; chip < all(browser, ".chip").size(); chip++) {
           all(browser, ".chip").get(chip).click();
@@ -199,21 +199,25 @@ class DurableBrowserTest extends OperatorDesk {
         picture("failures");
       }
       case "#workflows" -> shows("main", "trip:rome", "trip:atlantis", "This page only looks");
-      case String _ when view.startsWith("#workflows?") -> shows("main", "trip:atlantis");
-      case "#cluster" -> shows("main", "north", "south", "this page", Release.CURRENT.toString());
+      case String _ when view.startsWith("#workflows") ->
+          shows(".rows", view.contains("STUCK") ? "trip:atlantis" : "trip:rome");
+      case "#cluster" ->
+          shows("main", "north", "south", "this page", " ago", Release.CURRENT.toString());
       default -> shows("main", "Types of actors");
     }
   }
 
   private void showsActor(String link) throws IOException {
-    Await.until(link + " has details", SOON, () -> !all(browser, ".details > div").isEmpty());
+    Await.until(
+        link + " has details", SOON, () -> !all(browser, ".details > div, .workflow").isEmpty());
     if (link.endsWith("payment%3A1003")) {
       shows(".details", "idle", "Stored state", "500", "receipt", "Rows of lines", "two tickets");
     } else if (link.endsWith("payment%3A4711")) {
       shows(".details", "Stored state", "Last crashes", "declined");
       picture("payment");
     } else if (link.endsWith("trip%3Aatlantis")) {
-      shows(".details", "Timeline", "step hotel", "room 12 in Atlantis", "No flight leads");
+      fill("//summary[.='Journal']");
+      shows(".workflow", "Calls", "step hotel", "room 12 in Atlantis", "No flight leads");
       picture("workflow");
     }
   }
@@ -262,8 +266,8 @@ class DurableBrowserTest extends OperatorDesk {
 
   private void ends(String workflow, String button) {
     go("#store/north/" + workflow.replace("/", "%2F"));
-    shows(".details", workflow, button);
-    press("//aside//button[.='" + button + "']");
+    shows(".workflow", workflow, button);
+    press("//article//button[.='" + button + "']");
   }
 
   private void survivesOutage(PGSimpleDataSource database, Cluster... nodes) throws Exception {

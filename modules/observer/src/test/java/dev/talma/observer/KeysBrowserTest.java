@@ -68,7 +68,7 @@ class KeysBrowserTest extends OperatorDesk {
   }
 
   private List<String> visibleButtons() {
-    return browser.findElements(By.cssSelector("aside section button")).stream()
+    return browser.findElements(By.cssSelector(".workflow section button")).stream()
         .filter(WebElement::isDisplayed)
         .map(WebElement::getText)
         .filter(it -> it.matches("Fork.*|Restart"))
@@ -102,16 +102,18 @@ class KeysBrowserTest extends OperatorDesk {
       search(ODD, "2 stored workflows");
       search("s1-55", "1 stored workflow");
       fill("//div[contains(@class,'lookup')]//a");
-      shows(".details", keys);
+      fill("//summary[.='Journal']");
+      shows(".workflow", keys);
       assertEquals(List.of(), visibleButtons());
-      fill("//aside//summary[.='Fork or restart']");
+      fill("//article//summary[.='Fork or restart']");
       assertEquals(List.of("Fork", "Restart", "Fork from here"), visibleButtons());
       picture("workflow-keys");
 
-      fill("//aside//a[.='tenant=" + ODD + "']");
-      shows("main", "All that match", "bolt/s1-55", "bolt/s2");
+      fill("//article//a[.='tenant=" + ODD + "']");
+      shows("main", "Cancel 2", "bolt/s1-55", "bolt/s2");
       assertFalse(text(browser, "main").contains("volt/s3"));
-      fill("//main//button[.='Abandon']");
+      fill("//summary[.='More actions']");
+      fill("//main//button[.='Abandon 2']");
       confirm("with the key tenant=" + ODD, "This changes 2 workflows");
       shows(".notice", "2 done, 0 not done.");
       assertEquals(List.of("volt/s3"), sessions.list(shop, Phase.STUCK, "", 9));

@@ -1,7 +1,7 @@
 package dev.talma.observer;
 
+import static dev.talma.support.Browsers.all;
 import static dev.talma.support.Browsers.text;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.openqa.selenium.Alert;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /// The base of tests that use the page in a real browser. Pictures go to `target/screenshots`.
@@ -49,29 +51,40 @@ abstract class OperatorDesk {
     confirm();
   }
 
-  /// Presses a button as soon as it is there, and answers its prompts.
+  /// Presses a button as soon as it is there. If there are answers, types them into the fields of its
+  /// dialog, and submits that.
   void fill(String button, String... answers) {
     Await.until(
         button + " is there", SOON, () -> !browser.findElements(By.xpath(button)).isEmpty());
     browser.findElement(By.xpath(button)).click();
-    for (String answer : answers) {
-      dialog().sendKeys(answer);
-      dialog().accept();
+    if (answers.length > 0) {
+      List<WebElement> fields = dialog().findElements(By.tagName("input"));
+      for (int i = 0; i < answers.length; i++) {
+        fields.get(i).sendKeys(Keys.chord(Keys.CONTROL, "a"), answers[i]);
+      }
+      confirm();
     }
   }
 
-  Alert dialog() {
-    Await.untilPasses(SOON, () -> assertDoesNotThrow(() -> browser.switchTo().alert()));
-    return browser.switchTo().alert();
+  private WebElement dialog() {
+    Await.until("a dialog is open", SOON, () -> !all(browser, "dialog:modal form").isEmpty());
+    return browser.findElement(By.cssSelector("dialog:modal form"));
   }
 
   /// Accepts the question of the page, which must have some parts.
   void confirm(String... parts) {
-    String question = dialog().getText();
+    WebElement dialog = dialog();
+    String question = dialog.getText();
     for (String part : parts) {
       assertTrue(question.contains(part), question);
     }
-    dialog().accept();
+    dialog.findElement(By.cssSelector("[type=submit]")).click();
+  }
+
+  /// Types into a filter of the list of workflows.
+  void filter(String field, String text) {
+    fill("//button[.='Filters']");
+    browser.findElement(By.name(field)).sendKeys(text);
   }
 
   void shows(String selector, String... parts) {

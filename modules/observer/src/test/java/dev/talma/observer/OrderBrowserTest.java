@@ -23,7 +23,6 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.openqa.selenium.By;
 
 /// Among 100,000 orders, an operator finds out what has happened to a few, with only the page.
 @Tag("long")
@@ -106,44 +105,48 @@ class OrderBrowserTest extends OperatorDesk {
   }
 
   private void cancelsStuckOrder() {
-    fill("//ul[@class='causes']//a");
-    shows("main table", "order:4711");
+    fill("//div[@class='summary']//a");
+    shows(".rows", "order:4711");
     browser.navigate().refresh();
+    shows(".rows", "order:4711");
+    assertEquals(1, text(browser, ".rows").split("/order:", -1).length - 1);
     fill("//main//a[@title='/order:4711']");
     shows(".head", "stuck", "unknown tax number");
-    assertEquals(1, text(browser, "main tbody").split("/order:", -1).length - 1);
     assertEquals(
         List.of("Retry now", "Fork", "Restart", "Cancel workflow", "Abandon"),
-        text(browser, "aside .actions").lines().toList());
-    fill("//aside//button[.='Cancel workflow']", "the customer has withdrawn, ticket 815");
+        text(browser, ".workflow .actions").lines().toList());
+    fill("//article//button[.='Cancel workflow']", "the customer has withdrawn, ticket 815");
     shows(".head", "cancelled");
   }
 
   private void readsWhatHasHappened() throws IOException {
     fill("//button[.='Close']");
     go("#workflows");
-    shows("main table", "order:A199999", "the step \"call the supplier\", attempt 1, has run");
-    assertTrue(
-        text(browser, "main tbody").matches("(?s).*order:4711.*order:4710.*A199999.*A199998.*"));
+    shows(".rows", "order:A199999", "the step \"call the supplier\", attempt 1, has run");
+    assertTrue(text(browser, ".rows").matches("(?s).*order:4711.*order:4710.*A199999.*A199998.*"));
     fill("//main//a[@title='/order:4711']");
     shows(".action", "from 127.0.0.1", "ticket 815", "STUCK", "unknown tax number");
-    shows(".timeline", "undo charge", "\"customer\": 9007199254740993");
+    shows(".head", "Undone: charge");
+    shows(".values", "\"customer\": 9007199254740993");
     assertEquals(
-        List.of("Start over", "Fork", "Restart"), text(browser, "aside .actions").lines().toList());
+        List.of("Start over", "Fork", "Restart"),
+        text(browser, ".workflow .actions").lines().toList());
     picture("refunded-order");
-    fill("//aside//a[@title='/label:4711']");
+    fill("//article//a[@title='/label:4711']");
     shows(".head", "done", "Parent /order:4711");
   }
 
   private void findsHangingOrder() throws IOException {
+    go("#workflows");
     fill("//main//a[@title='/order:4712']");
     shows(".head", "running", "the step \"call the supplier\", attempt 1, has run");
     fill("//button[.='Show the whole value']");
-    shows(".timeline", "soft the end");
+    shows(".values", "soft the end");
     picture("hanging-order");
+    fill("//a[.='← Back']");
     fill("//button[.='Next →']");
-    shows("main table", "order:A199979");
-    browser.findElement(By.name("cause")).sendKeys("MAIL server");
-    shows("main table", "order:4713");
+    shows(".rows", "order:A199979");
+    filter("cause", "MAIL server");
+    shows(".rows", "order:4713");
   }
 }

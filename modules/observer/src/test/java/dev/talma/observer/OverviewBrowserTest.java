@@ -17,7 +17,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.openqa.selenium.By;
 
 /// An operator who does not know the shop opens the page during the outage of a supplier.
 @Tag("long")
@@ -53,17 +52,16 @@ class OverviewBrowserTest extends OperatorDesk {
           Observer.open(shop, "Web shop", ObserverSettings::withControl).address().toString());
 
       shows(".brand", "Web shop");
-      shows(".causes", "The supplier is down", "2 of 2 checked");
-      shows(".advice", "nothing is undone", "Retry now");
-      assertFalse(text(browser, ".attention").matches("(?s).*(abandon|deploy).*"));
+      shows(".attention .summary", "step ship", "The supplier is down", "Retry 2");
       shows(".zone", "Asia/Tokyo");
       picture("cause-of-stuck-workflows");
 
       go("#workflows");
-      shows("main", "order:eu/1", "order:eu/3", "Changed since (Asia/Tokyo)");
-      assertFalse(text(browser, "main").contains("All that match"));
-      browser.findElement(By.name("name")).sendKeys("eu");
-      fill("//main//button[.='Retry now']");
+      shows("main", "order:eu/1", "order:eu/3");
+      assertFalse(text(browser, ".listing").contains("Retry"));
+      filter("name", "eu");
+      shows("main", "Changed since (Asia/Tokyo)", "3 workflows of all types named eu*");
+      fill("//main//button[.='Retry 2']");
       confirm("This changes 2 workflows."); // without the one that is done
       shows(".notice", "2 done");
       assertEquals(List.of(), errors(browser));

@@ -54,15 +54,15 @@ class StartOverBrowserTest extends OperatorDesk {
       browser.get(
           Observer.open(shop, ObserverSettings::withControl).address()
               + "#workflows/shop/%2Forder:A");
-      fill("//aside//button[.='Start over']", "A2", "in stock again");
+      fill("//article//button[.='Start over']", "A2", "in stock again");
       confirm("the step \"mail\"");
-      shows(".details", "Goes on as /order:A2");
+      shows(".workflow", "Goes on as /order:A2");
       assertEquals("piano", orders.on(shop, "A2").result(SOON));
 
       go("#workflows/shop/%2Forder:B");
-      shows(".details", "order:B");
-      fill("//aside//summary[.='Fork or restart']");
-      fill("//aside//button[.='Restart']");
+      shows(".workflow", "order:B");
+      fill("//article//summary[.='Fork or restart']");
+      fill("//article//button[.='Restart']");
       shows("dialog", "it is strict");
       fill("//dialog//input[@name='override']");
       fill("//dialog//button[.='Restart' and not(@disabled)]");
@@ -70,7 +70,8 @@ class StartOverBrowserTest extends OperatorDesk {
       assertEquals("tea", orders.on(shop, "B").result(SOON));
 
       go("#workflows?name=C");
-      fill("//main//button[.='Start over']", "-again", "in stock again");
+      fill("//main//button[.='Start over 1']", "-again");
+      confirm("This changes 1 workflow.");
       shows(".notice", "1 done, 0 not done");
       assertEquals("tea", orders.on(shop, "C-again").result(SOON));
       assertEquals(List.of(), errors(browser));
@@ -105,7 +106,7 @@ class StartOverBrowserTest extends OperatorDesk {
       browser.get(
           Observer.open(shop, ObserverSettings::withControl).address()
               + "#workflows/shop/%2Fpaid:A");
-      shows(".details", "were not undone: \"charge\"");
+      shows(".workflow", "were not undone: \"charge\"");
       assertEquals(List.of(), errors(browser));
     }
   }

@@ -37,11 +37,11 @@ class UnknownTypesBrowserTest extends OperatorDesk {
     try (var observer = Observer.open(system)) {
       browser.get(observer.address().toString());
       go("#store");
-      shows("body", "Stored actors and workflows", "tea-1");
+      shows("body", "Stored actors", "Show the workflows");
       assertEquals(expected, browser.getPageSource().contains(TITLE));
       if (expected) {
         go("#workflows");
-        shows("body", "Name begins with", TITLE);
+        shows("body", "tea-1", TITLE);
       }
     }
   }

@@ -186,7 +186,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       fill("//button[.='Next →']");
       shows("main", "order:A1025");
       picture("outage-of-supplier");
-      fill("//main//button[.='Retry now']");
+      fill("//main//button[.='Retry 1,000']");
       confirm("This changes 1,000 workflows.");
       shows(".notice", "1,000 done, 0 not done.");
       Await.until("all orders are done", SOON, () -> inPhase(shop, Phase.DONE) == 1_000);
@@ -209,15 +209,17 @@ class WorkflowsBrowserTest extends OperatorDesk {
       }
       passOutage(shop);
       open(shop, "#workflows/shop/%2Forder:A1");
+      fill("//summary[.='Journal']");
       shows(
-          ".details",
+          ".workflow",
           "\"paid\"",
           "parallel step insure",
           "policy 7",
           "60 s",
           "4 min so far · 5 attempts");
-      fill("//aside//summary[.='Stack trace']");
-      shows(".details", "callSupplier(");
+      fill("//summary[.='Stack trace']");
+      shows(".workflow", "callSupplier(");
+      go("#workflows");
       fill("//button[.='10']", "-1", "");
       shows(".notice", "Not done", "a number from 0");
       fill("//button[.='10']", "25", "a larger contract");
@@ -225,16 +227,21 @@ class WorkflowsBrowserTest extends OperatorDesk {
       assertEquals("25 at once, 100 in PT1M", DEPOT.status(shop).bounds());
       picture("workflows");
       isDown = false;
+      go("#workflows/shop/%2Forder:A1");
+      fill("//summary[.='Journal']");
       mendsSingleOrders();
-      browser.findElement(By.name("name")).sendKeys("B");
-      fill("//main//button[.='Fork']", "ship", "-2");
+      go("#workflows");
+      filter("name", "B");
+      shows(".listing", "2 workflows of all types named B*");
+      fill("//summary[.='More actions']");
+      fill("//main//button[.='Fork 2']", "ship", "-2");
       confirm();
       shows(".notice", "named B*", "2 done, 0 not done.");
       Await.until("all orders are done", SOON, () -> inPhase(shop, Phase.DONE) == 4);
       assertEquals(List.of(5, 0), List.of(charges.get(), refunds.get()));
       removeTimes();
       go("#workflows/shop/%2Forder:B1-2");
-      shows(".details", "Comes from /order:B1", "have no times");
+      shows(".workflow", "Comes from /order:B1", "have no times");
       assertEquals(List.of(), errors(browser));
     }
   }
@@ -247,7 +254,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       passOutage(shop);
       assertEquals(Cancellation.CANCELLED, order.cancel(Duration.ofDays(1)));
       open(shop, "#workflows/shop/%2Forder:A1");
-      fill("//aside//button[.='Restart']");
+      fill("//article//button[.='Restart']");
       shows("dialog", "1 question is open", "\"insure\" has succeeded after");
       picture("open-question");
       fill("//dialog//label[.='standing']");
@@ -273,9 +280,9 @@ class WorkflowsBrowserTest extends OperatorDesk {
     forkAs("B1");
     shows(".notice", "Not done", "is taken");
     forkAs("A1-b");
-    shows(".details", "Goes on as /order:A1-b");
+    shows(".workflow", "Goes on as /order:A1-b");
     go("#workflows/shop/%2Forder:A2");
-    fill("//aside//button[.='Restart']");
+    fill("//article//button[.='Restart']");
     fill(GO);
     shows(".notice", "Done: Restart, for order:A2");
   }
@@ -314,7 +321,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       shows(".parked", "callSupplier(");
       picture("parked-trace");
       isDown = false;
-      fill("//button[.='Retry all']");
+      fill("//button[.='Retry all 25+']");
       confirm("This retries 60 items.");
       shows(".notice", "60 done, 0 not done.");
       Await.until("the mails are sent", SOON, () -> sent.get() == 60);

@@ -260,7 +260,8 @@ class GuardedObserverTest {
 
       showParkedWork(browser, address(app), "operator");
       browser.findElement(RETRY).click();
-      Await.untilPasses(SOON, () -> assertDoesNotThrow(() -> browser.switchTo().alert().accept()));
+      awaitText(browser, "Your reason");
+      browser.findElement(By.cssSelector("dialog [type=submit]")).click();
       awaitText(browser, "Done: ");
       Await.until("the mail is sent", SOON, isSent::get);
       Await.untilPasses(

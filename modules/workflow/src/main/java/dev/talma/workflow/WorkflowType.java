@@ -25,6 +25,7 @@ import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.run.ApiAccess;
 import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.OperatorMessages;
 import dev.talma.workflow.internal.type.Outcomes;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
@@ -100,6 +101,7 @@ public final class WorkflowType<I, R> {
             result,
             body,
             options.messages,
+            OperatorMessages.of(name, options.messages.values(), options.operatorMessages),
             options.progress,
             options.indexes,
             options.limit,
@@ -282,6 +284,18 @@ public final class WorkflowType<I, R> {
   /// @throws IllegalArgumentException if the workflows do not receive one of the classes
   public WorkflowType<I, R> withSqlMessages(Class<?>... classes) {
     return with(copy -> copy.sqlMessages = List.of(classes));
+  }
+
+  /// {@return a copy of this type whose workflows accept these messages from operators} An operator
+  /// sends such a *signal* as JSON, from the observer or with `talma-cli workflows signal`. By default,
+  /// an operator can send none, because a message may approve a payment.
+  ///
+  /// @param classes classes of [#withMessages], or parts of its sealed interfaces; they replace
+  ///   those of an earlier call
+  /// @throws IllegalArgumentException if the workflows do not receive one of the classes, or if two
+  ///   allowed classes have the same simple name
+  public WorkflowType<I, R> withOperatorMessages(Class<?>... classes) {
+    return with(copy -> copy.operatorMessages = List.of(classes));
   }
 
   /// {@return a copy of this type with a limit for the functions that run on each node} Waiting
@@ -594,6 +608,7 @@ public final class WorkflowType<I, R> {
     private boolean isStrict;
     private boolean startsFromSql;
     private List<Class<?>> sqlMessages = List.of();
+    private List<Class<?>> operatorMessages = List.of();
     private Optional<Duration> deadline = Optional.empty();
     private Optional<Function<I, LimitUse>> limit = Optional.empty();
     private Optional<Class<?>> progress = Optional.empty();
@@ -623,6 +638,7 @@ public final class WorkflowType<I, R> {
       isStrict = from.isStrict;
       startsFromSql = from.startsFromSql;
       sqlMessages = from.sqlMessages;
+      operatorMessages = from.operatorMessages;
       deadline = from.deadline;
       limit = from.limit;
       progress = from.progress;

@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.cluster.Cluster;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Index;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.StoreAdmin;
 import dev.talma.observer.ObserverPage;
+import dev.talma.store.Stores;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import dev.talma.support.JavaProcess;
@@ -156,6 +160,82 @@ class ReleasedObserverTest {
     } finally {
       old.destroyForcibly();
     }
+  }
+
+  /// The old node would ignore a position in a filter, and would log a signal that it took from the store.
+  @Test
+  void positionsAndSignalsAreSafeBesideANodeOfRelease11(@TempDir Path folder) throws Exception {
+    var database = TestPostgres.newDatabase("select 1");
+    String url = database.getUrl();
+    var orders = ObservedNode.ORDERS.withMessages(String.class).withOperatorMessages(String.class);
+    Process old =
+        JavaProcess.start(
+            ReleasedCode.classPath(ReleasedCode.RELEASE_11, folder),
+            ObservedNode.class,
+            ProcessBuilder.Redirect.INHERIT,
+            url);
+    try {
+      ActorId order;
+      try (Cluster node = ObservedNode.join("new", url, orders)) {
+        assertTrue(node.awaitMembers(2, PATIENCE));
+        order = new ActorId("order", startOn("old", node, orders));
+        assertOldNodeRejectsNewQuestions(ObserverPage.of(node), old, order.name());
+        assertEquals(Phase.STUCK, orders.on(node, order.name()).status().phase());
+      }
+      try (StoreAdmin store = Stores.admin(database)) {
+        Intervention signal = Intervention.signal(order, "a", "String", "\"yes\"", "grace");
+        Intervention later = Intervention.retryNow(order, "grace");
+        store.request(signal);
+        store.request(later);
+        Await.until(
+            "the old node has answered", PATIENCE, () -> store.takeAnswer(later).isPresent());
+        assertEquals(List.of(signal), store.requested());
+
+        try (Cluster node = ObservedNode.join("new", url, orders)) {
+          assertEquals(
+              Optional.of(""),
+              Await.value(
+                  "the new node has answered",
+                  PATIENCE,
+                  () -> store.takeAnswer(signal),
+                  Optional::isPresent));
+          ObserverPage page = ObserverPage.of(node);
+          awaitReply(
+              it -> ObservedNode.ask(page, "old", it), details(order.name()), "'verb':'signal'");
+          awaitReply(it -> ask(old, it), details(order.name()), "'name':'String a'");
+        }
+      }
+      old.outputWriter().close();
+      assertTrue(old.waitFor(PATIENCE));
+    } finally {
+      old.destroyForcibly();
+    }
+  }
+
+  private static void assertOldNodeRejectsNewQuestions(
+      ObserverPage page, Process old, String order) {
+    UnaryOperator<String> ofOld = question -> ObservedNode.ask(page, "old", question);
+    String filter = "'filter':{'name':'','position':{'at':'step other','notAt':[]}}," + START;
+    String change = "{'type':'Matches'," + filter + "," + CANCEL + "}";
+    String guarded =
+        "{'type':'Mend','change':{'type':'MatchesByPosition','matches':" + change + "}}";
+    for (String question :
+        List.of(
+            guarded,
+            "{'type':'Mend','change':" + change + "}",
+            "{'type':'Mend','change':{'type':'MatchesByKey','matches':" + change + "}}",
+            "{'type':'CountMatches'," + filter + "," + CANCEL + "}",
+            "{'type':'Workflows'," + filter + "}")) {
+      assertContains("older Talma, which cannot filter by call", ofOld.apply(question));
+    }
+    assertContains("MatchesByPosition", ask(old, guarded));
+    assertContains("'type':'Mended','done':0", ObservedNode.ask(page, "new", guarded));
+    assertContains("older Talma, which cannot summarize", ofOld.apply("{'type':'Summarize'}"));
+    assertContains(
+        "older Talma, which cannot send a signal",
+        ofOld.apply(
+            "{'type':'Mend','change':{'type':'Signal','workflow':{'type':'order','name':'%s'},'id':'a','messageClass':'String','json':'1'}}"
+                .formatted(order)));
   }
 
   private static String startOn(String owner, Cluster node) {

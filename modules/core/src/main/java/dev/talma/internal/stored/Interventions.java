@@ -7,7 +7,6 @@ import dev.talma.admin.Operable;
 import dev.talma.admin.Operation;
 import dev.talma.admin.Operation.Verb;
 import dev.talma.admin.Operator;
-import dev.talma.admin.Rerun;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
@@ -68,7 +67,7 @@ public final class Interventions {
     String what = PlainText.of(wanted.toString());
     Optional<Operation> operation = Operation.of(wanted);
     try {
-      if (operation.isPresent() && Rerun.of(operation.get()).isPreview()) {
+      if (operation.isPresent() && operation.get().isPreview()) {
         return operable(operation.get()).perform(system, operation.get());
       }
       Optional<String> refusal = operation.map(this::perform).orElseGet(this::changeParkedWork);
@@ -76,7 +75,7 @@ public final class Interventions {
           "An operator ({}) has asked to {}: {}",
           operator,
           what,
-          refusal.map(why -> "not possible. " + PlainText.of(why)).orElse("done"));
+          refusal.map(why -> "not possible. " + PlainText.of(forRecord(why))).orElse("done"));
       return refusal;
     } catch (RuntimeException failure) {
       LOG.warn(
@@ -190,6 +189,10 @@ public final class Interventions {
         "");
   }
 
+  private String forRecord(String refusal) {
+    return Operation.of(wanted).map(it -> it.forRecord(refusal)).orElse(refusal);
+  }
+
   private static String cut(String text) {
     return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "…" : text;
   }
@@ -204,7 +207,7 @@ public final class Interventions {
     entries.forEach(it -> log.add(it, owner));
     try {
       Optional<String> refusal = change.get();
-      settle(log, entries, refusal);
+      settle(log, entries, refusal.map(this::forRecord));
       return refusal;
     } catch (IllegalArgumentException | IllegalStateException refused) {
       settle(log, entries, Optional.of(String.valueOf(refused.getMessage())));

@@ -1,6 +1,6 @@
 // The members of the cluster, the owners of the names, moves and leases.
 
-import { bar, card, clock, count, list, nothing, number, tag } from "./parts.js";
+import { bar, card, clock, count, date, duration, list, nothing, number, tag } from "./parts.js";
 
 const { div, li, span, strong, ul } = tag;
 
@@ -8,6 +8,9 @@ const percent = (share) => `${Math.round(share * 100)} %`;
 
 /** A node that has not answered may run any release. */
 const release = (reply) => (reply?.type === "Pulse" ? (reply.release ?? "6 or earlier") : "");
+
+/** A node of release 11 or earlier does not say when its process has started. */
+const started = (reply) => (reply?.started ? span({ title: date(Date.parse(reply.started)) }, `${duration(Math.max(0, reply.time - Date.parse(reply.started)))} ago`) : "");
 
 export function cluster(state) {
   const known = state.cluster;
@@ -25,18 +28,19 @@ export function cluster(state) {
       "Members",
       `View ${number(known.view)}`,
       list(
-        [["Node", "main"], ["Status", ""], ["Names", "wide"], ["Actors", "number"], ["Release", "minor"], ["Address", "minor"], ["Roles", "minor"]],
+        [["Node", "words"], ["Status", ""], ["Names", "whole"], ["Actors", "number"], ["Started", "whole"], ["Release", "words minor"], ["Address", "words minor"], ["Roles", "words minor"]],
         known.members.map((member) => ({
           key: member.name,
           cells: [
             [
-              strong(null, member.name),
+              strong({ class: "name" }, member.name),
               member.votes ? span({ class: "node" }, "votes") : null,
               member.name === known.self ? span({ class: "note" }, "this page") : null,
             ],
             span({ class: `state ${member.status.toLowerCase()}` }, member.status.toLowerCase()),
             [bar(member.share), percent(member.share)],
             state.nodes[member.name]?.actors === undefined ? "" : number(state.nodes[member.name].actors),
+            started(state.nodes[member.name]),
             release(state.nodes[member.name]),
             member.address,
             member.roles.join(", "),

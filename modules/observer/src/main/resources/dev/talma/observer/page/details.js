@@ -7,15 +7,32 @@ import { due, json } from "./store.js";
 import { formatted } from "./values.js";
 import { workflow } from "./workflow.js";
 
-const { a, aside, button, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
+const { a, article, aside, button, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
 
 const part = (title, ...content) => section(null, h3(null, title), ...content);
 
+/** A workflow has the whole page. */
+export function workflowPage(state, act) {
+  const { node, path } = state.shown;
+  const { stored, actions } = state.details;
+  return div(
+    { key: path },
+    p({ class: "back" }, a({ class: "link", href: `#${state.place}`, title: "Esc" }, "← Back")),
+    article(
+      { class: "card workflow" },
+      h2({ tabindex: -1 }, shownPath(path)),
+      workflow({ state, act, node, shown: stored.workflow }, actions),
+      lastCrashes(state, true),
+    ),
+  );
+}
+
+/** Any other actor has a drawer. */
 export function details(state, act) {
   const { node, path } = state.shown;
   const reply = state.details;
   return aside(
-    { class: "details", "aria-label": path },
+    { class: reply === null ? "details asking" : "details", "aria-label": path },
     header(
       null,
       h2(null, shownPath(path), Object.keys(state.nodes).length > 1 && (reply?.row || !isNamed(path)) ? span({ class: "node" }, node) : null),
@@ -29,15 +46,18 @@ export function details(state, act) {
   );
 }
 
-function about(state, act, { row, work, message, sender, stack, waiting, asks, owed, timers, stored, actions }) {
+function lastCrashes(state, isWorkflow) {
   const { node, path } = state.shown;
   const crashes = state
     .pulses()
     .flatMap(([where, pulse]) => pulse.crashed.map((crash) => ({ where, crash })))
-    .filter(({ where, crash }) => (isNamed(path) || where === node) && (crash.path === path || (stored?.workflow && crash.path.startsWith(`${path}/`))))
+    .filter(({ where, crash }) => (isNamed(path) || where === node) && (crash.path === path || (isWorkflow && crash.path.startsWith(`${path}/`))))
     .slice(0, 3);
-  const lastCrashes = crashes.length === 0 ? null : part("Last crashes", div({ class: "crashes" }, crashes.map(({ where, crash }) => crashed(state, where, crash))));
-  if (stored?.workflow) return div(null, workflow({ state, act, node, shown: stored.workflow }, actions), lastCrashes);
+  return crashes.length === 0 ? null : part("Last crashes", div({ class: "crashes" }, crashes.map(({ where, crash }) => crashed(state, where, crash))));
+}
+
+function about(state, act, { row, work, message, sender, stack, waiting, asks, owed, timers, stored, actions }) {
+  const { path } = state.shown;
   return div(
     null,
     row === null
@@ -74,7 +94,7 @@ function about(state, act, { row, work, message, sender, stack, waiting, asks, o
     timers.length === 0 ? null : part("Timers", alarms(timers)),
     stored === null ? null : part("Stored state", state_(stored)),
     actions.length === 0 ? null : part("Actions of operators", actionList(actions)),
-    lastCrashes,
+    lastCrashes(state, false),
     state.control && row !== null ? control(act) : null,
   );
 }

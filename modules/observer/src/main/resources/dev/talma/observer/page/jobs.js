@@ -1,7 +1,8 @@
 // @ts-check
 // The cron jobs.
 
-import { askReason, changeOne } from "./mend.js";
+import { askReason } from "./dialog.js";
+import { changeOne } from "./mend.js";
 import { card, duration, list, number, tag } from "./parts.js";
 
 const { button, code, div, span } = tag;
@@ -23,8 +24,8 @@ export function jobs(state, act, all) {
   /** @param {Job} job */
   function buttons({ name, isPaused }) {
     const offer = (/** @type {string} */ label, /** @type {string} */ type, /** @type {string} */ what, /** @type {string} */ note) => {
-      const onClick = () => {
-        const reason = askReason(`${what}? ${note}`);
+      const onClick = async () => {
+        const reason = await askReason(act, { title: `${what}?`, text: note, confirm: label });
         return reason !== null && changeOne(act, what, () => act.mend(name, { type, job: name }, reason));
       };
       return button({ title: what, onClick }, label);

@@ -1,7 +1,8 @@
 // @ts-check
 // The limits of workflows.
 
-import { askReason, changeOne } from "./mend.js";
+import { askOperator, REASON } from "./dialog.js";
+import { changeOne } from "./mend.js";
 import { card, list, number, tag } from "./parts.js";
 
 const { button, span } = tag;
@@ -25,10 +26,12 @@ export function limits(state, act, all) {
    */
   function cell({ name, bounds, declared }, [bound, title]) {
     const what = `Change "${title}" of the limit ${name}`;
-    const change = () => {
-      const value = prompt(`${what}. Write ${bound.startsWith("rate") ? "a rate like 100/1m" : "a number (0 pauses)"}, or none.`, bounds[bound]);
-      const reason = value === null ? null : askReason(`${what} to ${value}?`);
-      return reason !== null && changeOne(act, `${what} to ${value}`, () => act.mend(name, { type: "Bounds", limit: name, bounds: { [bound]: value } }, reason));
+    const change = async () => {
+      const field = { name: "value", label: `${bound.startsWith("rate") ? "A rate like 100/1m" : "A number (0 pauses)"}, or none`, value: bounds[bound], isRequired: true };
+      const given = await askOperator(act, { title: what, fields: [field, REASON], confirm: "Change" });
+      if (given === null) return;
+      const { value, reason } = given;
+      await changeOne(act, `${what} to ${value}`, () => act.mend(name, { type: "Bounds", limit: name, bounds: { [bound]: value } }, reason));
     };
     return [
       state.control ? button({ title: what, onClick: change }, bounds[bound]) : bounds[bound],

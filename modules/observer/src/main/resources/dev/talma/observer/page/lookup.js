@@ -20,9 +20,9 @@ let shown = null;
 
 /**
  * @param {State} state
- * @param {import("./store.js").Act["ask"]} ask
+ * @param {import("./store.js").Act} act
  */
-export async function lookUpWorkflows(state, ask) {
+export async function lookUpWorkflows(state, { ask }) {
   const { text } = state;
   const node = storeNode(state);
   const begin = Date.now();

@@ -1,6 +1,7 @@
 // @ts-check
 // Makes changes of stored work, and shows their results.
 
+import { askReason } from "./dialog.js";
 import { number, tag } from "./parts.js";
 
 const { button, div, li, strong, ul } = tag;
@@ -34,14 +35,8 @@ async function withNotice(act, what, work) {
     notice.reasons.push(`Stopped: ${failure instanceof Error ? failure.message : failure}`);
   }
   notice.isRunning = false;
-  await act.refresh();
+  await act.reload();
 }
-
-/**
- * Lets the operator confirm a change. Returns the reason, which may be empty; null if the operator gives up.
- * @param {string} question
- */
-export const askReason = (question) => prompt(`${question}\n\nYour reason, for the record (optional):`);
 
 /**
  * Makes one change.
@@ -106,8 +101,8 @@ export function skipEvent(act, node, { position, problem }) {
   if (problem === null || position === null) return null;
   const what = `Skip the event at position ${position} in the projection ${problem.subject}`;
   const change = { type: "SkipEvent", projection: problem.subject, position };
-  const skip = () => {
-    const reason = askReason(`${what}? It is never applied.`);
+  const skip = async () => {
+    const reason = await askReason(act, { title: `${what}?`, text: "It is never applied.", confirm: "Skip event", isDangerous: true });
     return reason !== null && changeOne(act, what, () => act.ask({ type: "Mend", change, reason }, node));
   };
   return button({ class: "danger", onClick: skip }, "Skip event");

@@ -2,11 +2,12 @@
 
 import { bounds } from "./bounds.js";
 import { h } from "./preact.js";
-import { advice, causes } from "./causes.js";
+import { addressOf } from "./filter.js";
 import { skipEvent } from "./mend.js";
+import { lookAtParkedWork, parkedCauses } from "./parked.js";
 import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, shownPath, simple, tag } from "./parts.js";
+import { lookAtSummary, summaryRows, summaryTable } from "./summary.js";
 import { types } from "./types.js";
-import { addressOf } from "./workflows.js";
 
 const { a, article, div, h1, p, span, strong } = tag;
 
@@ -99,6 +100,21 @@ export function troubles(nodes) {
   return [...all.values()].sort((one, other) => rank(one) - rank(other));
 }
 
+/** Asks the store for the causes of the present problems. */
+export function lookAtCauses(state, act) {
+  const kinds = troubles(state.pulses()).filter(({ trouble }) => trouble.ended === null).map(({ trouble }) => trouble.problem?.kind);
+  if (kinds.includes("stuck_workflows")) lookAtSummary(state, act);
+  return kinds.includes("parked_work") ? lookAtParkedWork(state, act) : null;
+}
+
+/** The sentence of a problem names the cause of only one stuck workflow, so the rows of the summary replace it. */
+function explanation(state, act, node, { ended, problem, detail, actors }) {
+  const kind = ended === null ? problem?.kind : undefined;
+  const rows = kind === "stuck_workflows" ? summaryRows().filter((row) => row.actorType === problem.subject && row.phase === "STUCK") : [];
+  if (rows.length > 0) return summaryTable(state, act, rows);
+  return [p(null, linked(state, node, detail, actors)), kind === "parked_work" ? parkedCauses(problem.subject) : null];
+}
+
 function attention(state, act, nodes) {
   const all = troubles(nodes);
   const present = all.filter(({ trouble }) => trouble.ended === null).length;
@@ -127,9 +143,8 @@ function attention(state, act, nodes) {
           trouble.problem?.kind in IN_STORE ? null : affected.map((each) => place(state, each)),
           trouble.ended === null ? null : span({ class: "note" }, ` ended ${duration(trouble.ended)} ago`),
         ),
-        p(null, linked(state, node, trouble.detail, trouble.actors)),
-        trouble.ended === null ? causes(trouble.problem) : null,
-        p({ class: "advice" }, advice(trouble.problem, trouble.advice), " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", ...(trouble.problem.kind === "stuck_workflows" ? toStuck(trouble.problem.subject) : { href: "#store" }) }, IN_STORE[trouble.problem.kind]) : null),
+        explanation(state, act, node, trouble),
+        p({ class: "advice" }, trouble.advice, " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", ...(trouble.problem.kind === "stuck_workflows" ? toStuck(trouble.problem.subject) : { href: "#store" }) }, IN_STORE[trouble.problem.kind]) : null),
         state.control && trouble.ended === null ? skipEvent(act, node, trouble) : null,
       )),
     silent.map(([node, reply]) =>

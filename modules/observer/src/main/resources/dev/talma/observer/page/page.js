@@ -2,18 +2,21 @@
 
 import { h, render } from "./preact.js";
 import { actors, STEP } from "./actors.js";
-import { lookAtCauses } from "./causes.js";
 import { changes, cluster } from "./cluster.js";
-import { details } from "./details.js";
+import { details, workflowPage } from "./details.js";
+import { askOperator, askReason, questionDialog } from "./dialog.js";
 import { failures } from "./failures.js";
+import { BY_POSITION } from "./filter.js";
 import { lookUpWorkflows } from "./lookup.js";
-import { askReason, changeOne, results } from "./mend.js";
-import { overview, troubles } from "./overview.js";
+import { changeOne, results } from "./mend.js";
+import { lookAtCauses, overview, troubles } from "./overview.js";
 import { shownPath, tag, ZONE } from "./parts.js";
 import { rerunDialog } from "./rerun.js";
+import { signalDialog } from "./signal.js";
 import { forgetStore, lookAtStore, store, storeNode } from "./store.js";
+import { expireSummary } from "./summary.js";
 import { forgetValues } from "./values.js";
-import { listed, lookAtWorkflows, readFilter, workflows } from "./workflows.js";
+import { expireList, listed, lookAtWorkflows, readFilter, workflows } from "./workflows.js";
 
 const { a, button, div, header, img, input, main, nav, p, span } = tag;
 
@@ -22,7 +25,7 @@ const POINTS = 300;
 
 /** After this time, the page no longer waits for a reply: the program is paused, or has ended. */
 const PATIENCE = 10_000;
-const PATIENCE_FOR_CHANGES = 40_000;
+const PATIENCE_FOR_LONG_WORK = 40_000;
 
 const VIEWS = { overview: "Overview", actors: "Actors", workflows: "Workflows", store: "Store", failures: "Failures", cluster: "Cluster" };
 
@@ -54,6 +57,8 @@ const state = {
   open: new Set(),
   children: {},
   limits: {},
+  /** Selects the element that gets the focus as soon as it is there; null if there is none. */
+  focus: null,
   /** Why the last question has failed; null if it has not. */
   trouble: null,
   pulses: () => Object.entries(state.nodes).filter(([, reply]) => reply.type === "Pulse"),
@@ -74,7 +79,7 @@ async function ask(question, node) {
     headers: { "Content-Type": TOKEN ? "application/x-www-form-urlencoded;charset=UTF-8" : "application/json", "X-Requested-With": "XMLHttpRequest" },
     body: TOKEN ? `${TOKEN}&question=${encodeURIComponent(JSON.stringify(question))}` : JSON.stringify(question),
     redirect: "manual",
-    signal: AbortSignal.timeout(["Mend", "Intervene"].includes(question.type) ? PATIENCE_FOR_CHANGES : PATIENCE),
+    signal: AbortSignal.timeout(["Mend", "Intervene", "Summarize"].includes(question.type) ? PATIENCE_FOR_LONG_WORK : PATIENCE),
   });
   if (response.type === "opaqueredirect" || [401, 403].includes(response.status)) {
     throw new Error("The login has ended, or does not allow this. Reload the page.");
@@ -153,10 +158,11 @@ async function lookAtActor() {
   const { shown } = state;
   const question = { type: "Details", path: shown.path };
   let [node, reply] = [shown.node, await askOne(question, shown.node)];
-  if (!reply.row && /^\/[^/]*:/.test(shown.path)) {
-    // a named actor may run on any node
+  const actorType = /^\/([^/:]*):/.exec(shown.path)?.[1];
+  if (!reply.row && actorType !== undefined) {
+    // a named actor may run on any node, and only a node that knows a workflow's type knows its signals
     const all = Object.entries((await ask(question)).nodes);
-    [node, reply] = all.find(([, each]) => each.row) ?? all.find(([name, each]) => name === storeNode(state) && each.stored) ?? all.find(([, each]) => each.stored) ?? [node, reply];
+    [node, reply] = all.find(([, each]) => each.row) ?? all.find(([name, each]) => name === storeNode(state, actorType) && each.stored) ?? all.find(([, each]) => each.stored) ?? [node, reply];
   }
   if (shown === state.shown) {
     shown.node = node;
@@ -167,14 +173,16 @@ async function lookAtActor() {
 /** The views that need a store, and their questions. */
 const OF_STORE = { store: lookAtStore, workflows: lookAtWorkflows };
 
+const showsWorkflow = () => Boolean(state.details?.stored?.workflow);
+
 function lookAtView() {
+  if (showsWorkflow()) return null;
   if (state.view === "overview") {
     show(); // the store may be slow
-    const present = troubles(state.pulses()).filter(({ trouble }) => trouble.ended === null && trouble.problem !== null);
-    return lookAtCauses(state, askOne, present.map(({ trouble }) => trouble.problem));
+    return lookAtCauses(state, act);
   }
-  if (state.view === "actors") return state.text === "" ? lookAtTree() : lookUpWorkflows(state, askOne);
-  return OF_STORE[state.view]?.(state, askOne);
+  if (state.view === "actors") return state.text === "" ? lookAtTree() : lookUpWorkflows(state, act);
+  return OF_STORE[state.view]?.(state, act);
 }
 
 /** Asks everything that the page shows now. */
@@ -214,10 +222,17 @@ const act = {
     show();
     return refresh();
   },
+  /** Also reads what otherwise holds still. */
+  reload() {
+    expireList();
+    expireSummary();
+    return act.refresh();
+  },
   async intervene(action, actorType, name, what) {
-    const note = action === "RETRY" ? " It leaves this list for new attempts, and is parked again if they fail." : "";
-    const words = `${action[0]}${action.slice(1).toLowerCase()} ${what}`;
-    const reason = askReason(`${words}?${note}`);
+    const note = action === "RETRY" ? "It leaves this list for new attempts, and is parked again if they fail." : "";
+    const verb = `${action[0]}${action.slice(1).toLowerCase()}`;
+    const words = `${verb} ${what}`;
+    const reason = await askReason(act, { title: `${words}?`, text: note, confirm: verb, isDangerous: action !== "RETRY" });
     if (reason !== null) {
       await changeOne(act, words, () => askOne({ type: "Intervene", action, actorType, name, reason }, storeNode(state, actorType)));
     }
@@ -236,9 +251,10 @@ const act = {
   },
   async stop(kill) {
     const { node, path } = state.shown;
-    if (confirm(`${kill ? "Kill" : "Stop"} ${shownPath(path)} on ${node}?`)) {
+    const verb = kill ? "Kill" : "Stop";
+    if (await askOperator(act, { title: `${verb} ${shownPath(path)} on ${node}?`, confirm: verb, isDangerous: true })) {
       const reply = await askOne({ type: "Stop", path, kill }, node);
-      if (reply.type === "Failed") alert(reply.reason);
+      if (reply.type === "Failed") await askOperator(act, { title: "Not done", text: reply.reason });
       await refresh();
     }
   },
@@ -246,28 +262,47 @@ const act = {
 
 let typed;
 
+/** A search is in the address. Its first letter adds an entry to the history, and further letters replace that. */
 function type(event) {
-  state.text = event.target.value.trim();
-  state.found = null;
-  if (state.text !== "" && state.view !== "actors") location.hash = "actors";
+  const search = event.target.value.trim();
+  if (search === state.text) return;
+  const isNew = state.text === "" || state.shown !== null;
+  history[isNew ? "pushState" : "replaceState"](null, "", search === "" ? "#actors" : `#actors?${new URLSearchParams({ search })}`);
+  readAddress();
   clearTimeout(typed);
   typed = setTimeout(tick, 200);
   show();
 }
 
-/** The address of the page names the view, its filters, and the shown actor. */
-function navigate() {
+const searchBox = () => document.querySelector("input[type=search]");
+
+/** The address of the page names the view, its filters or its search, and the shown actor. */
+function readAddress() {
   const [place, ...rest] = location.hash.slice(1).split("/");
-  const [view, query = ""] = place.split("?");
+  const [name, query = ""] = place.split("?");
+  const view = name === BY_POSITION ? "workflows" : name;
   const [node, path] = rest.map(decodeURIComponent);
+  const text = view === "actors" ? (new URLSearchParams(query).get("search") ?? "") : "";
   if (state.view !== "store") forgetStore();
   if (view === "workflows" && place !== state.place) readFilter(query);
+  if (text !== state.text) Object.assign(state, { text, found: null });
   forgetValues();
   state.view = view in VIEWS ? view : "overview";
   state.place = view in VIEWS ? place : "overview";
   state.shown = path === undefined ? null : { node, path };
   state.details = null;
+}
+
+/** The focus follows a link to its list or actor, and returns to the link afterwards. */
+function navigate() {
+  const before = { place: state.place, path: state.shown?.path };
+  readAddress();
+  if (state.shown !== null) state.focus = ".workflow > h2";
+  else if (before.path !== undefined && before.place === state.place) state.focus = `main a[title="${CSS.escape(before.path)}"]`;
+  else state.focus = state.view === "workflows" && state.place.includes("?") ? ".listing > h2" : null;
   show();
+  if (state.shown === null) state.focus = null;
+  if (searchBox().value.trim() !== state.text) searchBox().value = state.text;
   tick();
 }
 
@@ -275,7 +310,7 @@ function key(event) {
   if (document.querySelector("dialog") !== null) return;
   const isTyping = event.target.matches("input");
   if (event.key === "/" && !isTyping) {
-    document.querySelector("input").focus();
+    searchBox().focus();
     event.preventDefault();
   } else if (event.key === "Escape" && state.shown !== null) {
     location.hash = state.place;
@@ -313,11 +348,13 @@ function page() {
   const system = state.cluster === null ? (state.pulses()[0]?.[1].system ?? "") : state.cluster.self;
   const name = state.application === "" ? system : state.cluster === null ? state.application : `${state.application} on ${system}`;
   const view = state.view === "cluster" && state.cluster === null ? "overview" : state.view;
+  const hasDrawer = state.shown !== null && !showsWorkflow();
   return div(
-    { class: state.shown === null ? "page" : "page with-details" },
+    { class: hasDrawer && state.details !== null ? "page with-details" : "page" },
+    button({ class: "skip", onClick: () => document.querySelector("main tbody :is(a, button), main tbody tr[tabindex], main .calls summary")?.focus() }, "Skip to the first row"),
     header(
       { class: "top" },
-      a({ class: "brand", href: "#overview" }, img({ src: "./icon.svg", alt: "" }), span(null, name)),
+      a({ class: "brand", href: "#overview", tabindex: -1 }, img({ src: "./icon.svg", alt: "" }), span(null, name)),
       nav(
         null,
         Object.entries(VIEWS)
@@ -337,17 +374,25 @@ function page() {
       button({ class: "plain theme", title: "Light or dark", onClick: () => { theme(true); show(); } }, `◐ ${document.documentElement.dataset.theme}`),
     ),
     state.trouble === null ? null : div({ class: "offline", role: "status" }, state.trouble),
-    main(null, CONTENT[view](state, act), p({ class: "soft zone" }, `Times are in the zone ${ZONE}.`)),
-    state.shown === null ? null : details(state, act),
+    main(null, (showsWorkflow() ? workflowPage : CONTENT[view])(state, act), p({ class: "soft zone" }, `Times are in the zone ${ZONE}.`)),
+    hasDrawer ? details(state, act) : null,
     results(act),
     rerunDialog(act),
+    signalDialog(act),
+    questionDialog(act),
   );
 }
 
 function show() {
   const name = state.application || state.pulses()[0]?.[1].system;
-  document.title = name === undefined ? "Talma" : `${name} · Talma`;
+  document.title = [showsWorkflow() ? shownPath(state.shown.path).slice(1) : "", name, "Talma"].filter(Boolean).join(" · ");
   render(h(page), document.body);
+  const target = state.focus === null ? null : document.querySelector(state.focus);
+  if (target !== null) {
+    state.focus = null;
+    if (target.matches("h2")) scrollTo(0, 0);
+    target.focus({ preventScroll: target.matches("h2") });
+  }
 }
 
 theme(false);

@@ -93,12 +93,15 @@ export const card = (title, note, ...content) =>
     ...content,
   );
 
+/** @param {string} phase such as `STUCK` */
+export const phaseOf = (phase) => span({ class: `state phase ${phase.toLowerCase()}` }, phase.toLowerCase());
+
 export const nothing = (text) => div({ class: "nothing" }, text);
 
 /** @param {string | null | undefined} trace */
 export const stackTrace = (trace) => (trace ? details({ class: "trace" }, summary(null, "Stack trace"), pre({ class: "stack" }, trace)) : null);
 
-/** A table. Each column has a title, and may be `number`, `wide`, `minor`, `whole` or `words`. */
+/** A table. Each column has a title, and may be `number`, `wide`, `minor`, `whole`, `words` or `example`. */
 export const list = (columns, rows) =>
   div(
     { class: "scroll" },

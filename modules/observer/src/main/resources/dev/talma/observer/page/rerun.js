@@ -1,7 +1,8 @@
 // @ts-check
 // Runs one workflow again. For a restart or a fork, a dialog shows which steps run again, and asks what Talma cannot know.
 
-import { askReason, changeOne } from "./mend.js";
+import { askOperator, REASON, showModal } from "./dialog.js";
+import { changeOne } from "./mend.js";
 import { count, tag } from "./parts.js";
 
 const { button, code, dialog, div, h2, h3, input, label, li, p, pre, ul } = tag;
@@ -65,16 +66,18 @@ export function rerun(act, workflow, step, what, effect, needsOverride) {
  * @param {import("./mend.js").ActorId} workflow
  * @param {string} effect
  */
-export function startOver(act, workflow, effect) {
-  const name = prompt(`${effect}\n\nThe name of the new workflow:`, `${workflow.name}-again`);
+export async function startOver(act, workflow, effect) {
+  const field = { name: "name", label: "The name of the new workflow", value: `${workflow.name}-again`, isRequired: true };
+  const given = await askOperator(act, { title: `Start ${workflow.type}:${workflow.name} over?`, text: effect, fields: [field, REASON], confirm: "Start over" });
+  if (given === null) return undefined;
+  const { name, reason } = given;
   const what = `Start ${workflow.type}:${workflow.name} over as ${name}`;
-  const reason = name === null ? null : askReason(`${what}?`);
-  if (reason === null) return undefined;
   const ask = (/** @type {boolean} */ isConfirmed) => act.mend(workflow.type, { type: "NewStart", workflow, name, isConfirmed }, reason);
   return changeOne(act, what, async () => {
     const reply = await ask(false);
     const needsConfirmation = reply.type === "Failed" && reply.reason.endsWith("with a confirmation");
-    return needsConfirmation && confirm(`${reply.reason}.\n\nStart over nevertheless?`) ? ask(true) : reply;
+    const question = { title: "Start over nevertheless?", text: `${reply.reason}.`, confirm: "Start over", isDangerous: true };
+    return needsConfirmation && (await askOperator(act, question)) !== null ? ask(true) : reply;
   });
 }
 
@@ -93,11 +96,6 @@ function asking(act, form, { key, text, mayBeUndone }) {
   };
   return li({ key }, div({ class: "cause" }, text), div({ class: "actions" }, code({ class: "soft" }, key), choice("standing"), mayBeUndone ? choice("undone") : null));
 }
-
-/** @param {HTMLDialogElement | null} element */
-const showModal = (element) => {
-  if (element?.open === false) element.showModal();
-};
 
 /** @param {Act} act */
 export function rerunDialog(act) {

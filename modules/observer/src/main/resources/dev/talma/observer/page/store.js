@@ -1,12 +1,13 @@
 // @ts-check
-// What the store keeps: parked work, workflows, stored actors and reminders.
+// What the store keeps: parked work, stored actors and reminders.
 
 import { actionList } from "./actions.js";
+import { askOperator, askReason } from "./dialog.js";
 import { jobs } from "./jobs.js";
-import { askReason, changeAll } from "./mend.js";
-import { actor, brief, card, count, duration, list, nothing, number, stackTrace, tag } from "./parts.js";
+import { changeAll } from "./mend.js";
+import { actor, card, count, duration, list, nothing, number, stackTrace, tag } from "./parts.js";
 
-const { article, button, code, div, p, pre, span, strong, wbr } = tag;
+const { a, article, button, code, div, p, pre, span, strong, wbr } = tag;
 
 /**
  * @typedef {{ actorType: string, label: string | null, count: number }} Group
@@ -14,7 +15,7 @@ const { article, button, code, div, p, pre, span, strong, wbr } = tag;
  * @typedef {{ id: string, actorType: string, receiver: string, sender: string | null, reminder: string | null,
  *   message: string, error: string, attempts: number, isPartlyDone: boolean, age: number, trace: string | null }} Parked
  * @typedef {{ id: string, actorType: string, receiverType: string, isPartlyDone: boolean }} ParkedId
- * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null, stuck: string | null }} Entry
+ * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null, call?: string | null, callAge?: number | null }} Entry
  * @typedef {{ type: "Failed", reason: string }} Failed
  * @typedef {{ type: "Inventory", groups: Group[], parked: Parked[], hasMoreParked: boolean,
  *   reminders: { path: string, reminder: Alarm }[], actions: import("./actions.js").Action[], jobs: import("./jobs.js").Job[] }} Inventory
@@ -22,7 +23,7 @@ const { article, button, code, div, p, pre, span, strong, wbr } = tag;
  * @typedef {{ type: string, hasStore?: boolean, durableTypes?: string[], steps?: Record<string, import("./workflow.js").Running> }} Pulse
  * @typedef {{ view: string, place: string, control: boolean, nodes: Record<string, Pulse>, cluster: { self: string } | null }} State
  * @typedef {"RETRY" | "DISCARD"} Action
- * @typedef {{ refresh: () => Promise<void>, show: () => void, ask: (question: object, node: string) => Promise<any>,
+ * @typedef {{ refresh: () => Promise<void>, reload: () => Promise<void>, show: () => void, ask: (question: object, node: string) => Promise<any>,
  *   mend: (actorType: string, change: object, reason?: string) => Promise<any>,
  *   intervene: (action: Action, actorType: string, name: string, what: string) => Promise<void> }} Act
  */
@@ -30,7 +31,11 @@ const { article, button, code, div, p, pre, span, strong, wbr } = tag;
 const PAGE = 25;
 const BATCH = 50;
 const MOST_COUNTED = 10_000;
-const OPEN = ["RUNNING", "WAITING", "STUCK"];
+export const OPEN = ["RUNNING", "WAITING", "STUCK"];
+const ENDED = ["DONE", "FAILED", "CANCELLED", "ABANDONED"];
+
+/** @param {Group} group */
+const isOfWorkflows = ({ label }) => [...OPEN, ...ENDED].includes(label ?? "");
 
 /** What this view shows. */
 const shown = {
@@ -68,9 +73,9 @@ export function forgetStore() {
 /**
  * Asks for everything that this view shows.
  * @param {State} state
- * @param {(question: object, node: string) => Promise<any>} ask
+ * @param {Act} act
  */
-export async function lookAtStore(state, ask) {
+export async function lookAtStore(state, { ask }) {
   const node = storeNode(state);
   if (node === undefined) {
     shown.inventory = { type: "Failed", reason: "No node with a store answers." };
@@ -80,7 +85,7 @@ export async function lookAtStore(state, ask) {
   const inventory = await ask({ type: "Inventory", parked: shown.parked }, node);
   Object.assign(shown, { node, inventory });
   if (inventory.type === "Failed") return;
-  shown.group ??= inventory.groups.find((group) => group.label === "STUCK") ?? inventory.groups[0] ?? null;
+  shown.group ??= inventory.groups.find((group) => !isOfWorkflows(group)) ?? null;
   const { group, after } = shown;
   if (group !== null) {
     const question = { type: "StoredActors", actorType: group.actorType, label: group.label, after: after.at(-1), count: PAGE };
@@ -128,13 +133,15 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
   const retry = (/** @type {string} */ type) => {
     const what = `Retry all parked work${type && ` for ${type}`}`;
     const onClick = async () => {
-      const all = await allParked(act, type).catch((failure) => alert(`The parked work cannot be listed: ${failure.message}`));
-      if (all === undefined) return;
-      const items = count(all.filter((work) => !work.isPartlyDone).length, "item", "items");
-      const reason = askReason(`${what}? This retries ${items}. Partly done work stays parked.`);
+      const all = await allParked(act, type).catch((failure) => askOperator(act, { title: "The parked work cannot be listed", text: failure.message }));
+      if (!Array.isArray(all)) return;
+      const items = all.filter((work) => !work.isPartlyDone).length;
+      const text = `This retries ${count(items, "item", "items")}. Partly done work stays parked.`;
+      const reason = await askReason(act, { title: `${what}?`, text, confirm: `Retry ${number(items)}` });
       if (reason !== null) await changeAll(act, what, retries(act, all, reason));
     };
-    return button({ onClick }, `Retry all${type && ` for ${type}`}`);
+    const listed = parked.filter((work) => !work.isPartlyDone && (type === "" || work.receiver.startsWith(`/${type}:`))).length;
+    return button({ onClick }, `Retry all ${number(listed)}${hasMoreParked ? "+" : ""}${type && ` for ${type}`}`);
   };
   return card(
     "Parked work",
@@ -210,7 +217,7 @@ async function* retries(act, all, reason) {
   }
 }
 
-// --- stored actors and workflows
+// --- stored actors
 
 /**
  * Names the open workflows whose type no node has registered, as after a rename. A node that does not answer may have the type,
@@ -237,14 +244,14 @@ export function unknownTypes(state, groups) {
 }
 
 /** @param {Group} group */
-const size = (group) => `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`;
+export const size = (group) => `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`;
 
 /**
  * @param {Group} group
  * @param {boolean} isChosen
  * @param {() => unknown} onClick
  */
-export const chip = (group, isChosen, onClick) =>
+const chip = (group, isChosen, onClick) =>
   button(
     { key: `${group.actorType} ${group.label}`, class: "chip", "aria-pressed": isChosen, onClick },
     group.actorType,
@@ -266,13 +273,13 @@ function storedActors(state, act, groups) {
     Object.assign(shown, { group, after, entries: null });
     return act.refresh();
   };
-  const chips = groups.map((each) => chip(each, each.actorType === shown.group?.actorType && each.label === shown.group.label, choose(each, [""])));
+  const chips = groups.filter((each) => !isOfWorkflows(each)).map((each) => chip(each, each.actorType === shown.group?.actorType && each.label === shown.group.label, choose(each, [""])));
   const { entries, after, group } = shown;
   const last = entries?.type === "Entries" && entries.hasMore ? entries.entries.at(-1) : undefined;
   return card(
-    "Stored actors and workflows",
-    "whether or not they run",
-    groups.length === 0 ? nothing("The store has no actors.") : [div({ class: "chips" }, chips), rows(state)],
+    "Stored actors",
+    ["whether or not they run", groups.some(isOfWorkflows) ? [". ", a({ class: "link", href: "#workflows" }, "Show the workflows")] : null],
+    chips.length === 0 ? nothing("The store has no actors.") : [div({ class: "chips" }, chips), rows(state)],
     after.length > 1 ? button({ class: "plain", onClick: choose(group, after.slice(0, -1)) }, "← Back") : null,
     last === undefined ? null : button({ class: "plain", onClick: choose(group, [...after, last.name]) }, "Next →"),
   );
@@ -285,12 +292,12 @@ function rows(state) {
   if (entries.type === "Failed") return nothing(entries.reason);
   if (entries.entries.length === 0) return nothing("This list is empty now.");
   return list(
-    [["Actor", "main"], [shown.group?.label === null ? "State" : "Where it stands", "wide"], ["Changed", "number minor"]],
+    [["Actor", "main"], ["State", "wide"], ["Changed", "number minor"]],
     entries.entries.map((entry) => ({
       key: entry.path,
       cells: [
         actor(state, shown.node, entry.path),
-        entry.label === null ? code(null, entry.summary) : span({ class: "cause" }, brief(entry.summary)),
+        code(null, entry.summary),
         entry.age === null ? "" : `${duration(entry.age)} ago`,
       ],
     })),

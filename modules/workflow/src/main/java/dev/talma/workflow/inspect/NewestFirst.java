@@ -86,7 +86,7 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
     }
   }
 
-  /// {@return the next matches; empty if the store keeps no times}
+  /// {@return the next matches; empty if the store keeps no times, or the filter has a position}
   ///
   /// @param groups see [StoreAdmin#groups]
   public static Optional<NewestFirst> read(
@@ -95,6 +95,10 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
       WorkflowFilter filter,
       Optional<Place> after,
       int count) {
+    if (filter.position().isPresent()) {
+      return Optional
+          .empty(); // each retry is a change, so these workflows would move between the pages
+    }
     if (!filter.keys().isEmpty()) {
       return Optional.of(byStart(store, filter, after, count));
     }

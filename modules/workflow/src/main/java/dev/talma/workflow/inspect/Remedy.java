@@ -6,8 +6,11 @@ import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.model.Phases;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What an operator does to one workflow, or to all that match.
 ///
@@ -33,6 +36,17 @@ public record Remedy(String action, String step, String suffix) {
                                 && (!action.equals("skip-undo") || it.equals(StoreAdmin.STUCK)))
                     .orElse(true))
         .toList();
+  }
+
+  /// {@return for each action, how many of some listed workflows are in a phase that allows it}
+  public static Map<String, Integer> countByAction(List<StoreAdmin.Row> rows) {
+    Map<String, Integer> counts = new HashMap<>();
+    for (StoreAdmin.Row row : rows) {
+      Stream.concat(ACTIONS.stream(), Stream.of("start-over"))
+          .filter(action -> row.label().filter(it -> fits(action, it)).isPresent())
+          .forEach(action -> counts.merge(action, 1, Integer::sum));
+    }
+    return counts;
   }
 
   static boolean fits(String action, String phase) {

@@ -11,9 +11,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Selects stored workflows. An empty component selects all.
 ///
@@ -22,6 +25,7 @@ import java.util.regex.Pattern;
 /// @param before the last change is before this time
 /// @param cause a part of the status or of a present exception, in any case. An older node ignores it
 /// @param keys a workflow needs all of these, each as `index=key`. A node of release 6 ignores them
+/// @param position selects open workflows by their call. A node of release 11 ignores it
 @KnownAs("dev.talma.observer.stored.WorkflowFilter")
 public record WorkflowFilter(
     Optional<String> actorType,
@@ -30,7 +34,8 @@ public record WorkflowFilter(
     Optional<Instant> since,
     Optional<Instant> before,
     Optional<String> cause,
-    List<String> keys) {
+    List<String> keys,
+    Optional<PositionFilter> position) {
   /// The place before all workflows.
   public static final ActorId START = new ActorId("", "");
 
@@ -39,6 +44,9 @@ public record WorkflowFilter(
 
   /// Reading a whole state takes about as long as so many rows of a list.
   private static final int ROWS_FOR_STATE = 20;
+
+  /// As [#ROWS_FOR_STATE], for a state that is read in a batch.
+  private static final int ROWS_FOR_POSITION = 4;
 
   /// Last characters for which [#justBefore] has no text that comes first in each store.
   private static final Pattern WITHOUT_PREDECESSOR =
@@ -58,6 +66,18 @@ public record WorkflowFilter(
       Optional<Instant> before,
       Optional<String> cause) {
     this(actorType, phase, name, since, before, cause, List.of());
+  }
+
+  /// Makes a filter without a position.
+  public WorkflowFilter(
+      Optional<String> actorType,
+      Optional<String> phase,
+      String name,
+      Optional<Instant> since,
+      Optional<Instant> before,
+      Optional<String> cause,
+      List<String> keys) {
+    this(actorType, phase, name, since, before, cause, keys, Optional.empty());
   }
 
   /// Rejects times that select nothing, and a key without its index.
@@ -96,6 +116,7 @@ public record WorkflowFilter(
   public Page page(StoreAdmin store, ActorId after, int count) {
     List<StoreAdmin.Row> found = new ArrayList<>();
     String prefix = prefix(store);
+    Optional<Positions> positions = position.map(_ -> new Positions(store));
     ActorId last = after;
     int read = 0;
     for (String type : selectedTypes(store)) {
@@ -105,9 +126,14 @@ public record WorkflowFilter(
             Collections.max(
                 List.of(justBefore(prefix), type.equals(last.type()) ? last.name() : ""));
         List<StoreAdmin.Row> rows = chunk(store, type, from);
+        Map<ActorId, List<Position>> places = positions.map(it -> it.of(rows)).orElse(Map.of());
         for (StoreAdmin.Row row : rows) {
-          boolean isMatch = matches(store, row);
-          read += cause.isPresent() && isOpen(row) ? ROWS_FOR_STATE : 1;
+          boolean isMatch =
+              isAtPosition(places.getOrDefault(row.actor(), List.of())) && matches(store, row);
+          read +=
+              cause.isPresent() && isOpen(row)
+                  ? ROWS_FOR_STATE
+                  : position.isPresent() ? ROWS_FOR_POSITION : 1;
           if (read > MOST_READ || (isMatch && found.size() == count)) {
             return new Page(found, Optional.of(last));
           }
@@ -134,6 +160,17 @@ public record WorkflowFilter(
       return KeyFilter.indexesOf(store)
           .byName(KeyFilter.selection(store, this, type), after, CHUNK);
     }
+    if (position.isPresent()) { // the ended workflows may be a million
+      return phases().stream()
+          .filter(it -> Phases.isOpen(it) && phase.map(it::equals).orElse(true))
+          .flatMap(it -> store.actors(type, Optional.of(it), after, CHUNK).stream())
+          .collect(
+              Collectors.toMap(StoreAdmin.Row::actor, it -> it, (_, later) -> later, TreeMap::new))
+          .values()
+          .stream()
+          .limit(CHUNK)
+          .toList();
+    }
     return since.isPresent()
         ? store.recent(type, phase, since.get(), after, CHUNK)
         : store.actors(type, phase, after, CHUNK);
@@ -159,6 +196,11 @@ public record WorkflowFilter(
     return prefix.substring(0, end) + Character.toString(prefix.codePointAt(end) - 1) + "~";
   }
 
+  private boolean isAtPosition(List<Position> positions) {
+    return position.map(it -> positions.stream().anyMatch(it::matches)).orElse(true);
+  }
+
+  /// Checks all but the position, which only [#page] reads.
   boolean matches(StoreAdmin store, StoreAdmin.Row row) {
     return isPhase(row.label())
         && hasName(row.actor().name())

@@ -27,10 +27,13 @@ public final class WorkflowJson {
   /// {@return the whole state of a workflow} If a part is unreadable, it has only the status.
   @SuppressWarnings("exports") // only this module calls it
   public static Optional<Progress> read(StoreAdmin store, ActorId workflow) {
-    return store
-        .read(workflow)
-        .flatMap(Loaded::state)
-        .flatMap(json -> StoredJson.read(StoredJson.STATES, json).or(() -> of(json).outline()))
+    return store.read(workflow).flatMap(Loaded::state).flatMap(WorkflowJson::parse);
+  }
+
+  /// As [#read(StoreAdmin, ActorId)], for the whole JSON of a state.
+  static Optional<Progress> parse(String json) {
+    return StoredJson.read(StoredJson.STATES, json)
+        .or(() -> of(json).outline())
         .filter(it -> it.phase() != Phase.NOT_STARTED);
   }
 

@@ -141,6 +141,23 @@ record MemoryWorkflows(MemoryIndexes indexes) implements InputIndexes {
   }
 
   @Override
+  public Map<ActorId, Head> heads(List<ActorId> workflows) {
+    return indexes
+        .calls()
+        .call(
+            () -> {
+              Map<ActorId, Head> found = new HashMap<>();
+              for (ActorId each : workflows) {
+                MemoryRows rows = indexes.entries().get(each);
+                if (rows != null && rows.state != null && !rows.journal.isEmpty()) {
+                  found.put(each, new Head(rows.state, rows.journal.getLast().tag()));
+                }
+              }
+              return found;
+            });
+  }
+
+  @Override
   public List<String> pairsOf(ActorId workflow) {
     return indexes
         .calls()

@@ -30,6 +30,7 @@ import dev.talma.workflow.internal.model.StoredId;
 import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.LiveType;
 import dev.talma.workflow.internal.type.OpenChildren;
+import dev.talma.workflow.internal.type.SignalForm;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -56,7 +57,7 @@ public record WorkflowOperations(
   private static final Set<Verb> RERUNS =
       Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN, Verb.OVERRIDE, Verb.START_OVER);
   private static final Set<Verb> FOR_OPEN =
-      Set.of(Verb.RETRY, Verb.SKIP_UNDO, Verb.CANCEL, Verb.ABANDON);
+      Set.of(Verb.RETRY, Verb.SKIP_UNDO, Verb.CANCEL, Verb.ABANDON, Verb.SIGNAL);
 
   @Override
   public Actor<Command> apply(String name) {
@@ -81,7 +82,7 @@ public record WorkflowOperations(
 
   @Override
   public boolean has(Verb verb) {
-    return RERUNS.contains(verb) || FOR_OPEN.contains(verb);
+    return RERUNS.contains(verb) || FOR_OPEN.contains(verb) || verb == Verb.LIST_SIGNALS;
   }
 
   @Override
@@ -195,6 +196,13 @@ public record WorkflowOperations(
       return new Command.Answer(
           Optional.of("The workflow " + workflow + " has ended as " + phase.get()));
     }
+    if (operation.isForSignals()) {
+      var signals = new OperatorSignals(definition.get());
+      List<String> given = operation.arguments();
+      return operation.isPreview()
+          ? signals.list()
+          : signals.send(system, workflow.name(), given.get(1), given.get(2), given.get(3));
+    }
     ActorRef<Command> actor = actor(system, workflow.name());
     if (operation.verb() == Verb.CANCEL) {
       Optional<String> tooLate =
@@ -233,7 +241,15 @@ public record WorkflowOperations(
               rerun.standing(),
               rerun.isPreview(),
               rerun.isOverride());
-      case ERASE, CHANGE_LIMIT, SKIP_EVENT, RELEASE_RETRIES, PAUSE_JOB, RESUME_JOB, RUN_JOB ->
+      case ERASE,
+          CHANGE_LIMIT,
+          SKIP_EVENT,
+          RELEASE_RETRIES,
+          PAUSE_JOB,
+          RESUME_JOB,
+          RUN_JOB,
+          SIGNAL,
+          LIST_SIGNALS ->
           throw operation.notFor(type);
     };
   }
@@ -265,6 +281,11 @@ public record WorkflowOperations(
   @Override
   public String cause(StoreAdmin store, StoreAdmin.Row stuck) {
     return WorkflowFilter.detail(store, stuck);
+  }
+
+  @Override
+  public List<SignalForm> signals() {
+    return new OperatorSignals(definition.get()).forms();
   }
 
   @Override

@@ -10,6 +10,9 @@ import java.util.List;
 public interface LiveType {
   Command.Answer answer(ActorSystem system, Operation operation);
 
+  /// {@return the signals that an operator may send} Does not wait.
+  List<SignalForm> signals();
+
   /// {@return the attempts whose code runs on this node} Does not wait.
   List<StepInProgress> running(ActorSystem system);
 

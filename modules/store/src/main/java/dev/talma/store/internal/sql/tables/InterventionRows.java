@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql.tables;
 
+import dev.talma.admin.Operation;
 import dev.talma.durable.Intervention;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import dev.talma.store.internal.sql.jdbc.Session;
@@ -24,13 +25,18 @@ public final class InterventionRows {
   /// work, but leaves an unknown action to newer nodes.
   private static final String OTHER = "OTHER";
 
+  /// Stands for the signal of an operator. A node of release 11 would take `OTHER`, and log the signal's
+  /// contents as the id of parked work. The contents may be too long for the primary key, so `name` has
+  /// a hash, and `message` has the name of the intervention as a JSON string.
+  private static final String SIGNAL = "SIGNAL";
+
   private static final String ADD =
       """
-      insert into talma_timer (type, name, key, due, period, message) values (?, ?, ?, ?, ?, 'null')
+      insert into talma_timer (type, name, key, due, period, message) values (?, ?, ?, ?, ?, cast(? as $json))
       on conflict do nothing\
       """;
   private static final String ALL =
-      "select name, key, period from talma_timer where type = ? order by due";
+      "select name, key, period, message from talma_timer where type = ? order by due";
   private static final String REMOVE =
       "delete from talma_timer where type = ? and name = ? and key = ?";
 
@@ -41,10 +47,11 @@ public final class InterventionRows {
     return session.write(
         ADD,
         TYPE,
-        ColumnText.write(wanted.name()),
+        name(wanted),
         key(wanted),
         Instant.now(),
-        ColumnText.write(wanted.by()));
+        ColumnText.write(wanted.by()),
+        isSignal(wanted) ? '"' + wanted.name() + '"' : "null");
   }
 
   /// Skips the actions that only a later version of Talma knows.
@@ -53,10 +60,16 @@ public final class InterventionRows {
     session.read(
         ALL,
         row -> {
-          String name = ColumnText.read(row.getString(1));
           String[] key = ColumnText.read(row.getString(2)).split(" ", 2);
           String by = ColumnText.read(String.valueOf(row.getString(3)));
-          String known = key[0].equals(OTHER) ? Intervention.Action.DISCARD.name() : key[0];
+          String name =
+              key[0].equals(SIGNAL)
+                  ? row.getString(4).replace("\"", "")
+                  : ColumnText.read(row.getString(1));
+          String known =
+              key[0].equals(OTHER) || key[0].equals(SIGNAL)
+                  ? Intervention.Action.DISCARD.name()
+                  : key[0];
           Stream.of(Intervention.Action.values())
               .filter(action -> key.length == 2 && action.name().equals(known))
               .forEach(action -> all.add(new Intervention(action, key[1], name, by)));
@@ -66,12 +79,22 @@ public final class InterventionRows {
   }
 
   public static boolean remove(Session session, Intervention wanted) throws SQLException {
-    return session.write(REMOVE, TYPE, ColumnText.write(wanted.name()), key(wanted)) > 0;
+    return session.write(REMOVE, TYPE, name(wanted), key(wanted)) > 0;
+  }
+
+  /// The name of a signal's intervention is URL-encoded, so it needs no escaping in JSON.
+  private static boolean isSignal(Intervention wanted) {
+    return Operation.of(wanted).filter(Operation::isForSignals).isPresent();
+  }
+
+  private static String name(Intervention wanted) {
+    return isSignal(wanted) ? hash(wanted) : ColumnText.write(wanted.name());
   }
 
   private static String key(Intervention wanted) {
     boolean isOther = wanted.action() == Intervention.Action.DISCARD && wanted.name().contains("/");
-    return ColumnText.write((isOther ? OTHER : wanted.action().name()) + " " + wanted.type());
+    String action = isSignal(wanted) ? SIGNAL : isOther ? OTHER : wanted.action().name();
+    return ColumnText.write(action + " " + wanted.type());
   }
 
   /// Also deletes the answers that no tool has taken for an hour.
@@ -83,7 +106,8 @@ public final class InterventionRows {
             "delete from talma_timer where type = ? and due < ?",
             ANSWER,
             now.minus(Duration.ofHours(1)));
-    return session.write(ADD, ANSWER, hash(wanted), key(wanted), now, ColumnText.write(refusal));
+    return session.write(
+        ADD, ANSWER, hash(wanted), key(wanted), now, ColumnText.write(refusal), "null");
   }
 
   public static Optional<String> answerTo(Session session, Intervention wanted)

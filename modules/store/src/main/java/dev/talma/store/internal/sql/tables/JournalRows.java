@@ -142,6 +142,11 @@ public final class JournalRows {
   /// As [#page]. A tool migrates nothing, so it may meet a table without some columns.
   public static List<JournalEntry> pageForTool(
       Session session, ActorId actor, long after, int limit) throws SQLException {
+    return readPage(forTool(session, PAGE), session, actor, after, limit);
+  }
+
+  /// {@return a query that selects null for the columns that the table of an earlier release lacks}
+  static String forTool(Session session, String query) throws SQLException {
     List<String> columns = new ArrayList<>();
     session.read(
         "select * from talma_entry limit 1",
@@ -150,11 +155,11 @@ public final class JournalRows {
             columns.add(row.getMetaData().getColumnName(i));
           }
         });
-    String sql = PAGE;
+    String sql = query;
     for (String added : List.of("times", "next")) {
       sql = columns.contains(added) ? sql : sql.replace(added, "null");
     }
-    return readPage(sql, session, actor, after, limit);
+    return sql;
   }
 
   private static List<JournalEntry> readPage(

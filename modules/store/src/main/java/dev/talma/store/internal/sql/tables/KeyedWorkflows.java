@@ -54,6 +54,14 @@ public record KeyedWorkflows(
         (select s.body from talma_state as s where s.type = e.type and s.name = e.name)
       from $rows as r join talma_entry as e on e.type = $type and e.name = r.name and e.number = 1""";
 
+  private static final String HEADS =
+      PostgresSession.PLANNED
+          + """
+          select e.name, e.tag, e.type, times, next,
+            (select s.body from talma_state as s where s.type = e.type and s.name = e.name)
+          from $rows as r cross join talma_entry as e where e.type = $type and e.name = r.name and e.number =
+            (select l.number from talma_entry as l where l.type = r.type and l.name = r.name order by l.number desc limit 1)""";
+
   private static final String PAIRS =
       PostgresSession.PLANNED
           + "select c.index_name from talma_index as c where c.type = ? and c.name = ? and c.index_name like '%=%' and c.key = "
@@ -265,6 +273,26 @@ public record KeyedWorkflows(
                 }
               };
           session.read(CONTENTS, ActorRows.names(workflows), reader);
+          return found;
+        });
+  }
+
+  @Override
+  public Map<ActorId, Head> heads(List<ActorId> workflows) {
+    return sessions.list(
+        "read workflows",
+        session -> {
+          Map<ActorId, Head> found = new HashMap<>();
+          Session.RowReader reader =
+              row -> {
+                String state = row.getString(6);
+                if (state != null) {
+                  found.put(
+                      new ActorId(row.getString(3), ColumnText.read(row.getString(1))),
+                      new Head(state, JournalRows.tagOf(row)));
+                }
+              };
+          session.read(JournalRows.forTool(session, HEADS), ActorRows.names(workflows), reader);
           return found;
         });
   }

@@ -1,0 +1,81 @@
+package dev.talma.cli;
+
+import dev.talma.admin.Operation;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.StoreAdmin;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "signal", description = "Sends a signal that the workflow's type allows.")
+final class SignalCommand implements Callable<Integer> {
+  @Parameters(index = "0", paramLabel = "TYPE")
+  private String type = "";
+
+  @Parameters(index = "1", paramLabel = "NAME")
+  private String name = "";
+
+  @Parameters(
+      index = "2",
+      arity = "0..1",
+      paramLabel = "MESSAGE",
+      description =
+          "The simple name of its class. Without it, prints each allowed class with an example.")
+  private Optional<String> message = Optional.empty();
+
+  @Parameters(
+      index = "3",
+      arity = "0..1",
+      paramLabel = "JSON",
+      description = "The fields of the record; {} by default.")
+  private String json = "{}";
+
+  @Option(
+      names = "--id",
+      paramLabel = "ID",
+      description =
+          "Makes a repeat harmless, because a workflow takes each id once. By default, a new id.")
+  private String id = "operator-" + UUID.randomUUID().toString().substring(0, 8);
+
+  @Mixin private Database database = new Database();
+  @Mixin private Requests requests = new Requests();
+  @Mixin private Output output = new Output();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    var workflow = new ActorId(type, name);
+    try (StoreAdmin store = database.open()) {
+      WorkflowsCommand.require(WorkflowsCommand.head(store, workflow).whyNotOpen());
+      if (message.isEmpty()) {
+        return printExamples(store);
+      }
+      Intervention signal = Intervention.signal(workflow, id, message.get(), json, Requests.BY);
+      return requests.make(List.of(new Requests.Change(signal, name)), store, output);
+    }
+  }
+
+  private int printExamples(StoreAdmin store) throws InterruptedException {
+    Intervention question = Operation.Verb.LIST_SIGNALS.of(type, Requests.BY, name);
+    Optional<List<String>> answer =
+        requests.ask(new Requests.Change(question, name), store, output);
+    if (answer.isEmpty()) {
+      return 1;
+    }
+    if (!answer.get().getFirst().equals(Operation.SIGNALS)) {
+      throw CommandFailure.failed(answer.get().getFirst());
+    }
+    List<String[]> signals = answer.get().stream().skip(1).map(it -> it.split(" ", 2)).toList();
+    output.result(
+        signals.stream()
+            .map(it -> new Fields().and("message", it[0]).and("example", new Fields.Json(it[1])))
+            .toList(),
+        signals.stream().map(it -> it[0] + " '" + it[1] + "'").toList());
+    return 0;
+  }
+}

@@ -1,0 +1,52 @@
+package dev.talma.cli;
+
+import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.inspect.Summary;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "summary",
+    description = "Counts the open workflows by type, phase, open call and exception.")
+final class SummaryCommand implements Runnable {
+  @Parameters(paramLabel = "TYPE", arity = "0..1", description = "By default, all types.")
+  private Optional<String> type = Optional.empty();
+
+  @Mixin private Database database = new Database();
+  @Mixin private Output output = new Output();
+
+  @Override
+  public void run() {
+    try (StoreAdmin store = database.open()) {
+      Matches.requireType(store, type);
+      List<Summary.Row> rows = Summary.read(store, type);
+      output.table(
+          rows.stream().map(WorkflowTables::fields).toList(),
+          "No workflow is open.",
+          "type",
+          "phase",
+          "count",
+          "at",
+          "exception",
+          "oldest",
+          "newest",
+          "message");
+      rows.stream()
+          .filter(Summary.Row::isPartial)
+          .map(
+              it ->
+                  String.format(
+                      Locale.ROOT,
+                      "The summary has only the first %,d %s workflows of the type %s, by name. Their counts are lower bounds, and rows may be missing.",
+                      Summary.MAX_READ,
+                      it.phase(),
+                      it.actorType()))
+          .distinct()
+          .forEach(output::remark);
+    }
+  }
+}

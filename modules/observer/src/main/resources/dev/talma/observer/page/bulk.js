@@ -1,0 +1,147 @@
+// @ts-check
+// Counts and changes all workflows that match a filter.
+
+import { askOperator, askReason } from "./dialog.js";
+import { filter, guarded, inWords, START } from "./filter.js";
+import { changeAll } from "./mend.js";
+import { count, number, tag } from "./parts.js";
+import { ACTIONS } from "./workflow.js";
+
+const { button, details, div, summary } = tag;
+
+/**
+ * @typedef {import("./store.js").Act} Act
+ * @typedef {import("./filter.js").Fields} Fields
+ * @typedef {import("./workflow.js").Remedy} Remedy
+ * @typedef {{ fields: Fields, node: string, types: string[] }} Selection The types are those that can have a match.
+ * @typedef {{ matches: number, byAction: Record<string, number>, isPartial: boolean }} Counts
+ */
+
+/** The buttons need only a lower bound of a large number. A confirmation counts further. */
+const [MAX_FOR_BUTTONS, MAX_PAGES_FOR_BUTTONS, MAX_PAGES] = [10_000, 20, 100];
+
+/** The other actions are in a menu. */
+const USUAL = ["retry", "start-over", "cancel"];
+
+/** @type {Record<string, string>} */
+const SUFFIXES = { fork: "-fork", "start-over": "-again" };
+
+/**
+ * The numbers for the buttons; null if the node cannot count.
+ * @param {Act["ask"]} ask
+ * @param {Fields} fields
+ * @param {string} node
+ * @param {() => boolean} isWanted false after the filter has changed
+ * @returns {Promise<Counts | null>}
+ */
+export async function countMatches(ask, fields, node, isWanted) {
+  /** @type {Counts} */
+  const counts = { matches: 0, byAction: {}, isPartial: true };
+  for (let after = START, pages = 0; counts.isPartial && counts.matches < MAX_FOR_BUTTONS && pages < MAX_PAGES_FOR_BUTTONS && isWanted(); pages++) {
+    const reply = await ask({ type: "CountByAction", filter: filter(fields), after }, node).catch(() => null);
+    if (reply?.type !== "Counted") return null;
+    counts.matches += reply.matches;
+    for (const [action, more] of Object.entries(reply.byAction)) counts.byAction[action] = (counts.byAction[action] ?? 0) + more;
+    counts.isPartial = reply.next !== null;
+    after = reply.next;
+  }
+  return counts;
+}
+
+/**
+ * A button such as "Retry 300".
+ * @param {Act} act
+ * @param {Selection} selection
+ * @param {string} action
+ * @param {string} size
+ */
+export const bulkButton = (act, selection, action, size) =>
+  button(
+    { key: action, class: action === "abandon" ? "danger whole" : "whole", title: ACTIONS[action].effect, onClick: () => changeMatches(act, selection, action) },
+    `${ACTIONS[action].verb} ${size}`,
+  );
+
+/**
+ * @param {Act} act
+ * @param {Selection} selection
+ * @param {string[]} actions those that fit the phase of the filter
+ * @param {Counts | null} counts
+ */
+export function bulkButtons(act, selection, actions, counts) {
+  const canStartOver = actions.includes("restart") && (selection.fields.phase === "" || !actions.includes("retry"));
+  const { at } = selection.fields;
+  const all = [...(canStartOver ? ["start-over"] : []), ...actions]
+    .filter((action) => action !== "skip-undo" || at === "" || at.startsWith("undo "))
+    .filter((action) => counts === null || counts.isPartial || counts.byAction[action] > 0);
+  const offer = (/** @type {string} */ action) =>
+    bulkButton(act, selection, action, counts === null ? "all" : `${number(counts.byAction[action] ?? 0)}${counts.isPartial ? "+" : ""}`);
+  const rare = all.filter((action) => !USUAL.includes(action));
+  return [
+    USUAL.filter((action) => all.includes(action)).map(offer),
+    rare.length === 0 ? null : details({ key: "menu", class: "menu" }, summary(null, "More actions"), div({ class: "actions" }, rare.map(offer))),
+  ];
+}
+
+/**
+ * @param {Act} act
+ * @param {Selection} selection
+ * @param {string} action
+ */
+async function changeMatches(act, selection, action) {
+  const { title, verb, effect, question } = ACTIONS[action];
+  const fields = [
+    ...(question === undefined ? [] : [{ name: "step", label: question, isRequired: true }]),
+    ...(action in SUFFIXES ? [{ name: "suffix", label: "Each new workflow gets the name of its origin, and this suffix", value: SUFFIXES[action], isRequired: true }] : []),
+  ];
+  const given = fields.length === 0 ? {} : await askOperator(act, { title, text: effect, fields, confirm: "Continue" });
+  if (given === null) return;
+  const remedy = { action, step: given.step ?? "", suffix: given.suffix ?? "" };
+  const what = `${title}${remedy.step ? ` "${remedy.step}"` : ""}, for all ${inWords(selection.fields)}`;
+  const { size, text } = await extent(act, selection, remedy);
+  const reason = await askReason(act, { title: `${what}?`, text: `${text} ${effect}`, confirm: `${verb} ${size}`, isDangerous: action !== "retry" });
+  if (reason !== null) await changeAll(act, what, batches(act, selection, remedy, reason));
+}
+
+/**
+ * Says how many workflows a remedy would change now.
+ * @param {Act} act
+ * @param {Selection} selection
+ * @param {Remedy} remedy
+ */
+async function extent(act, { fields, node }, remedy) {
+  let [total, revived] = [0, 0];
+  const sums = () => {
+    const unknown = ["restart", "fork"].includes(remedy.action) ? " A restart or a fork lets cancelled ones run again." : "";
+    const cancelled = Number.isNaN(revived) ? unknown : revived > 0 ? ` Cancelled among them, which would run again: ${revived}.` : "";
+    return `${count(total, "workflow", "workflows")}.${cancelled}`;
+  };
+  for (let after = START, pages = 0; after; pages++) {
+    if (pages === MAX_PAGES) return { size: `${number(total)}+`, text: `This changes at least ${sums()}` };
+    const reply = await act
+      .ask(guarded(fields, { type: "CountMatches", filter: filter(fields), after, remedy }), node)
+      .catch((failure) => ({ type: "Failed", reason: failure.message }));
+    if (reply.type === "Failed") return { size: "all", text: `Their number is unknown: ${reply.reason}.` };
+    total += reply.done;
+    revived += reply.revived ?? NaN; // an older node does not count them
+    after = reply.next;
+  }
+  return { size: number(total), text: `This changes ${sums()}` };
+}
+
+/**
+ * Goes type by type, because only a node that knows a type can change its workflows.
+ * @param {Act} act
+ * @param {Selection} selection
+ * @param {Remedy} remedy
+ * @param {string} reason
+ */
+async function* batches(act, { fields, types }, remedy, reason) {
+  for (const actorType of fields.actorType === "" ? types : [fields.actorType]) {
+    for (let after = START; after; ) {
+      const change = { type: "Matches", filter: filter({ ...fields, actorType }), after, remedy };
+      const reply = await act.mend(actorType, guarded(fields, change, "matches"), reason);
+      yield reply;
+      after = reply.next;
+    }
+  }
+}

@@ -1,0 +1,101 @@
+// @ts-check
+// The filter of workflows: in the address, in a question, and in words.
+
+import { simple, ZONE } from "./parts.js";
+
+/**
+ * @typedef {{ actorType: string, phase: string, name: string, key: string, cause: string, at: string, exception: string, atSince: string,
+ *   atBefore: string, since: string, before: string, order: string }} Texts
+ * @typedef {Texts & { notAt: string[] }} Fields
+ */
+
+/** @type {Fields} */
+export const NONE = { actorType: "", phase: "", name: "", key: "", cause: "", at: "", notAt: [], exception: "", atSince: "", atBefore: "", since: "", before: "", order: "" };
+export const START = { type: "", name: "" };
+export const NO_EXCEPTION = "none";
+
+/** The page of an older node would drop the filters by call from an address of `workflows`, but it does not know this name. */
+export const BY_POSITION = "workflows-at";
+
+/** @param {Fields} fields */
+export const hasPosition = ({ at, notAt, exception, atSince, atBefore }) => notAt.length > 0 || at + exception + atSince + atBefore !== "";
+
+/** @param {Fields} fields */
+export const isFiltered = (fields) => addressOf({ ...fields, order: "" }) !== addressOf({});
+
+/**
+ * The place of a list in the address.
+ * @param {Partial<Fields>} fields
+ */
+export function addressOf(fields) {
+  const pairs = Object.entries(fields).flatMap(([name, value]) => [value].flat().map((each) => [name, each]));
+  const query = `${new URLSearchParams(pairs.filter(([, value]) => value !== ""))}`;
+  return query === "" ? "workflows" : `${hasPosition({ ...NONE, ...fields }) ? BY_POSITION : "workflows"}?${query}`;
+}
+
+/**
+ * @param {string} query the part of the address after its `?`
+ * @returns {Fields}
+ */
+export function fieldsOf(query) {
+  const given = new URLSearchParams(query);
+  return { ...NONE, ...Object.fromEntries([...given].filter(([name]) => Object.hasOwn(NONE, name))), notAt: given.getAll("notAt") };
+}
+
+/**
+ * What is wrong with a filter; null if a node can take it.
+ * @param {Fields} fields
+ */
+export function mistake({ key, at, since, before, atSince, atBefore }) {
+  if (key !== "" && key.indexOf("=") < 1) return "Write a key as index=key, such as tenant=acme.";
+  if (at !== "" && !at.includes(" ")) return "Write a call with its kind, as in the summary, such as: step charge";
+  if ([since, before, atSince, atBefore].some((time) => time !== "" && Number.isNaN(Date.parse(time)))) return "Write a time like 2027-01-31T08:00.";
+  return Date.parse(since) >= Date.parse(before) || Date.parse(atSince) >= Date.parse(atBefore) ? "The time “since” has to be earlier than the time “before”." : null;
+}
+
+/** @param {Fields} fields */
+export function filter(fields) {
+  const { actorType, phase, name, key, cause, at, notAt, exception, atSince, atBefore, since, before } = fields;
+  const instant = (/** @type {string} */ local) => (local === "" ? null : new Date(local).toISOString());
+  return {
+    actorType: actorType || null,
+    phase: phase || null,
+    name,
+    cause: cause || null,
+    since: instant(since),
+    before: instant(before),
+    keys: key ? [key] : [],
+    position: hasPosition(fields) ? { at: at || null, notAt, exception: exception || null, since: instant(atSince), before: instant(atBefore) } : null,
+  };
+}
+
+/**
+ * An older node would ignore the key or the position of a filter, but it rejects a question of this kind.
+ * @param {Fields} fields
+ * @param {{ type: string } & Record<string, unknown>} question
+ * @param {string} field
+ */
+export function guarded(fields, question, field = "question") {
+  const suffix = hasPosition(fields) ? "ByPosition" : fields.key === "" ? "" : "ByKey";
+  return suffix === "" ? question : { type: question.type + suffix, [field]: question };
+}
+
+/**
+ * Such as: stuck workflows of the type order at "step charge" with IOException
+ * @param {Fields} fields
+ */
+export const inWords = ({ actorType, phase, name, key, cause, at, notAt, exception, atSince, atBefore, since, before }) =>
+  [
+    phase.toLowerCase(),
+    `workflows of ${actorType ? `the type ${actorType}` : "all types"}`,
+    name && `named ${name}*`,
+    key && `with the key ${key}`,
+    at && `at "${at}"`,
+    notAt.length > 0 && `at other calls than ${notAt.length > 2 ? `the ${notAt.length} most frequent` : notAt.map((call) => `"${call}"`).join(" and ")}`,
+    exception && (exception === NO_EXCEPTION ? "without an exception" : `with ${simple(exception)}`),
+    cause && `whose cause contains "${cause}"`,
+    atSince && `whose call began since ${atSince} ${ZONE}`,
+    atBefore && `whose call began before ${atBefore} ${ZONE}`,
+    since && `changed since ${since} ${ZONE}`,
+    before && `changed before ${before} ${ZONE}`,
+  ].filter(Boolean).join(" ");
