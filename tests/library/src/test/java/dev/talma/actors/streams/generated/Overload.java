@@ -36,7 +36,7 @@ final class Overload implements AutoCloseable {
   // An event can reach only static fields while it is encoded or decoded.
   private static final ScopedValue<Boolean> AT_SOURCE = ScopedValue.newInstance();
   private static final AtomicInteger ENCODINGS = new AtomicInteger();
-  private static volatile Gate decoding = Gate.closed("decoding");
+  private static final Gate DECODING = Gate.closed("decoding", Nodes.PATIENCE);
 
   /// All that a seed decides.
   ///
@@ -57,7 +57,7 @@ final class Overload implements AutoCloseable {
           random.nextInt(6, 13),
           random.nextInt(5, 8),
           random.nextBoolean(),
-          Outbound.WhenFull.values()[random.nextInt(Outbound.WhenFull.values().length)],
+          Plan.pick(random, Outbound.WhenFull.values()),
           random.nextBoolean());
     }
 
@@ -77,7 +77,7 @@ final class Overload implements AutoCloseable {
     Board {
       if (!AT_SOURCE.isBound()) {
         try {
-          decoding.pass();
+          DECODING.pass();
         } catch (InterruptedException _) {
           Thread.currentThread().interrupt();
         }
@@ -109,8 +109,7 @@ final class Overload implements AutoCloseable {
     this.shape = shape;
     var plain = ActorType.of("game", Game.class, () -> Actor.handler(() -> Overload::handle));
     type = shape.isDurable ? plain.withState(Integer.class).durable() : plain;
-    decoding = Gate.closed("decoding", Nodes.PATIENCE);
-    decoding.open();
+    DECODING.open();
     var store = new MemoryStore();
     cluster =
         DevelopmentCluster.start(
@@ -134,8 +133,8 @@ final class Overload implements AutoCloseable {
     Cluster front = cluster.add(ClusterSettings::withClient);
     List<Probe<Board>> near = read(cluster.node(0), shape.sources);
     List<Probe<Board>> far = read(front, READERS);
-    decoding.shut();
-    long decodedBefore = decoding.passed();
+    DECODING.shut();
+    long decodedBefore = DECODING.passed();
     ENCODINGS.set(0);
 
     for (int version = 1; version <= ROUNDS; version++) {
@@ -145,10 +144,10 @@ final class Overload implements AutoCloseable {
       for (Probe<Board> reader : near) { // while the connection is full
         assertEquals(version, reader.receive().version());
       }
-      decoding.letPass(shape.perRound);
-      decoding.awaitPassed(decodedBefore + (long) version * shape.perRound);
+      DECODING.letPass(shape.perRound);
+      DECODING.awaitPassed(decodedBefore + (long) version * shape.perRound);
     }
-    decoding.open();
+    DECODING.open();
 
     for (Probe<Board> reader : far) {
       int missed = longestRunOfMissedEvents(reader);
@@ -156,7 +155,7 @@ final class Overload implements AutoCloseable {
           missed <= shape.maxMissed(), reader + " has missed " + missed + " events in a row");
     }
     // An encoding is wasted if it finds that the connection has just become full.
-    long wasted = ENCODINGS.get() - (decoding.passed() - decodedBefore);
+    long wasted = ENCODINGS.get() - (DECODING.passed() - decodedBefore);
     assertTrue(wasted <= ROUNDS + shape.sources, wasted + " encoded events were not sent");
   }
 
@@ -190,7 +189,7 @@ final class Overload implements AutoCloseable {
 
   @Override
   public void close() {
-    decoding.open();
+    DECODING.open();
     cluster.close();
   }
 }

@@ -133,7 +133,7 @@ record Plan(
   }
 
   @SafeVarargs
-  private static <T> T pick(RandomGenerator random, T... choices) {
+  static <T> T pick(RandomGenerator random, T... choices) {
     return choices[random.nextInt(choices.length)];
   }
 }
