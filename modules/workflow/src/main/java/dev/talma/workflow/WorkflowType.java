@@ -508,6 +508,9 @@ public final class WorkflowType<I, R> {
   /// once for each end: a repeated start brings no second outcome, and a restart brings its own. If a
   /// workflow with this name has another input, the outcome is a failure that says so.
   ///
+  /// A start of an ended workflow whose outcome was already sent to this actor logs a warning. Do not
+  /// name workflows by a counter in the actor's state, because an erasure or an expiry resets it.
+  ///
   /// @param ctx the context of the actor
   /// @param workflow the name of the workflow
   /// @param value the input
@@ -529,7 +532,8 @@ public final class WorkflowType<I, R> {
   /// Sends a message to a workflow as a part of a durable actor's commit. The call does not wait. If the
   /// actor's commit succeeds, the message arrives exactly once, after the actor's earlier calls for this workflow.
   ///
-  /// *Failure*: if the workflow has ended or closed its inbox, the message is a dead letter. If the
+  /// *Failure*: if the workflow has [closed its inbox][Workflow#tryCloseInbox()], the message is parked
+  /// at once. If the workflow has ended without that call, the message is a dead letter. If the
   /// workflow does not exist, or its journal is full, the message is retried, and then parked.
   ///
   /// @param ctx the context of the actor
