@@ -113,7 +113,7 @@ class MetricsPageTest {
           all(
               IN_PROMETHEUS,
               page + Files.readString(AlertRulesTest.RULES) + Files.readString(MANUAL),
-              name -> name.group().replaceFirst("_seconds_(count|bucket)$", "_seconds"));
+              name -> name.group().replaceFirst("_seconds_(count|bucket|sum)$", "_seconds"));
       unknown.removeAll(Scrape.of(registry).names());
       assertEquals(Set.of(), unknown, "names that Prometheus does not get");
       assertFalse(

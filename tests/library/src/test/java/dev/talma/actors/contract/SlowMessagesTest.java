@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +114,7 @@ class SlowMessagesTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  @Tag("V-20")
   void messagesAndTimersOverTenMillisecondsCount(boolean isLoop, boolean isDurable) {
     ActorType<Job> plain = type("cart", isLoop);
     ActorRef<Job> cart =
@@ -129,6 +131,7 @@ class SlowMessagesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("V-20")
   void messageOverASecondIsLoggedOnceAMinuteForEachType(boolean isLoop) {
     ActorType<Job> carts = type("cart", isLoop);
     try (var log = new LoggedErrors("dev.talma", Level.INFO)) {
@@ -149,6 +152,7 @@ class SlowMessagesTest {
   }
 
   @Test
+  @Tag("V-20")
   void waitOfASelectiveReceiveDoesNotCount() {
     Actor<Job> loop =
         (mailbox, _) -> {
@@ -173,6 +177,7 @@ class SlowMessagesTest {
   }
 
   @Test
+  @Tag("V-20")
   void workAfterTheTimeoutOfAPollCounts() {
     Actor<Job> loop =
         (mailbox, _) -> {
@@ -189,6 +194,7 @@ class SlowMessagesTest {
   }
 
   @Test
+  @Tag("V-20")
   void slowStepOfAWorkflowIsNoSlowMessage() {
     WorkflowType<String, String> export =
         WorkflowType.resilient(
