@@ -328,7 +328,13 @@ class ArchitectureTest {
 
   @Test
   void noClassUsesJavaUtilDate() {
-    noClasses().should().dependOnClassesThat().haveFullyQualifiedName("java.util.Date").check(MAIN);
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("CertificateExpiry") // X509Certificate gives its times only as dates
+        .should()
+        .dependOnClassesThat()
+        .haveFullyQualifiedName("java.util.Date")
+        .check(MAIN);
   }
 
   @Test
