@@ -3,6 +3,8 @@ package dev.talma.cluster.internal.transport;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.internal.transport.Handshake.Outcome;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoopGroup;
@@ -10,12 +12,16 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Opens sessions. This class looks up the host name, and tries the IP addresses in order. If a
 /// session with the same node begins over another connection at the same time, this class waits for
@@ -31,6 +37,8 @@ final class Connector {
 
   /// How much longer than its handshake an attempt may take.
   private static final long EXTRA_SECONDS = 60;
+
+  private static final Duration SILENCE = NetworkSettings.TIMES.handshake();
 
   /// A way to a node.
   ///
@@ -145,8 +153,39 @@ final class Connector {
     return outcome;
   }
 
-  private Outcome attempt(Way way, InetAddress ip) {
+  /// A handshake may take a whole lease, but a proxy that accepts a connection and then stays silent
+  /// must not cost that much time. So a further connection begins whenever nothing has arrived for
+  /// [#SILENCE], and the first outcome counts. If two connections succeed, the leader keeps one.
+  private Outcome attempt(Way way, InetAddress ip) throws InterruptedException {
     var outcome = new CompletableFuture<Outcome>();
+    // The handshake has a time limit of its own. But its timer ends when the network is closed.
+    Duration handshake = scope.settings().times().handshake();
+    var _ = outcome.orTimeout(handshake.toSeconds() + EXTRA_SECONDS, TimeUnit.SECONDS);
+    var hasHeard = new AtomicBoolean();
+    long begin = System.nanoTime();
+    begin(way, ip, outcome, hasHeard);
+    while (handshake.minusNanos(System.nanoTime() - begin).compareTo(SILENCE) > 0
+        && !isDoneWithin(outcome, SILENCE)) {
+      if (!hasHeard.getAndSet(false)) {
+        begin(way, ip, outcome, hasHeard);
+      }
+    }
+    return outcome.join();
+  }
+
+  private static boolean isDoneWithin(CompletableFuture<Outcome> outcome, Duration time)
+      throws InterruptedException {
+    try {
+      var _ = outcome.get(time.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException | ExecutionException _) {
+      // the caller gets a failure from the future itself
+    }
+    return outcome.isDone();
+  }
+
+  /// @param hasHeard is set whenever bytes arrive
+  private void begin(
+      Way way, InetAddress ip, CompletableFuture<Outcome> outcome, AtomicBoolean hasHeard) {
     var _ =
         Connections.bootstrap(loops, scope.settings())
             .handler(
@@ -154,6 +193,7 @@ final class Connector {
                   @Override
                   protected void initChannel(Channel channel) {
                     var handshake = new Handshake(scope, channel, Optional.of(way), outcome);
+                    channel.pipeline().addLast(new ProgressFlag(outcome, hasHeard));
                     scope
                         .tls()
                         .ifPresent(
@@ -173,9 +213,26 @@ final class Connector {
                     outcome.complete(new Outcome.Failed(kind(done.cause()), why));
                   }
                 });
-    // The handshake has a time limit of its own. But its timer ends when the network is closed.
-    long limit = scope.settings().times().handshake().toSeconds() + EXTRA_SECONDS;
-    return outcome.orTimeout(limit, TimeUnit.SECONDS).join();
+  }
+
+  /// Sets a flag when bytes arrive, until the attempt has its outcome.
+  private static final class ProgressFlag extends ChannelInboundHandlerAdapter {
+    private final CompletableFuture<Outcome> outcome;
+    private final AtomicBoolean hasHeard;
+
+    ProgressFlag(CompletableFuture<Outcome> outcome, AtomicBoolean hasHeard) {
+      this.outcome = outcome;
+      this.hasHeard = hasHeard;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      hasHeard.set(true);
+      if (outcome.isDone()) {
+        context.pipeline().remove(this);
+      }
+      context.fireChannelRead(bytes);
+    }
   }
 
   /// {@return why a TCP connection could not be opened}

@@ -1,11 +1,15 @@
 package dev.talma.cluster.internal.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.talma.cluster.Address;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -34,6 +38,28 @@ class HandshakeTimeTest {
       assertThrows(SocketTimeoutException.class, () -> slow.getInputStream().read());
       slow.setSoTimeout(30_000);
       assertEquals(-1, slow.getInputStream().read());
+    }
+  }
+
+  /// The lease exceeds the time limit of a test.
+  @Test
+  @Tag("long")
+  void silentConnectionStaysOpenBesideAFurtherOne() throws IOException {
+    try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        var nodes = new Nodes()) {
+      var settings = Nodes.with(NetworkSettings.TIMES.forLease(Duration.ofMinutes(10)));
+      var attempt =
+          nodes
+              .start("a", settings)
+              .network()
+              .connect(new Address("127.0.0.1", silent.getLocalPort()));
+      silent.setSoTimeout(30_000);
+      try (Socket first = silent.accept();
+          Socket _ = silent.accept()) {
+        first.setSoTimeout(100);
+        assertThrows(SocketTimeoutException.class, () -> first.getInputStream().readAllBytes());
+        assertFalse(attempt.isDone());
+      }
     }
   }
 }
