@@ -1,6 +1,7 @@
 import com.sun.net.httpserver.HttpServer;
 import dev.talma.cluster.Cluster;
 import dev.talma.store.Stores;
+import java.sql.SQLException;
 import org.postgresql.ds.PGSimpleDataSource;
 
 void main() throws Exception {
@@ -31,9 +32,18 @@ void main() throws Exception {
 }
 
 static void checkThisVersion(PGSimpleDataSource database) throws Exception {
-  try (var connection = database.getConnection();
-      var statement = connection.createStatement()) {
-    statement.execute("select 1"); // check your own tables, settings and secrets here
+  while (true) {
+    try (var connection = database.getConnection();
+        var statement = connection.createStatement()) {
+      statement.execute("select 1"); // check your own tables, settings and secrets here
+      return;
+    } catch (SQLException e) {
+      if (!String.valueOf(e.getSQLState()).matches("08.*|57P.*|53300|55000")) {
+        throw e;
+      }
+      IO.println("Waiting for the database: " + e.getMessage()); // an outage is no bad version
+      Thread.sleep(1_000);
+    }
   }
 }
 

@@ -16,6 +16,7 @@ final class Main {
     HikariDataSource pool = new HikariDataSource();
     pool.setJdbcUrl(args[0]);
     pool.setMaximumPoolSize(16); // six for Talma, and ten for projections and your queries
+    pool.setInitializationFailTimeout(120_000); // a start during an outage waits for the database
     WorkflowType<Purchase, Done> purchases =
         Purchase.type(new FakeBank()); // pass your bank's client
     Projection sales = Sales.projection(pool);
