@@ -69,7 +69,7 @@ public final class StreamOutlet<E> {
     this.gapMark = gapMark;
     this.claim =
         to instanceof RemoteRef<E> remote && OpenStreams.isFollower(remote)
-            ? remote.route().newRoomClaim()
+            ? remote.route().newRoomClaim(OpenStreams.dropsEvents(remote))
             : null;
   }
 

@@ -1,7 +1,7 @@
 package dev.talma.remote;
 
 /// The claim of one reader of a stream on the room in the connection to the reader's node. The source
-/// requests room before it encodes an event. If there is none, the claim waits in a queue, and later
+/// requests room before it encodes an event. If there is none, the claim can wait in a queue, and later
 /// gets room before the claims that have waited for a shorter time.
 ///
 /// *Threading*: one actor uses a claim. No method blocks.

@@ -19,7 +19,9 @@ public interface Route {
   void carry(Parcel parcel);
 
   /// {@return a new claim on the room in the connection, for a stream that the actor reads}
-  default RoomClaim newRoomClaim() {
+  ///
+  /// @param queues false if the reader gets any free room, because it would fail at a gap
+  default RoomClaim newRoomClaim(boolean queues) {
     return RoomClaim.UNLIMITED;
   }
 

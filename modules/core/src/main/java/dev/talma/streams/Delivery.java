@@ -80,7 +80,7 @@ final class Delivery<E> implements Flow.Subscription {
         Actor.<Object>handler(() -> code.apply(this))
             .bounded(buffer.mailboxCapacity(), Overflow.DROP_OLDEST);
     try {
-      ActorRef<?> started = owner.spawn(OpenStreams.newFollowerName(), actor);
+      ActorRef<?> started = owner.spawn(OpenStreams.newFollowerName(buffer.drops()), actor);
       Runnable uncount = OpenStreams.add(started, type, this::isSlow);
       // if the follower has not ended the stream, something else has ended the follower
       var _ =

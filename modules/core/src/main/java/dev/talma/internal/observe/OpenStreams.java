@@ -27,6 +27,9 @@ public final class OpenStreams {
   /// The name of a follower of release 10 has only a number after [#FOLLOWER].
   private static final String WITH_GAP_MARKS = FOLLOWER + "reader-";
 
+  /// The follower of a stream that continues after a gap. Release 11 has no such name.
+  private static final String DROPPING = WITH_GAP_MARKS + "dropping-";
+
   private static final AtomicLong FOLLOWERS = new AtomicLong();
 
   /// Each stream says whether its reader is slow.
@@ -47,8 +50,8 @@ public final class OpenStreams {
   }
 
   /// {@return a name for the actor that receives the events for one reader}
-  public static String newFollowerName() {
-    return WITH_GAP_MARKS + FOLLOWERS.incrementAndGet();
+  public static String newFollowerName(boolean dropsEvents) {
+    return (dropsEvents ? DROPPING : WITH_GAP_MARKS) + FOLLOWERS.incrementAndGet();
   }
 
   public static boolean isFollower(AbstractActorRef<?> actor) {
@@ -58,6 +61,11 @@ public final class OpenStreams {
   /// Whether a follower understands the mark of a gap between its events.
   public static boolean takesGapMarks(ActorRef<?> follower) {
     return follower.name().startsWith(WITH_GAP_MARKS);
+  }
+
+  /// Whether the stream of a follower is known to continue after a gap.
+  public static boolean dropsEvents(ActorRef<?> follower) {
+    return follower.name().startsWith(DROPPING);
   }
 
   private static int slow(Set<BooleanSupplier> streams) {

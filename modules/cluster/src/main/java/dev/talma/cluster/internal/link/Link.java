@@ -110,8 +110,8 @@ public final class Link {
   }
 
   /// {@return a claim on the room of the pipe, for the events of a stream that the target reads}
-  public RoomClaim newRoomClaim(Target target) {
-    return roomQueue.newClaim(() -> isBusy(target));
+  public RoomClaim newRoomClaim(Target target, boolean queues) {
+    return roomQueue.newClaim(queues, () -> isBusy(target));
   }
 
   /// {@return a text which says that too many messages wait for an actor on the other node}

@@ -10,11 +10,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Shares the free room of one connection among the readers of all streams, first come, first served.
+/// Shares the free room of one connection among the readers of all streams that may drop events, first
+/// come, first served.
 ///
 /// Each source repeats its requests at its own pace. So free room is *reserved* for the claims at the
 /// head of the queue until their sources come back. For example, A, B and C wait in this order, and
 /// two events fit. If the source of C asks first, it gets no room, and A and B get reservations.
+///
+/// Room that is too small for the first claim would stay unused, so a smaller event may take it. At
+/// most as many bytes as that claim needs can overtake it, so that small events cannot starve it.
 ///
 /// An event of more than half of the limit fits only into a connection that is almost empty, which
 /// may never happen. Such events have a separate queue, so that they hold up no smaller event.
@@ -48,12 +52,14 @@ final class RoomQueue {
     this.clock = clock;
   }
 
+  /// @param queues false if the claim gets any free room, also reserved room
   /// @param isReaderBusy whether the other node has paused the messages for this reader
-  RoomClaim newClaim(BooleanSupplier isReaderBusy) {
-    return new Claim(isReaderBusy);
+  RoomClaim newClaim(boolean queues, BooleanSupplier isReaderBusy) {
+    return new Claim(queues, isReaderBusy);
   }
 
   private final class Claim implements RoomClaim {
+    private final boolean queues;
     private final BooleanSupplier isReaderBusy;
 
     /// The order of arrival; 0 unless the reader waits. Only the source writes this field.
@@ -63,7 +69,11 @@ final class RoomQueue {
     private int bytes;
     private long requestedAt;
 
-    Claim(BooleanSupplier isReaderBusy) {
+    /// The bytes of later claims that have overtaken this one at the head of its line.
+    private long overtakenBy;
+
+    Claim(boolean queues, BooleanSupplier isReaderBusy) {
+      this.queues = queues;
       this.isReaderBusy = isReaderBusy;
     }
 
@@ -73,14 +83,19 @@ final class RoomQueue {
         release(); // this reader could not use a reservation
         return false;
       }
+      int knownSize = isEstimate ? 0 : size;
+      if (!queues) {
+        return connection.hasRoom(1, knownSize);
+      }
       Line chosen = size > maxSmallBytes ? large : small;
       boolean nobodyWaits = ticket == 0 && small.isEmpty && chosen.isEmpty;
-      if (nobodyWaits && connection.hasRoom(1, isEstimate ? 0 : size)) {
+      if (nobodyWaits && connection.hasRoom(1, knownSize)) {
         return true;
       }
       synchronized (RoomQueue.this) {
         if (ticket == 0) {
           ticket = ++lastTicket;
+          overtakenBy = 0;
         }
         boolean keepsReservation = chosen.reserved.contains(this);
         leaveLine();
@@ -88,6 +103,7 @@ final class RoomQueue {
         requestedAt = clock.getAsLong();
         chosen.add(this, keepsReservation);
         chosen.reserveFreeRoom(requestedAt);
+        chosen.overtakeIfSmall(this);
         // Ordinary messages do not queue, so they may have taken reserved room.
         return chosen.reserved.contains(this) && connection.hasRoom(1, size);
       }
@@ -153,12 +169,28 @@ final class RoomQueue {
         Claim first = waiting.getFirst();
         if (first.hasExpired(now)) {
           remove(first);
-        } else if (connection.hasRoom(reserved.size() + 1, reservedBytes + first.bytes)) {
+        } else if (fitsBesideReserved(first)) {
           add(waiting.removeFirst(), true);
         } else {
           return;
         }
       }
+    }
+
+    void overtakeIfSmall(Claim claim) {
+      if (reserved.contains(claim)) {
+        return;
+      }
+      Claim first = waiting.getFirst();
+      if (first.overtakenBy + claim.bytes < first.bytes && fitsBesideReserved(claim)) {
+        first.overtakenBy += claim.bytes;
+        waiting.remove(claim);
+        add(claim, true);
+      }
+    }
+
+    private boolean fitsBesideReserved(Claim claim) {
+      return connection.hasRoom(reserved.size() + 1, reservedBytes + claim.bytes);
     }
   }
 }

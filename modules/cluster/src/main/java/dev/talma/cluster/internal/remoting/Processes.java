@@ -176,11 +176,11 @@ public final class Processes {
     }
 
     @Override
-    public RoomClaim newRoomClaim() {
+    public RoomClaim newRoomClaim(boolean queues) {
       return processes
           .links
           .find(node)
-          .map(link -> link.newRoomClaim(target))
+          .map(link -> link.newRoomClaim(target, queues))
           .orElse(RoomClaim.UNLIMITED);
     }
 

@@ -22,7 +22,7 @@ class RoomQueueTest {
           () -> now);
 
   private RoomClaim waitingFor(int bytes) {
-    RoomClaim claim = queue.newClaim(() -> false);
+    RoomClaim claim = queue.newClaim(true, () -> false);
     assertFalse(claim.request(bytes, false));
     return claim;
   }
@@ -52,16 +52,43 @@ class RoomQueueTest {
   void newClaimGetsTheRoomThatIsNotReserved() {
     RoomClaim _ = waitingFor(100);
     usedBytes = 800;
-    assertTrue(queue.newClaim(() -> false).request(100, false));
+    assertTrue(queue.newClaim(true, () -> false).request(100, false));
+  }
+
+  @Test
+  void claimThatDoesNotQueueGetsAnyFreeRoom() {
+    RoomClaim first = waitingFor(100);
+    RoomClaim lossless = queue.newClaim(false, () -> false);
+    assertFalse(lossless.request(100, false));
+    usedBytes = 900;
+
+    assertTrue(first.request(100, false));
+    assertTrue(lossless.request(100, false));
+  }
+
+  @Test
+  void smallEventsOvertakeALargerOneByLessThanItsSize() {
+    RoomClaim board = waitingFor(400);
+    RoomClaim ticks = queue.newClaim(true, () -> false);
+    usedBytes = 800;
+    for (int i = 0; i < 3; i++) {
+      assertTrue(ticks.request(100, false));
+      ticks.release();
+    }
+    assertFalse(ticks.request(100, false));
+
+    usedBytes = 600;
+    assertFalse(ticks.request(100, false));
+    assertTrue(board.request(400, false));
   }
 
   @Test
   void estimateCountsOnlyWhileClaimsWait() {
     usedBytes = 900;
-    assertTrue(queue.newClaim(() -> false).request(400, true));
+    assertTrue(queue.newClaim(true, () -> false).request(400, true));
     RoomClaim _ = waitingFor(200);
     usedBytes = 700;
-    assertFalse(queue.newClaim(() -> false).request(400, true));
+    assertFalse(queue.newClaim(true, () -> false).request(400, true));
   }
 
   @Test
@@ -90,7 +117,7 @@ class RoomQueueTest {
     RoomClaim first = waitingFor(5_000);
     RoomClaim second = waitingFor(5_000);
     usedBytes = 10;
-    assertTrue(queue.newClaim(() -> false).request(100, false));
+    assertTrue(queue.newClaim(true, () -> false).request(100, false));
 
     usedBytes = 0;
     assertFalse(second.request(5_000, false));
@@ -99,7 +126,7 @@ class RoomQueueTest {
 
   @Test
   void busyReaderLeavesItsRoomToOthers() {
-    RoomClaim busy = queue.newClaim(() -> isBusy);
+    RoomClaim busy = queue.newClaim(true, () -> isBusy);
     assertFalse(busy.request(100, false));
     RoomClaim second = waitingFor(100);
     usedBytes = 900;

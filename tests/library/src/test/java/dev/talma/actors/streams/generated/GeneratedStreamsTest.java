@@ -1,8 +1,10 @@
 package dev.talma.actors.streams.generated;
 
+import dev.talma.cluster.Outbound;
 import java.io.IOException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +48,16 @@ class GeneratedStreamsTest {
       overload.run();
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError("seed %d, with %s".formatted(seed, shape), failure);
+    }
+  }
+
+  /// The connection has room for four pages, and for some small events beside them.
+  @Test
+  @Tag("ST-24")
+  void defaultStreamDoesNotWaitBehindThePagesOfAnotherSource() {
+    try (var overload =
+        new Overload(new Overload.Shape(1, 4, 0, true, Outbound.WhenFull.WAIT, false))) {
+      overload.runBesideAFeed();
     }
   }
 }

@@ -90,8 +90,8 @@ final class Overload implements AutoCloseable {
       return padding;
     }
 
-    static Board of(int version) {
-      return ScopedValue.where(AT_SOURCE, true).call(() -> new Board(version, PADDING));
+    static Board of(int version, String padding) {
+      return ScopedValue.where(AT_SOURCE, true).call(() -> new Board(version, padding));
     }
   }
 
@@ -100,6 +100,8 @@ final class Overload implements AutoCloseable {
   record Watch(ActorRef<Board> to) implements Game, Subscribe<Game, Board> {}
 
   record Change(int version) implements Game {}
+
+  record Tick(int version) implements Game {}
 
   private final Shape shape;
   private final ActorType<Game> type;
@@ -124,8 +126,9 @@ final class Overload implements AutoCloseable {
   private static void handle(Game message, Context<Game> ctx) {
     var pages = Subscribers.of(ctx, Watch.class);
     switch (message) {
-      case Watch watch -> pages.add(watch, Board.of(0));
-      case Change(int version) -> pages.send(Board.of(version));
+      case Watch watch -> pages.add(watch, Board.of(0, PADDING));
+      case Change(int version) -> pages.send(Board.of(version, PADDING));
+      case Tick(int version) -> pages.send(Board.of(version, ""));
     }
   }
 
@@ -157,6 +160,32 @@ final class Overload implements AutoCloseable {
     // An encoding is wasted if it finds that the connection has just become full.
     long wasted = ENCODINGS.get() - (DECODING.passed() - decodedBefore);
     assertTrue(wasted <= ROUNDS + shape.sources, wasted + " encoded events were not sent");
+  }
+
+  /// Lets most pages wait for their turn, and then sends small events to a default stream.
+  void runBesideAFeed() {
+    Cluster front = cluster.add(ClusterSettings::withClient);
+    Cluster home = cluster.node(0);
+    Probe<Board> far = Probe.in(front, "feed", ActorStream.of(front, type, "feed", Watch::new));
+    assertEquals(0, far.receive().version());
+    List<Probe<Board>> _ = read(front, READERS);
+    // A source serves its readers in the order of their arrival, so these two come last.
+    Probe<Board> nearPage = reader(home, 0);
+    Probe<Board> near = Probe.in(home, "feed", ActorStream.of(home, type, "feed", Watch::new));
+    assertEquals(0, near.receive().version());
+    DECODING.shut();
+
+    home.actor(type, "game-0").send(new Change(1));
+    assertEquals(1, nearPage.receive().version());
+    for (int version = 1; version <= 3; version++) {
+      home.actor(type, "feed").send(new Tick(version));
+      assertEquals(version, near.receive().version());
+    }
+    DECODING.open();
+
+    for (int version = 1; version <= 3; version++) {
+      assertEquals(version, far.receive().version());
+    }
   }
 
   private List<Probe<Board>> read(Cluster node, int count) {
