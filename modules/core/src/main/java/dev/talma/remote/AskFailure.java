@@ -14,6 +14,7 @@ import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
 import dev.talma.internal.support.Texts;
+import dev.talma.internal.work.FinalRefusal;
 import java.time.Duration;
 import java.util.List;
 
@@ -74,7 +75,19 @@ public sealed interface AskFailure {
   /// exception.
   ///
   /// @param cause the cause of the failure
-  record Failed(Throwable cause) implements AskFailure {}
+  record Failed(Throwable cause) implements AskFailure {
+    /// {@return the failure for an exception of another node whose class has not arrived with it} A
+    /// permanent rejection of a stored message keeps its meaning, so that the sender does not retry.
+    ///
+    /// @param type the name of the exception's class on the other node
+    /// @param standIn the exception that has arrived
+    public static Failed ofOtherNode(String type, Throwable standIn) {
+      return type.equals(FinalRefusal.class.getName())
+              && standIn.getCause() instanceof RuntimeException reason
+          ? new Failed(new FinalRefusal(reason))
+          : new Failed(standIn);
+    }
+  }
 
   /// The target's mailbox was full, and the request was dropped.
   ///

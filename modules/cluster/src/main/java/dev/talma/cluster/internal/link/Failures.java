@@ -2,6 +2,7 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ExitReason;
 import dev.talma.cluster.ClusterUnavailableException;
+import dev.talma.codec.RemoteCause;
 import dev.talma.codec.format.types.Input;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.Output;
@@ -74,10 +75,7 @@ final class Failures {
       case NOT_ANSWERED -> new AskFailure.NotAnswered(in.text());
       case HANDLED_BEFORE -> new AskFailure.HandledBefore(in.text());
       case NOT_UNDERSTOOD -> new AskFailure.NotUnderstood(in.text());
-      case FAILED ->
-          new AskFailure.Failed(
-              RegisteredExceptions.restore(
-                  (Throwable) link.codec().read(in, Throwable.class, link.references())));
+      case FAILED -> readFailed(link, in);
       case FULL -> new AskFailure.Full(in.text());
       case NODE_LOST -> new AskFailure.NodeLost(in.text(), in.text());
       case NOT_SENT -> new AskFailure.NotSent(in.text(), in.text());
@@ -86,6 +84,15 @@ final class Failures {
       case GIVEN_UP -> new AskFailure.TimedOut();
       default -> throw new MalformedException("Unknown kind of failure: " + code);
     };
+  }
+
+  private static AskFailure readFailed(Link link, Input in) {
+    Throwable cause =
+        RegisteredExceptions.restore(
+            (Throwable) link.codec().read(in, Throwable.class, link.references()));
+    return cause instanceof RemoteCause standIn
+        ? AskFailure.Failed.ofOtherNode(standIn.type(), standIn)
+        : new AskFailure.Failed(cause);
   }
 
   private static ExitReason reason(Link link, Input in) {
