@@ -43,9 +43,10 @@ static final class Orders {
   }
 
   String order(String customer, Workflow flow) {
+    String prefix = flow.name() + "/" + flow.id();
     flow.child(
             payments,
-            flow.name() + "-payment",
+            prefix + "/payment",
             customer,
             StepOptions.<String>undo(
                 (key, chargeKey) -> {
@@ -62,8 +63,7 @@ static final class Orders {
           }
         },
         StepOptions.undo((key, _) -> release(key, flow.attempt().stepKey())));
-    return flow.child(shipments, flow.name() + "-parcel", customer, StepOptions.pointOfNoReturn())
-        .get();
+    return flow.child(shipments, prefix + "/parcel", customer, StepOptions.pointOfNoReturn()).get();
   }
 
   String pay(String customer, Workflow flow) {

@@ -49,7 +49,7 @@ public interface Workflow {
   String name();
 
   /// {@return a random id that this workflow has received at its start} It stays the same in each
-  /// replay.
+  /// replay, after a restart, and in a fork.
   String id();
 
   /// {@return the system in which the function runs now} Use it inside steps and undos.
@@ -409,7 +409,8 @@ public interface Workflow {
   /// does not start.
   ///
   /// @param type the type of the other workflow
-  /// @param name its name
+  /// @param name its name. Begin it with `flow.name() + "/" + flow.id()`, so that no other parent has
+  ///   the same child. If workflows are open, put a new name behind [#changed]
   /// @param input its input
   /// @param options the declaration. Attempts and a limit count for the
   ///   start, and not for the child's steps

@@ -407,7 +407,7 @@ public final class WorkflowActor {
       case Action.Notice.StartedAgain(ActorId starter) -> startedAgain(starter);
       case Action.Notice.Shared(String parent, String other) ->
           LOG.warn(
-              "The workflow {} is the child of both {} and {}. It runs once, and each can cancel it. Put flow.name() into the name of a child. This is logged once for each type",
+              "The workflow {} is the child of both {} and {}. It runs once, and each can cancel it. Put flow.name() into the name of a child, and also flow.id(). If workflows are open, put the new name behind flow.changed. This is logged once for each type",
               self,
               PlainText.of(parent),
               PlainText.of(other));
@@ -442,7 +442,7 @@ public final class WorkflowActor {
   private void startedAgain(ActorId starter) {
     if (companion.runs.logged.isDue(Action.Notice.StartedAgain.class)) {
       LOG.warn(
-          "The workflow {} has ended, and was started again by {}, which was already sent its outcome. The workflow does not run again, so that actor may wait forever. Give each start a name with a random part, because a counter begins again after an erasure or an expiry. This is logged at most once a minute for each type",
+          "The workflow {} has ended, and was started again by {}, which was already sent its outcome. The workflow does not run again, so that actor may wait forever. If the repeat is deliberate, as for an order that is named by its id, ignore this warning. Otherwise, give each start a name with a random part, because a counter begins again after an erasure or an expiry. This is logged at most once a minute for each type",
           self,
           PlainText.of(starter.toString()));
     }

@@ -61,7 +61,7 @@ final class Lifecycle {
       return new Command.Answer(
           Optional.of(NotDeliveredException.Reason.TOO_LATE),
           Optional.of(
-              "Its child %s belongs to another parent. Put flow.name() into the name of a child, and also flow.id() if the name of an erased parent is used again"
+              "Its child %s belongs to another parent. Put flow.name() into the name of a child, and also flow.id(). If workflows are open, put the new name behind flow.changed"
                   .formatted(rules.name())),
           Optional.empty(),
           false);
