@@ -21,6 +21,7 @@ import dev.talma.docs.pages.Purses.Switched;
 import dev.talma.docs.pages.WorkflowRecipes.Visited;
 import dev.talma.durable.Rows;
 import dev.talma.store.MemoryStore;
+import dev.talma.store.Stores;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.TestWorkflows;
 import dev.talma.workflow.WorkflowType;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -178,6 +180,64 @@ class ExpandAndContractTest {
     var _ = readAndPutRow(Before.Purse.class, new Before.Purse(120));
     var _ = readAndPutRow(Expanded.Purse.class, Expanded.EMPTY);
     assertEquals(120, readAndPutRow(Switched.Purse.class, new Switched.Purse(0, 0, 0)).earned());
+  }
+
+  /// {@return a type whose actors have one row, and never store a state}
+  private static <V> ActorType<Player> guilds(Class<V> version, V first, ToIntFunction<V> total) {
+    Rows<V> purses = Rows.of("purses", version);
+    return ActorType.stateful(
+            "guild",
+            Player.class,
+            Integer.class,
+            () -> 0,
+            (state, message, ctx) -> {
+              var rows = ctx.rows(purses);
+              switch (message) {
+                case Add add -> {
+                  rows.put("ada", first);
+                  ctx.reply(add);
+                }
+                case Count count ->
+                    ctx.reply(count, new Coins(total.applyAsInt(rows.get("ada").orElseThrow()), 0));
+                case Rewrite rewrite -> {
+                  rows.get("ada").ifPresent(purse -> rows.put("ada", purse));
+                  ctx.reply(rewrite);
+                }
+              }
+              return state;
+            })
+        .durable()
+        .withRows(purses)
+        .withConstantInitialState();
+  }
+
+  private static void rewriteGuilds(Deploys versions) {
+    var before = guilds(Before.Purse.class, new Before.Purse(120), Before.Purse::coins);
+    versions.deploy(before).actor(before, "north").ask(new Add(120, false));
+    assertEquals(List.of(), versions.system().names(before, "", 1));
+
+    var expanded = guilds(Expanded.Purse.class, Expanded.EMPTY, Expanded.Purse::coins);
+    var visits = WorkflowRecipes.visits(expanded, new Rewrite());
+    TestSystem system = versions.deploy(expanded, visits.actors());
+    assertEquals(1, TestWorkflows.finish(system, visits.on(system, "rows").start("")));
+
+    var switched = guilds(Switched.Purse.class, new Switched.Purse(0, 0, 0), Switched.Purse::coins);
+    system = versions.deploy(switched, visits.actors());
+    assertEquals(120, system.actor(switched, "north").ask(new Count()).total());
+  }
+
+  @Test
+  @Tag("CC-9")
+  void visitReachesAnActorThatHasOnlyRows() {
+    rewriteGuilds(deploys);
+  }
+
+  @Test
+  @Tag("gate")
+  void visitReachesAnActorThatHasOnlyRowsInADatabase(@TempDir Path folder) {
+    try (var versions = new Deploys(() -> Stores.sqlite(folder.resolve("guilds.db")))) {
+      rewriteGuilds(versions);
+    }
   }
 
   // --- a changed type, whose fields have no defaults

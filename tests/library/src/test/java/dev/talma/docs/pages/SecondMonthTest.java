@@ -71,7 +71,7 @@ class SecondMonthTest {
               PAGES + "WorkflowRecipes.java",
               List.of(
                   addField("Sync"),
-                  addField("Part"),
+                  addField("Meter"),
                   addField("Place"),
                   addField("Visited"),
                   addStepBefore("flow.sleep(\"work\""),

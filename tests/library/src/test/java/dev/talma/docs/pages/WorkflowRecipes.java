@@ -5,6 +5,8 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
@@ -13,7 +15,10 @@ import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
@@ -171,33 +176,59 @@ final class WorkflowRecipes {
 
   record MonthEnd() implements MeterEvent {}
 
-  record Part(String name, int items) {} // the name is empty before the first part
+  record PartEnded(Outcome<Long> outcome) implements MeterEvent {}
 
-  Part meter(Part part, MeterEvent event, Context<MeterEvent> ctx) {
+  /// `open` is empty before the first part. `unbilled` has the cents of each part without an outcome.
+  record Meter(String open, int items, Map<String, Long> unbilled) {}
+
+  Meter meter(Meter meter, MeterEvent event, Context<MeterEvent> ctx) {
     return switch (event) {
       case Use use -> {
-        Part open = part.name().isEmpty() || part.items() == 1_000 ? nextPart(part, ctx) : part;
-        bills.deliver(ctx, open.name(), "item-" + open.items(), new Item(use.cents()));
+        Meter next =
+            meter.open().isEmpty() || meter.items() == 1_000 ? nextPart(meter, ctx) : meter;
+        bills.deliver(ctx, next.open(), "item-" + next.items(), new Item(use.cents()));
+        var unbilled = new HashMap<>(next.unbilled());
+        unbilled.merge(next.open(), (long) use.cents(), Long::sum);
         ctx.reply(use);
-        yield new Part(open.name(), open.items() + 1);
+        yield new Meter(next.open(), next.items() + 1, Map.copyOf(unbilled));
       }
-      case MonthEnd() -> nextPart(part, ctx);
+      case MonthEnd() -> nextPart(meter, ctx);
+      case PartEnded(Outcome<Long> outcome) -> partEnded(meter, outcome, ctx);
     };
   }
 
-  Part nextPart(Part last, Context<MeterEvent> ctx) {
-    if (!last.name().isEmpty()) {
-      bills.deliver(ctx, last.name(), "end", new End());
+  Meter nextPart(Meter meter, Context<MeterEvent> ctx) {
+    if (!meter.open().isEmpty()) {
+      bills.deliver(ctx, meter.open(), "end", new End());
     }
     String customer = ctx.self().name();
     String name = customer + "/" + UUID.randomUUID();
-    bills.start(ctx, name, customer);
+    bills.start(ctx, name, customer, PartEnded::new);
     ctx.remind("month", Duration.ofDays(30), new MonthEnd());
-    return new Part(name, 0);
+    var unbilled = new HashMap<>(meter.unbilled());
+    unbilled.put(name, 0L);
+    return new Meter(name, 0, Map.copyOf(unbilled));
+  }
+
+  Meter partEnded(Meter meter, Outcome<Long> outcome, Context<MeterEvent> ctx) {
+    String part = outcome.name();
+    var unbilled = new HashMap<>(meter.unbilled());
+    Long cents = unbilled.remove(part);
+    if (cents == null) {
+      return meter; // the meter was erased, or the part was restarted
+    }
+    if (cents > 0 && outcome.status().phase() != Phase.DONE) {
+      tickets.start(ctx, part, cents + " cents of " + ctx.self().name() + " may not be billed");
+    }
+    return part.equals(meter.open())
+        ? nextPart(new Meter("", 0, unbilled), ctx)
+        : new Meter(meter.open(), meter.items(), Map.copyOf(unbilled));
   }
 
   final ActorType<MeterEvent> meters =
-      ActorType.stateful("meter", MeterEvent.class, Part.class, () -> new Part("", 0), this::meter)
+      ActorType.stateful(
+              "meter", MeterEvent.class, Meter.class, () -> new Meter("", 0, Map.of()), this::meter)
+          .withConstantInitialState()
           .withIdleTimeout(Duration.ofMinutes(2))
           .durable();
 
@@ -231,7 +262,11 @@ final class WorkflowRecipes {
 
   static <M> Visited visitPage(
       ActorSystem system, ActorType<M> type, Request<M, Done> visit, Visited before) {
-    List<String> names = system.names(type, before.last(), 200);
+    StoreAdmin store = system.settings().store().flatMap(Store::admin).orElseThrow();
+    List<String> names =
+        store.actors(type.name(), Optional.empty(), before.last(), 200).stream()
+            .map(row -> row.actor().name())
+            .toList();
     for (String name : names) {
       system.actor(type, name).ask(visit);
     }

@@ -8,6 +8,7 @@ import dev.talma.docs.pages.WorkflowRecipes.Place;
 import dev.talma.docs.pages.WorkflowRecipes.Use;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.TestSystem;
+import dev.talma.workflow.WorkflowHandle;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -110,6 +111,51 @@ class WorkflowRecipesTest {
     assertEquals(List.of("invoice ada 1000", "invoice ada 1"), effects);
   }
 
+  private WorkflowHandle<String, Long> onlyPartAfterAUse(int cents) {
+    system.actor(recipes.meters, "ada").ask(new Use(cents));
+    system.settle();
+    return recipes.bills.on(system, system.names(recipes.bills.actors(), "", 2).getFirst());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void partThatAnOperatorEndsGetsATicketAndLaterUsesAreBilled(boolean abandons) {
+    WorkflowHandle<String, Long> part = onlyPartAfterAUse(100);
+    if (abandons) {
+      part.abandon();
+    } else {
+      part.cancel();
+    }
+    system.settle();
+    system.actor(recipes.meters, "ada").ask(new Use(20));
+    passDays(30);
+    assertEquals(List.of("ticket 100 cents of ada may not be billed", "invoice ada 20"), effects);
+    assertEquals(0, system.parkedWork().count());
+  }
+
+  @Test
+  void useThatRacesWithTheEndOfItsPartIsInTheTicketOrInTheNextInvoice() {
+    WorkflowHandle<String, Long> part = onlyPartAfterAUse(100);
+    part.abandon();
+    system.actor(recipes.meters, "ada").ask(new Use(20));
+    passDays(30);
+    assertEquals(
+        120, effects.stream().mapToInt(it -> Integer.parseInt(it.replaceAll("\\D", ""))).sum());
+  }
+
+  @Test
+  void earlierPartThatIsAbandonedDuringAnOutageGetsATicket() {
+    WorkflowHandle<String, Long> part = onlyPartAfterAUse(100);
+    recipes.isAccountingDown = true;
+    passDays(30);
+    system.actor(recipes.meters, "ada").ask(new Use(20));
+    part.abandon();
+    system.settle();
+    recipes.isAccountingDown = false;
+    passDays(30);
+    assertEquals(List.of("ticket 100 cents of ada may not be billed", "invoice ada 20"), effects);
+  }
+
   @Test
   void partOfAnErasedMeterIsStillBilled() {
     system.actor(recipes.meters, "ada").ask(new Use(100));
@@ -117,5 +163,6 @@ class WorkflowRecipesTest {
     assertTrue(system.erase(recipes.meters, "ada"));
     passDays(61);
     assertEquals(List.of("invoice ada 100"), effects);
+    assertEquals(List.of(), system.names(recipes.meters, "", 1));
   }
 }
