@@ -49,6 +49,9 @@ sealed interface Change {
   /// As [MatchesByKey], for a filter with a position, which a node of release 11 would ignore.
   record MatchesByPosition(Matches matches) implements Change {}
 
+  /// Changes some of the workflows that the operator has confirmed.
+  record Listed(List<ActorId> workflows, Remedy remedy) implements Change {}
+
   /// See [dev.talma.durable.Intervention#signal].
   record Signal(ActorId workflow, String id, String messageClass, String json) implements Change {
     /// A failed ask may be logged with its request.

@@ -53,6 +53,8 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
       case Change.MatchesByCause it -> make(it.matches());
       case Change.MatchesByKey it -> make(it.matches());
       case Change.MatchesByPosition it -> make(it.matches());
+      case Change.Listed(List<ActorId> workflows, Remedy remedy) ->
+          all(workflows.stream().map(it -> remedy.of(it, by)).toList(), Optional.empty());
       case Change.Signal it ->
           one(Intervention.signal(it.workflow(), it.id(), it.messageClass(), it.json(), by));
       case Change.Matches(WorkflowFilter filter, ActorId after, Remedy remedy) -> {
@@ -77,7 +79,8 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
             .gather(Gatherers.mapConcurrent(BATCH, this::attempt))
             .flatMap(Optional::stream)
             .toList();
-    return new Reply.Mended(wanted.size() - refusals.size(), refusals, next, Optional.empty());
+    return new Reply.Mended(
+        wanted.size() - refusals.size(), refusals, next, Optional.empty(), Optional.empty());
   }
 
   private Optional<String> attempt(Intervention wanted) {

@@ -364,7 +364,13 @@ sealed interface Reply {
   ///
   /// @param next the place after which further workflows may match
   /// @param revived for a count, how many cancelled workflows would run again
-  record Mended(int done, List<String> refusals, Optional<ActorId> next, Optional<Integer> revived)
+  /// @param counted for a count, the workflows. A node of release 11 does not name them
+  record Mended(
+      int done,
+      List<String> refusals,
+      Optional<ActorId> next,
+      Optional<Integer> revived,
+      Optional<List<ActorId>> counted)
       implements Reply {}
 
   /// An outline of the store.

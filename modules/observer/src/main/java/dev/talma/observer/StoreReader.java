@@ -246,9 +246,14 @@ record StoreReader(ActorSystem system) {
 
   Reply count(Question.CountMatches ask) {
     WorkflowFilter.Page page = ask.filter().page(admin(), ask.after(), MOST_ROWS);
-    long count = page.rows().stream().filter(row -> ask.remedy().includes(admin(), row)).count();
+    List<ActorId> counted =
+        page.rows().stream()
+            .filter(row -> ask.remedy().includes(admin(), row))
+            .map(StoreAdmin.Row::actor)
+            .toList();
     long revived = page.rows().stream().filter(row -> ask.remedy().revives(admin(), row)).count();
-    return new Reply.Mended((int) count, List.of(), page.next(), Optional.of((int) revived));
+    return new Reply.Mended(
+        counted.size(), List.of(), page.next(), Optional.of((int) revived), Optional.of(counted));
   }
 
   Reply count(Question.CountByAction ask) {

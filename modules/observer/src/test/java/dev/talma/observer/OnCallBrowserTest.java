@@ -162,14 +162,16 @@ class OnCallBrowserTest extends OperatorDesk {
     shows("dialog:modal", "This changes 4 workflows.");
     new Actions(browser).sendKeys(Keys.ESCAPE).perform();
 
-    isDown = false;
     fill("//a[.='← Summary']");
     fill(CHARGE + "//button[.='Retry 4']");
+    shows("dialog:modal", "This changes 4 workflows.");
+    start("A-0", "charge", Phase.STUCK); // the operator does not confirm this one
+    isDown = false;
     confirm("at \"step charge\" with IOException", "This changes 4 workflows.");
     shows(".notice", "4 done, 0 not done.");
     Await.until(
         "the charges are done", SOON, () -> orders.list(shop, Phase.DONE, "", 9).size() == 4);
-    assertEquals(List.of("B-1"), orders.list(shop, Phase.STUCK, "", 9));
+    assertEquals(List.of("A-0", "B-1"), orders.list(shop, Phase.STUCK, "", 9));
   }
 
   /// Waits until the page has asked several further questions, and so has had time to change its list.

@@ -2,7 +2,7 @@
 // Counts and changes all workflows that match a filter.
 
 import { askOperator, askReason } from "./dialog.js";
-import { filter, guarded, inWords, START } from "./filter.js";
+import { filter, guarded, inWords, NO_EXCEPTION, START } from "./filter.js";
 import { changeAll } from "./mend.js";
 import { count, number, tag } from "./parts.js";
 import { ACTIONS } from "./workflow.js";
@@ -12,6 +12,8 @@ const { button, details, div, summary } = tag;
 /**
  * @typedef {import("./store.js").Act} Act
  * @typedef {import("./filter.js").Fields} Fields
+ * @typedef {import("./mend.js").ActorId} ActorId
+ * @typedef {import("./mend.js").Mended} Mended
  * @typedef {import("./workflow.js").Remedy} Remedy
  * @typedef {{ fields: Fields, node: string, types: string[] }} Selection The types are those that can have a match.
  * @typedef {{ matches: number, byAction: Record<string, number>, isPartial: boolean }} Counts
@@ -19,6 +21,9 @@ const { button, details, div, summary } = tag;
 
 /** The buttons need only a lower bound of a large number. A confirmation counts further. */
 const [MAX_FOR_BUTTONS, MAX_PAGES_FOR_BUTTONS, MAX_PAGES] = [10_000, 20, 100];
+
+/** So many changes share a request. */
+const BATCH = 50;
 
 /** The other actions are in a menu. */
 const USUAL = ["retry", "start-over", "cancel"];
@@ -69,9 +74,10 @@ export const bulkButton = (act, selection, action, size) =>
  */
 export function bulkButtons(act, selection, actions, counts) {
   const canStartOver = actions.includes("restart") && (selection.fields.phase === "" || !actions.includes("retry"));
-  const { at } = selection.fields;
+  const { at, exception, phase } = selection.fields;
   const all = [...(canStartOver ? ["start-over"] : []), ...actions]
     .filter((action) => action !== "skip-undo" || at === "" || at.startsWith("undo "))
+    .filter((action) => action !== "retry" || exception !== NO_EXCEPTION || ["", "STUCK"].includes(phase))
     .filter((action) => counts === null || counts.isPartial || counts.byAction[action] > 0);
   const offer = (/** @type {string} */ action) =>
     bulkButton(act, selection, action, counts === null ? "all" : `${number(counts.byAction[action] ?? 0)}${counts.isPartial ? "+" : ""}`);
@@ -97,45 +103,87 @@ async function changeMatches(act, selection, action) {
   if (given === null) return;
   const remedy = { action, step: given.step ?? "", suffix: given.suffix ?? "" };
   const what = `${title}${remedy.step ? ` "${remedy.step}"` : ""}, for all ${inWords(selection.fields)}`;
-  const { size, text } = await extent(act, selection, remedy);
+  const { size, text, counted } = await extent(act, selection, remedy);
   const reason = await askReason(act, { title: `${what}?`, text: `${text} ${effect}`, confirm: `${verb} ${size}`, isDangerous: action !== "retry" });
-  if (reason !== null) await changeAll(act, what, batches(act, selection, remedy, reason));
+  if (reason === null) return;
+  await changeAll(act, what, counted === null ? allMatches(act, selection, remedy, reason) : countedMatches(act, selection, remedy, reason, counted));
 }
 
+/** @param {ActorId} workflow */
+const keyOf = ({ type, name }) => `${type}:${name}`;
+
 /**
- * Says how many workflows a remedy would change now.
+ * Asks for the next workflows that a remedy would change.
+ * @param {Act} act
+ * @param {Selection} selection
+ * @param {Remedy} remedy
+ * @param {ActorId} after
+ */
+const countAfter = (act, { fields, node }, remedy, after) =>
+  act.ask(guarded(fields, { type: "CountMatches", filter: filter(fields), after, remedy }), node).catch((failure) => ({ type: "Failed", reason: failure.message }));
+
+/**
+ * Says how many workflows a remedy would change now. `counted` has their keys; it is null if they are not all known.
  * @param {Act} act
  * @param {Selection} selection
  * @param {Remedy} remedy
  */
-async function extent(act, { fields, node }, remedy) {
+async function extent(act, selection, remedy) {
   let [total, revived] = [0, 0];
+  /** @type {Set<string>} */
+  const keys = new Set();
   const sums = () => {
     const unknown = ["restart", "fork"].includes(remedy.action) ? " A restart or a fork lets cancelled ones run again." : "";
     const cancelled = Number.isNaN(revived) ? unknown : revived > 0 ? ` Cancelled among them, which would run again: ${revived}.` : "";
     return `${count(total, "workflow", "workflows")}.${cancelled}`;
   };
   for (let after = START, pages = 0; after; pages++) {
-    if (pages === MAX_PAGES) return { size: `${number(total)}+`, text: `This changes at least ${sums()}` };
-    const reply = await act
-      .ask(guarded(fields, { type: "CountMatches", filter: filter(fields), after, remedy }), node)
-      .catch((failure) => ({ type: "Failed", reason: failure.message }));
-    if (reply.type === "Failed") return { size: "all", text: `Their number is unknown: ${reply.reason}.` };
+    if (pages === MAX_PAGES) return { size: `${number(total)}+`, text: `This changes at least ${sums()}`, counted: null };
+    const reply = await countAfter(act, selection, remedy, after);
+    if (reply.type === "Failed") return { size: "all", text: `Their number is unknown: ${reply.reason}.`, counted: null };
+    for (const each of reply.counted ?? []) keys.add(keyOf(each)); // an older node does not name them
     total += reply.done;
     revived += reply.revived ?? NaN; // an older node does not count them
     after = reply.next;
   }
-  return { size: number(total), text: `This changes ${sums()}` };
+  return { size: number(total), text: `This changes ${sums()}`, counted: keys.size === total ? keys : null };
 }
 
 /**
- * Goes type by type, because only a node that knows a type can change its workflows.
+ * Changes the counted workflows that still match. One that has come to match since the count stays as it is.
+ * @param {Act} act
+ * @param {Selection} selection
+ * @param {Remedy} remedy
+ * @param {string} reason
+ * @param {Set<string>} counted
+ * @returns {AsyncIterable<Mended | import("./store.js").Failed>}
+ */
+async function* countedMatches(act, selection, remedy, reason, counted) {
+  const left = new Set(counted);
+  for (let after = START; after && left.size > 0; ) {
+    const reply = await countAfter(act, selection, remedy, after);
+    if (reply.type === "Failed") return yield reply;
+    /** @type {ActorId[]} */
+    const due = reply.counted.filter((/** @type {ActorId} */ each) => left.delete(keyOf(each)));
+    for (const actorType of new Set(due.map((each) => each.type))) {
+      const ofType = due.filter((each) => each.type === actorType);
+      for (let from = 0; from < ofType.length; from += BATCH) {
+        yield await act.mend(actorType, { type: "Listed", workflows: ofType.slice(from, from + BATCH), remedy }, reason);
+      }
+    }
+    after = reply.next;
+  }
+  yield { type: "Mended", done: 0, refusals: [], next: null, gone: left.size };
+}
+
+/**
+ * Changes all that match when their turn comes. Goes type by type, because only a node that knows a type can change its workflows.
  * @param {Act} act
  * @param {Selection} selection
  * @param {Remedy} remedy
  * @param {string} reason
  */
-async function* batches(act, { fields, types }, remedy, reason) {
+async function* allMatches(act, { fields, types }, remedy, reason) {
   for (const actorType of fields.actorType === "" ? types : [fields.actorType]) {
     for (let after = START; after; ) {
       const change = { type: "Matches", filter: filter({ ...fields, actorType }), after, remedy };

@@ -10,7 +10,7 @@ const { button, div, li, strong, ul } = tag;
  * @typedef {import("./store.js").Act} Act
  * @typedef {import("./store.js").Failed} Failed
  * @typedef {{ type: string, name: string }} ActorId
- * @typedef {{ type: "Mended", done: number, refusals: string[], next: ActorId | null }} Mended
+ * @typedef {{ type: "Mended", done: number, refusals: string[], next: ActorId | null, gone?: number }} Mended
  * @typedef {{ text: string, reasons: string[], isRunning: boolean }} Notice
  */
 
@@ -59,11 +59,12 @@ export const changeOne = (act, what, ask) =>
  */
 export const changeAll = (act, what, batches) =>
   withNotice(act, what, async (notice) => {
-    let [done, refused] = [0, 0];
-    const sums = () => `${what}: ${number(done)} done, ${number(refused)} not done`;
+    let [done, refused, gone] = [0, 0, 0];
+    const sums = () => `${what}: ${number(done)} done, ${number(refused)} not done${gone > 0 ? `, ${number(gone)} no longer matched` : ""}`;
     for await (const reply of batches) {
       if (reply.type === "Failed") throw new Error(reply.reason);
       done += reply.done;
+      gone += reply.gone ?? 0;
       refused += reply.refusals.length;
       notice.text = `${sums()} so far`;
       notice.reasons = [...notice.reasons, ...reply.refusals].slice(0, MOST_REASONS);

@@ -31,7 +31,7 @@ export function overview(state, act) {
       card(
         "Longest in one message",
         null,
-        work(state, nodes, "longest", (each) => -each.age, isLooking(state) ? LOOKING : "No actor has been in one message for more than a second.", [
+        work(state, nodes, "longest", (each) => -each.age, isLooking(state) ? LOOKING : "No actor is in a message that began over a second ago. The log and the metrics have earlier slow messages.", [
           ["For at least", "number", (each) => duration(each.age)],
           ["Message", "", (each) => simple(each.message ?? "")],
           ["Where", "wide minor", where],
