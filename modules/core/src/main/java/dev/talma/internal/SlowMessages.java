@@ -41,7 +41,7 @@ final class SlowMessages {
     instruments.run(
         () -> {
           String type = Instruments.typeOf(cell);
-          if (isTalmasOwn(type)) {
+          if (isTalmasOwn(type, message)) {
             return;
           }
           String name = nameOf(message);
@@ -54,9 +54,13 @@ final class SlowMessages {
         });
   }
 
-  /// Some internal actors wait by design, such as the one that runs the steps of a workflow.
-  private static boolean isTalmasOwn(String type) {
-    return type.startsWith("dev.talma.") && type.contains(".internal.");
+  /// Some internal actors wait by design, such as the one that runs the steps of a workflow. The
+  /// messages of a workflow's own actor and of the observer would only crowd out those of the program.
+  private static boolean isTalmasOwn(String type, Class<?> message) {
+    return (type.startsWith("dev.talma.") && type.contains(".internal."))
+        || type.startsWith("dev.talma.observer.")
+        || message == WakeUp.class
+        || message.getName().startsWith("dev.talma.workflow.internal.");
   }
 
   /// A lambda, or an enum constant with a body, has no name of its own that lasts across processes.
