@@ -56,7 +56,29 @@ final class SignalCommand implements Callable<Integer> {
         return printExamples(store);
       }
       Intervention signal = Intervention.signal(workflow, id, message.get(), json, Requests.BY);
+      return send(signal, store);
+    }
+  }
+
+  /// Withdraws the request at Ctrl-C. Otherwise, the next program that can send signals would take it,
+  /// perhaps days after the operator has settled the matter in another way.
+  private int send(Intervention signal, StoreAdmin store) throws InterruptedException {
+    var withdrawal =
+        new Thread(
+            () ->
+                output.remark(
+                    store.remove(signal)
+                        ? "The request is withdrawn, so the signal is not sent."
+                        : "The program may have sent the signal. See: talma actions show"));
+    Runtime.getRuntime().addShutdownHook(withdrawal);
+    try {
       return requests.make(List.of(new Requests.Change(signal, name)), store, output);
+    } finally {
+      try {
+        Runtime.getRuntime().removeShutdownHook(withdrawal);
+      } catch (IllegalStateException _) {
+        withdrawal.join(); // the JVM shuts down, and the hook still needs the store
+      }
     }
   }
 

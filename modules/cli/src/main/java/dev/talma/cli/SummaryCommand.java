@@ -25,7 +25,7 @@ final class SummaryCommand implements Runnable {
       Matches.requireType(store, type);
       List<Summary.Row> rows = Summary.read(store, type);
       output.table(
-          rows.stream().map(WorkflowTables::fields).toList(),
+          rows.stream().map(row -> WorkflowTables.fields(row, shownException(row, rows))).toList(),
           "No workflow is open.",
           "type",
           "phase",
@@ -48,5 +48,15 @@ final class SummaryCommand implements Runnable {
           .distinct()
           .forEach(output::remark);
     }
+  }
+
+  /// {@return a name that selects only this row's class when it is passed to `--exception`}
+  private static String shownException(Summary.Row row, List<Summary.Row> all) {
+    String simple = Summary.simpleName(row.exception());
+    boolean isAmbiguous =
+        all.stream()
+            .map(Summary.Row::exception)
+            .anyMatch(it -> !it.equals(row.exception()) && Summary.simpleName(it).equals(simple));
+    return isAmbiguous ? row.exception() : simple;
   }
 }

@@ -60,7 +60,7 @@ final class WorkflowTables {
         .and("detail", WorkflowFilter.detail(store, row));
   }
 
-  static Fields fields(Summary.Row row) {
+  static Fields fields(Summary.Row row, String shownException) {
     Optional<String> exception = Optional.of(row.exception()).filter(it -> !it.isEmpty());
     return new Fields()
         .and("type", row.actorType())
@@ -68,7 +68,7 @@ final class WorkflowTables {
         .and("count", new Fields.Shown(row.count(), row.count() + (row.isPartial() ? "+" : "")))
         .and("at", new Fields.Shown(row.call(), row.call().orElse("(other calls)")))
         .and("notAt", row.notAt())
-        .and("exception", new Fields.Shown(exception, Summary.simpleName(row.exception())))
+        .and("exception", new Fields.Shown(exception, shownException))
         .and("oldest", age(row.oldest()))
         .and("newest", age(row.newest()))
         .and("message", row.message())

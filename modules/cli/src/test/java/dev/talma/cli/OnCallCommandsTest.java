@@ -149,6 +149,8 @@ class OnCallCommandsTest {
         .prints("Approved '{\"by\":");
     Run.servedBy(shop, time, "workflows", "signal", "order", "D", "Approved", "{\"bye\":1}", store)
         .fails(1, "bye");
+    Run.of("workflows", "signal", "order", "D", "{\"by\":\"secret\"}", store)
+        .fails(1, "the simple name of its class");
     // This is too long for a key of an index in PostgreSQL.
     String by =
         Stream.generate(UUID::randomUUID)

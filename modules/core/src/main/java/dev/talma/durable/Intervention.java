@@ -77,8 +77,14 @@ public record Intervention(Action action, String type, String name, String by) {
   /// @param messageClass the simple name of the signal's class
   /// @param json the signal, with each field that has no default, and no unknown field
   /// @param by the operator and the tool, for the log
+  /// @throws IllegalArgumentException if `messageClass` cannot be the simple name of a class
   public static Intervention signal(
       ActorId workflow, String id, String messageClass, String json, String by) {
+    if (!messageClass.matches("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*")) {
+      // not quoted, because it may be the contents of the signal
+      throw new IllegalArgumentException(
+          "A signal needs the simple name of its class, such as Approved, and then its JSON");
+    }
     return Operation.Verb.SIGNAL.of(workflow.type(), by, workflow.name(), id, messageClass, json);
   }
 

@@ -43,6 +43,9 @@ public final class Positions {
       Comparator.comparing((Position it) -> it.since().orElse(Instant.MAX))
           .thenComparing(Position::call);
 
+  private static final Position UNREADABLE =
+      new Position(Position.FUNCTION, "", "The stored state cannot be read", Optional.empty());
+
   private final StoreAdmin store;
 
   /// Tells the child `shipment:7` from a step `charge:7` among the promises of a wait.
@@ -65,7 +68,9 @@ public final class Positions {
     Map<ActorId, List<Position>> found = new HashMap<>();
     for (StoreAdmin.Row row : open) {
       Head head = heads.get(row.actor());
-      if (head != null && row.label().equals(Optional.of(head.state.phase().name()))) {
+      if (head == null) {
+        found.put(row.actor(), List.of(UNREADABLE));
+      } else if (row.label().equals(Optional.of(head.state.phase().name()))) {
         found.put(row.actor(), of(head));
       }
     }

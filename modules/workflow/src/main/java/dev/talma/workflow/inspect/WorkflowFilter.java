@@ -8,7 +8,9 @@ import dev.talma.workflow.internal.model.Phases;
 import dev.talma.workflow.internal.model.Progress;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,6 +53,10 @@ public record WorkflowFilter(
   /// Last characters for which [#justBefore] has no text that comes first in each store.
   private static final Pattern WITHOUT_PREDECESSOR =
       Pattern.compile("[\\x00\\x01\\p{Cs}\\x{e000}\\x{10000}]+\\z");
+
+  /// The order of names in the databases. `String` sorts an emoji before some other characters.
+  private static final Comparator<String> BY_CODE_POINTS =
+      Comparator.comparing(name -> name.codePoints().toArray(), Arrays::compare);
 
   /// Some matching workflows, sorted by type and name.
   ///
@@ -160,12 +166,19 @@ public record WorkflowFilter(
       return KeyFilter.indexesOf(store)
           .byName(KeyFilter.selection(store, this, type), after, CHUNK);
     }
+    if (position.isPresent() && phase.isPresent()) {
+      return Phases.isOpen(phase.get()) ? store.actors(type, phase, after, CHUNK) : List.of();
+    }
     if (position.isPresent()) { // the ended workflows may be a million
       return phases().stream()
-          .filter(it -> Phases.isOpen(it) && phase.map(it::equals).orElse(true))
+          .filter(Phases::isOpen)
           .flatMap(it -> store.actors(type, Optional.of(it), after, CHUNK).stream())
           .collect(
-              Collectors.toMap(StoreAdmin.Row::actor, it -> it, (_, later) -> later, TreeMap::new))
+              Collectors.toMap(
+                  it -> it.actor().name(),
+                  it -> it,
+                  (_, later) -> later,
+                  () -> new TreeMap<>(BY_CODE_POINTS)))
           .values()
           .stream()
           .limit(CHUNK)
