@@ -49,7 +49,7 @@ class CertificateExpiryTest {
   @Tag("long")
   void onlyTheAuthorityThatHasSignedCounts() throws IOException {
     Tls tls = DevelopmentAuthority.in(folder.resolve("new")).sign(NODE);
-    var signer = PemFiles.read(tls).authorities().getFirst();
+    CertificateExpiry signer = CertificateExpiry.of(tls, PemFiles.read(tls)).getLast();
     Path both = DevelopmentAuthority.in(folder.resolve("former")).certificate("authority");
     Files.write(both, Files.readAllBytes(tls.authority()), APPEND);
     Tls during = Tls.pem(tls.certificate(), tls.key(), both);
@@ -58,7 +58,7 @@ class CertificateExpiryTest {
 
     assertEquals(
         List.of(tls.certificate(), both), path.stream().map(CertificateExpiry::file).toList());
-    assertEquals(signer.getNotAfter().toInstant(), path.getLast().notAfter());
+    assertEquals(signer.notAfter(), path.getLast().notAfter());
   }
 
   @Test
