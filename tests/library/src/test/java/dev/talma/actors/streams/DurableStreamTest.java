@@ -34,15 +34,29 @@ class DurableStreamTest {
     return Viewer.of(ActorStream.of(system, Device.DURABLE, "door", Device.Watch::new));
   }
 
+  /// {@return how many messages the source's system has handled before}
+  private long holdStore() {
+    ends.settle();
+    store.hold();
+    return ends.sources().counters().handled();
+  }
+
+  /// The calls that wait can include a search for due actors, so their number alone proves nothing.
+  private void awaitHeldChange(long handledBefore) {
+    Await.until(
+        "the change waits",
+        () -> ends.sources().counters().handled() > handledBefore && store.waiting() > 0);
+  }
+
   @Test
   @Tag("ST-11")
   void eventComesWhenItsChangeIsStored() {
     ActorRef<Device> door = system.actor(Device.DURABLE, "door");
     Viewer viewer = viewer();
     viewer.expect(20);
-    store.hold();
+    long handled = holdStore();
     door.send(new Device.Heat(1));
-    Await.until("the change waits", () -> store.waiting() == 1);
+    awaitHeldChange(handled);
     assertEquals(0, viewer.unread());
     store.release();
     viewer.expect(21);
@@ -54,11 +68,11 @@ class DurableStreamTest {
     ActorRef<Device> door = system.actor(Device.DURABLE, "door");
     Viewer viewer = viewer();
     viewer.expect(20);
-    store.hold();
+    long handled = holdStore();
     door.send(new Device.Heat(1));
     door.send(new Device.Complete());
     door.send(new Device.End(ExitReason.shutdown()));
-    Await.until("the change waits", () -> store.waiting() == 1);
+    awaitHeldChange(handled);
     store.release();
     viewer.expect(21);
     viewer.expectCompletion();
