@@ -17,7 +17,7 @@ import java.util.stream.Gatherers;
 /// @param by the operator, for the log
 record Mender(ActorSystem system, StoreAdmin store, String by) {
   /// So many changes run at once, and share their commits.
-  private static final int BATCH = 50;
+  static final int BATCH = 50;
 
   Reply make(Change change) {
     return switch (change) {
@@ -79,8 +79,7 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
             .gather(Gatherers.mapConcurrent(BATCH, this::attempt))
             .flatMap(Optional::stream)
             .toList();
-    return new Reply.Mended(
-        wanted.size() - refusals.size(), refusals, next, Optional.empty(), Optional.empty());
+    return Reply.Mended.of(wanted.size(), refusals, next);
   }
 
   private Optional<String> attempt(Intervention wanted) {

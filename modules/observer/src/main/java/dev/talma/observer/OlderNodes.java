@@ -60,7 +60,6 @@ final class OlderNodes {
     return switch (question) {
       case Question.Summarize _ -> Optional.of("summarize workflows");
       case Question.Mend(Change.Signal _, _, _) -> Optional.of("send a signal");
-      case Question.Mend(Change.Listed _, _, _) -> Optional.of("change a list of workflows");
       case Question.Mend(Change.MatchesByPosition _, _, _),
           Question.WorkflowsByPosition _,
           Question.CountMatchesByPosition _ ->

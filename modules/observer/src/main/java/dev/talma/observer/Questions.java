@@ -18,12 +18,15 @@ import dev.talma.observer.ObserverPage.Visitor;
 import dev.talma.observer.Reply.Replies;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// Passes a [Question] of the browser to the agents of the nodes, and returns their [Replies].
 final class Questions {
@@ -127,8 +130,28 @@ final class Questions {
     try {
       return agent.ask((Request<Question, Reply>) request, timeout);
     } catch (TalmaException e) {
+      if (question instanceof Question.Mend mend
+          && mend.change() instanceof Change.Listed listed
+          && String.valueOf(e.getMessage()).contains(Change.Listed.class.getName())) {
+        return oneByOne(agent, mend, listed);
+      }
       return new Reply.Failed(why(e, timeout, question));
     }
+  }
+
+  /// A node of release 11 rejects a list of workflows, but knows the change of a single one.
+  private static Reply oneByOne(
+      ActorRef<Question> agent, Question.Mend mend, Change.Listed listed) {
+    List<String> refusals =
+        listed.workflows().stream()
+            .map(it -> new Change.OneWorkflow(it, listed.remedy()))
+            .map(it -> new Question.Mend(it, mend.by(), mend.reason()))
+            .gather(Gatherers.mapConcurrent(Mender.BATCH, it -> ask(agent, it)))
+            .flatMap(
+                it ->
+                    it instanceof Reply.Failed failed ? Stream.of(failed.reason()) : Stream.empty())
+            .toList();
+    return Reply.Mended.of(listed.workflows().size(), refusals, Optional.empty());
   }
 
   private static String why(TalmaException failure, Duration timeout, Object question) {

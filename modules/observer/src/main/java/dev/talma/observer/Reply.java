@@ -371,7 +371,13 @@ sealed interface Reply {
       Optional<ActorId> next,
       Optional<Integer> revived,
       Optional<List<ActorId>> counted)
-      implements Reply {}
+      implements Reply {
+    /// @param tried the number of all changes, including the rejected ones
+    static Mended of(int tried, List<String> refusals, Optional<ActorId> next) {
+      return new Mended(
+          tried - refusals.size(), refusals, next, Optional.empty(), Optional.empty());
+    }
+  }
 
   /// An outline of the store.
   ///

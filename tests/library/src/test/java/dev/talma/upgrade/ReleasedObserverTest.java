@@ -180,7 +180,10 @@ class ReleasedObserverTest {
         assertTrue(node.awaitMembers(2, PATIENCE));
         order = new ActorId("order", startOn("old", node, orders));
         assertOldNodeRejectsNewQuestions(ObserverPage.of(node), old, order.name());
-        assertEquals(Phase.STUCK, orders.on(node, order.name()).status().phase());
+        Await.until(
+            "the order is stuck, and not cancelled",
+            PATIENCE,
+            () -> orders.on(node, order.name()).status().phase() == Phase.STUCK);
       }
       try (StoreAdmin store = Stores.admin(database)) {
         Intervention signal = Intervention.signal(order, "a", "String", "\"yes\"", "grace");
@@ -230,6 +233,10 @@ class ReleasedObserverTest {
     }
     assertContains("MatchesByPosition", ask(old, guarded));
     assertContains("'type':'Mended','done':0", ObservedNode.ask(page, "new", guarded));
+    String listed =
+        "{'type':'Mend','change':{'type':'Listed','workflows':[{'type':'order','name':'%s'},{'type':'order','name':'none'}],%s}}"
+            .formatted(order, CANCEL.replace("cancel", "retry"));
+    assertContains("'type':'Mended','done':1,'refusals':['", ofOld.apply(listed));
     assertContains("older Talma, which cannot summarize", ofOld.apply("{'type':'Summarize'}"));
     assertContains(
         "older Talma, which cannot send a signal",
