@@ -38,7 +38,7 @@ static void checkThisVersion(PGSimpleDataSource database) throws Exception {
       statement.execute("select 1"); // check your own tables, settings and secrets here
       return;
     } catch (SQLException e) {
-      if (!String.valueOf(e.getSQLState()).matches("08.*|57P.*|53300|55000")) {
+      if (!String.valueOf(e.getSQLState()).matches("0800[136]|08P01|57P.*|53300|55000")) {
         throw e;
       }
       IO.println("Waiting for the database: " + e.getMessage()); // an outage is no bad version
