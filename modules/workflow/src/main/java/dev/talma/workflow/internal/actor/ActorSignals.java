@@ -76,7 +76,8 @@ public final class ActorSignals {
 
   private static Command.Deliver withJson(Command.Deliver signal, String json) {
     var value = new Encoded(signal.message().type(), json);
-    return new Command.Deliver(signal.id(), signal.messageClass(), value, signal.sent(), true);
+    return new Command.Deliver(
+        signal.id(), signal.messageClass(), value, signal.sent(), true, true);
   }
 
   /// A function that has closed its inbox has said that each signal counts. For example, a meter
@@ -90,7 +91,7 @@ public final class ActorSignals {
     }
     if (!answer.reason().equals(Optional.of(NotDeliveredException.Reason.TOO_LATE))) {
       answer.refusal().ifPresent(this::retry);
-    } else if (hasClosedInbox.getAsBoolean()) {
+    } else if (signal.parksIfLate() && hasClosedInbox.getAsBoolean()) {
       park(answer.refusal().orElseThrow() + CLOSED_INBOX_ADVICE);
     } else {
       new Outcomes<>(self)

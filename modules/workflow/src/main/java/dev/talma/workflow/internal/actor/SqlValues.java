@@ -18,7 +18,7 @@ record SqlValues<I>(WorkflowRef<I, ?> self, Map<String, Instant> sent) {
   static boolean isFromSql(Command message) {
     return switch (message) {
       case Command.Launch(Encoded input, _) -> input.isFromSql();
-      case Command.Deliver(_, _, Encoded value, _, _) -> value.isFromSql();
+      case Command.Deliver(_, _, Encoded value, _, _, _) -> value.isFromSql();
       default -> false;
     };
   }

@@ -65,11 +65,18 @@ public sealed interface Command extends Pinned {
   /// @param messageClass the simple name of the declared class
   /// @param sent when a transaction has sent the message, which may have waited since
   /// @param isFromActor whether this is a stored message of a durable actor: see `ActorSignals`
+  /// @param parksIfLate whether the sender's node parks a rejected signal at once. A node of release 11
+  ///   lacks this field. It would retry, and the sender's later calls would wait meanwhile
   record Deliver(
-      String id, String messageClass, Encoded message, Optional<Instant> sent, boolean isFromActor)
+      String id,
+      String messageClass,
+      Encoded message,
+      Optional<Instant> sent,
+      boolean isFromActor,
+      boolean parksIfLate)
       implements Command, Request<Command, Answer> {
     public Deliver(String id, String messageClass, Encoded message, Optional<Instant> sent) {
-      this(id, messageClass, message, sent, false);
+      this(id, messageClass, message, sent, false, false);
     }
   }
 
