@@ -306,6 +306,7 @@ final class EachCall implements References {
     var _ = inputs.lastChanged(List.of(running), PAGE);
     var _ = inputs.filled("flow");
     var _ = inputs.contents(aged(size));
+    var _ = inputs.heads(aged(size));
     var _ = inputs.pairsOf(aged(size).getFirst());
     var _ = inputs.forFilling().scan("flow", "tenant", "");
     var _ = inputs.forFilling().indexed("flow", "");
