@@ -54,13 +54,12 @@ final class SlowMessages {
         });
   }
 
-  /// Some internal actors wait by design, such as the one that runs the steps of a workflow. The
-  /// messages of a workflow's own actor and of the observer would only crowd out those of the program.
+  /// Some internal actors wait by design, such as the one that runs the steps of a workflow. Wake-ups
+  /// and the observer's messages run no code of the program.
   private static boolean isTalmasOwn(String type, Class<?> message) {
     return (type.startsWith("dev.talma.") && type.contains(".internal."))
         || type.startsWith("dev.talma.observer.")
-        || message == WakeUp.class
-        || message.getName().startsWith("dev.talma.workflow.internal.");
+        || message == WakeUp.class;
   }
 
   /// A lambda, or an enum constant with a body, has no name of its own that lasts across processes.
