@@ -5,9 +5,9 @@ import dev.talma.ActorType
 import dev.talma.Request
 import dev.talma.codec.JsonTranslator
 import dev.talma.codec.KnownAs
-import dev.talma.codec.format.types.Input
-import dev.talma.codec.format.types.Output
-import dev.talma.codec.format.wire.Schema
+import dev.talma.codec.format.types.ByteInput
+import dev.talma.codec.format.types.ByteOutput
+import dev.talma.codec.format.wire.WireSchema
 import java.lang.reflect.Proxy
 import java.util.UUID
 import kotlin.properties.Delegates

@@ -7,10 +7,10 @@ import dev.talma.durable.RetryLanes;
 import dev.talma.durable.Rows;
 import dev.talma.durable.SqlCall;
 import dev.talma.durable.ValueType;
+import dev.talma.internal.support.ActorNames;
+import dev.talma.internal.support.AlteredStateCheck;
 import dev.talma.internal.support.GenericType;
-import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.StateCheck;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -81,7 +81,7 @@ public final class ActorType<M> {
   public static <M> ActorType<M> of(
       String name, Class<M> protocol, Function<String, Actor<M>> factory) {
     return new ActorType<>(
-        Names.check(name),
+        ActorNames.check(name),
         Objects.requireNonNull(protocol, "protocol"),
         Objects.requireNonNull(factory, "factory"),
         new Options());
@@ -547,7 +547,10 @@ public final class ActorType<M> {
   ///
   /// @throws IllegalStateException if the type has a state, and the artifact `talma-codec` is missing
   public ActorType<M> withTrialMoves() {
-    if (options.stateType.filter(it -> StateCheck.CODEC.transfer(it).isEmpty()).isPresent()) {
+    if (options
+        .stateType
+        .filter(it -> AlteredStateCheck.CODEC.transfer(it).isEmpty())
+        .isPresent()) {
       throw new IllegalStateException(
           "The states of the type %s cannot move without the codec. Add the artifact talma-codec to the tests"
               .formatted(name));
@@ -596,7 +599,7 @@ public final class ActorType<M> {
   /// @throws IllegalArgumentException if a name is empty or has more than 255 characters
   public ActorType<M> withAlwaysRunning(String... names) {
     for (String each : names) {
-      String _ = Names.checkNamed(name, each);
+      String _ = ActorNames.checkNamed(name, each);
     }
     return with(copy -> copy.kept = List.of(names));
   }

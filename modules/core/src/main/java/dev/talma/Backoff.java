@@ -1,7 +1,7 @@
 package dev.talma;
 
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.SafeToString;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -24,9 +24,9 @@ public record Backoff(Duration min, Duration max, double factor, double jitter) 
       throw new IllegalArgumentException(
           "A back-off goes from a wait that is not negative to a positive one that is not shorter,"
               + " but was given "
-              + Texts.of(min)
+              + SafeToString.of(min)
               + " and "
-              + Texts.of(max));
+              + SafeToString.of(max));
     }
     if (!(factor >= 1) || !(jitter >= 0 && jitter <= 1)) {
       throw new IllegalArgumentException(

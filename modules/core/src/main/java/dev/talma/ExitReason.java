@@ -38,12 +38,12 @@ public sealed interface ExitReason {
 
   /// {@return the reason of an actor whose function has returned}
   static ExitReason normal() {
-    return Reasons.NORMAL;
+    return SimpleExitReasons.NORMAL;
   }
 
   /// {@return the reason of an actor that was asked to stop, without a detail}
   static ExitReason shutdown() {
-    return Reasons.SHUTDOWN;
+    return SimpleExitReasons.SHUTDOWN;
   }
 
   /// {@return the reason of an actor that was asked to stop}
@@ -55,7 +55,7 @@ public sealed interface ExitReason {
 
   /// {@return the reason of a killed actor}
   static ExitReason killed() {
-    return Reasons.KILLED;
+    return SimpleExitReasons.KILLED;
   }
 
   /// {@return the reason of an actor that has crashed}
@@ -68,12 +68,12 @@ public sealed interface ExitReason {
   /// {@return the reason that a monitor or a link gives for an actor that had ended before the
   /// monitor or the link was made}
   static ExitReason noProcess() {
-    return Reasons.NO_PROCESS;
+    return SimpleExitReasons.NO_PROCESS;
   }
 
   /// {@return the reason that a monitor or a link gives for an actor on a lost node}
   static ExitReason noConnection() {
-    return Reasons.NO_CONNECTION;
+    return SimpleExitReasons.NO_CONNECTION;
   }
 
   /// {@return whether the reason is `Normal` or `Shutdown`}

@@ -1,6 +1,6 @@
 package dev.talma;
 
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -64,7 +64,8 @@ public final class Restart implements Supervision {
   /// @throws IllegalArgumentException if the window is not positive
   public Restart within(Duration window) {
     if (!window.isPositive()) {
-      throw new IllegalArgumentException("The window must be positive, but is " + Texts.of(window));
+      throw new IllegalArgumentException(
+          "The window must be positive, but is " + SafeToString.of(window));
     }
     return new Restart(limit, Optional.of(window), backoff, escalates);
   }

@@ -2,8 +2,8 @@ package dev.talma;
 
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.Store;
-import dev.talma.internal.Companions;
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.DurableCompanions;
+import dev.talma.internal.support.SafeToString;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
@@ -248,7 +248,8 @@ public final class SystemSettings {
 
   private static Duration positive(Duration value, String what) {
     if (!Objects.requireNonNull(value, what).isPositive()) {
-      throw new IllegalArgumentException(what + " must be positive, but is " + Texts.of(value));
+      throw new IllegalArgumentException(
+          what + " must be positive, but is " + SafeToString.of(value));
     }
     return value;
   }
@@ -257,7 +258,7 @@ public final class SystemSettings {
   private static final class Values {
     private Duration askTimeout = Duration.ofSeconds(5);
     private Duration stopTimeout = Duration.ofSeconds(5);
-    private Duration shutdownTimeout = Companions.DEFAULT_SHUTDOWN_TIMEOUT;
+    private Duration shutdownTimeout = DurableCompanions.DEFAULT_SHUTDOWN_TIMEOUT;
     private TimeSource timeSource = TimeSource.system();
     private boolean logContext;
     private Optional<Boolean> defaultRetryLanes = Optional.empty();

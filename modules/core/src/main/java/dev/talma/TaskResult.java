@@ -1,6 +1,6 @@
 package dev.talma;
 
-import dev.talma.internal.AskWait;
+import dev.talma.internal.HandoffDelay;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
@@ -30,7 +30,7 @@ public sealed interface TaskResult<R> {
     /// {@return whether Talma has interrupted the work, because the node closes or has lost its
     /// lease} The work itself has not failed then, so the actor can begin it again.
     public boolean isCutOff() {
-      return AskWait.isCutOff(reason);
+      return HandoffDelay.isCutOff(reason);
     }
 
     /// {@return the exception of the work; if the work was stopped or killed, an exception that

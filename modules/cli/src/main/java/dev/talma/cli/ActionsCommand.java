@@ -17,7 +17,8 @@ final class ActionsCommand {
   private static final int MOST_OF_WORKFLOW = 1_000;
 
   @Command(description = "Lists the actions of operators, the newest first.")
-  void list(@Mixin Database database, @Mixin Limit limit, @Mixin Output output) {
+  void list(
+      @Mixin StoreOptions database, @Mixin ListLimitOption limit, @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       output.table(
           limit.read(n -> last(store, Optional.empty(), n), output, "--limit").stream()
@@ -37,9 +38,9 @@ final class ActionsCommand {
   void show(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Limit limit,
-      @Mixin Output output) {
+      @Mixin StoreOptions database,
+      @Mixin ListLimitOption limit,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       var actor = new ActorId(type, name);
       List<ActionLog.Entry> found =
@@ -48,12 +49,13 @@ final class ActionsCommand {
         throw CommandFailure.notFound("No action is recorded for " + actor);
       }
       output.details(
-          new Fields().and("type", type).and("name", name).and("actions", blocks(found)));
+          new ResultFields().and("type", type).and("name", name).and("actions", blocks(found)));
     }
   }
 
   /// {@return the actions for a workflow} A role from before their table may still see the workflow.
-  static Fields.Blocks of(Inspection workflow, ActorId id, StoreAdmin store, Output output) {
+  static ResultFields.Blocks of(
+      Inspection workflow, ActorId id, StoreAdmin store, ResultPrinter output) {
     try {
       return blocks(
           last(store, Optional.of(id), MOST_OF_WORKFLOW).stream()
@@ -69,12 +71,13 @@ final class ActionsCommand {
     return store.actions().map(it -> it.last(actor, limit)).orElse(List.of());
   }
 
-  private static Fields.Blocks blocks(List<ActionLog.Entry> newestFirst) {
-    return new Fields.Blocks(newestFirst.reversed().stream().map(ActionsCommand::fields).toList());
+  private static ResultFields.Blocks blocks(List<ActionLog.Entry> newestFirst) {
+    return new ResultFields.Blocks(
+        newestFirst.reversed().stream().map(ActionsCommand::fields).toList());
   }
 
-  private static Fields fields(ActionLog.Entry action) {
-    return new Fields()
+  private static ResultFields fields(ActionLog.Entry action) {
+    return new ResultFields()
         .and("time", action.time())
         .and("operator", action.operator())
         .and("verb", action.verb())
@@ -85,7 +88,7 @@ final class ActionsCommand {
         .and("outcome", action.outcome().name().toLowerCase(Locale.ROOT))
         .and("refusal", action.refusal())
         .and(
-            Output.TRACE,
-            Optional.of(action.trace()).filter(it -> !it.isEmpty()).map(Fields.Lines::new));
+            ResultPrinter.TRACE,
+            Optional.of(action.trace()).filter(it -> !it.isEmpty()).map(ResultFields.Lines::new));
   }
 }

@@ -26,7 +26,7 @@ final class CertCommand implements Runnable {
               + " 127.0.0.1 and ::1.")
   private List<String> names = new ArrayList<>();
 
-  @Mixin private Output output = new Output();
+  @Mixin private ResultPrinter output = new ResultPrinter();
 
   @Override
   public void run() {
@@ -38,14 +38,14 @@ final class CertCommand implements Runnable {
       throw CommandFailure.failed(String.valueOf(e.getMessage()));
     }
     Path authority = made.getFirst().authority();
-    List<Fields> files = new ArrayList<>();
+    List<ResultFields> files = new ArrayList<>();
     List<String> lines = new ArrayList<>();
     lines.addAll(List.of("The authority that signs, which all nodes trust:", "  " + authority));
     for (int i = 0; i < nodes.size(); i++) {
       Certificates.Node node = nodes.get(i);
       Tls tls = made.get(i);
       files.add(
-          new Fields()
+          new ResultFields()
               .and("name", node.name())
               .and("hosts", node.hosts())
               .and("certificate", tls.certificate())
@@ -60,7 +60,7 @@ final class CertCommand implements Runnable {
     lines.add("");
     lines.add("  Tls.pem(certificate, key, authority)   in a program");
     lines.add("  --tls " + folder + "   for the commands members, observe and node");
-    output.result(new Fields().and("authority", authority).and("nodes", files), lines);
+    output.result(new ResultFields().and("authority", authority).and("nodes", files), lines);
   }
 
   private static Certificates.Node node(String text) {

@@ -102,7 +102,7 @@ final class ExportFile {
     lines.add(key + (text.startsWith(" ") ? "=\\" : "=") + text);
   }
 
-  void write(Path file, Output output) {
+  void write(Path file, ResultPrinter output) {
     try {
       Files.write(file, lines, StandardOpenOption.CREATE_NEW);
     } catch (FileAlreadyExistsException _) {
@@ -111,7 +111,7 @@ final class ExportFile {
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write " + file, e);
     }
-    output.details(new Fields().and("file", file));
+    output.details(new ResultFields().and("file", file));
     output.remark(
         "The file has real data: look at it before you share it. The testkit runs it with ExportedWork.");
   }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "jobs", description = "Lists, pauses, resumes and runs cron jobs.")
 final class JobsCommand {
   @Command(description = "Lists the cron jobs with their schedules and pauses.")
-  void list(@Mixin Database database, @Mixin Output output) {
+  void list(@Mixin StoreOptions database, @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       output.table(
           jobs(store).stream().map(JobsCommand::fields).toList(),
@@ -28,34 +28,35 @@ final class JobsCommand {
   @Command(description = "Pauses a job. A run that has begun finishes.")
   int pause(
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
-    return make(Intervention.pauseJob(name, Requests.BY), database, requests, output);
+    return make(Intervention.pauseJob(name, InterventionClient.BY), database, requests, output);
   }
 
   @Command(description = "Resumes a job. The first missed run comes at once.")
   int resume(
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
-    return make(Intervention.resumeJob(name, Requests.BY), database, requests, output);
+    return make(Intervention.resumeJob(name, InterventionClient.BY), database, requests, output);
   }
 
   @Command(description = "Runs a job one more time, also if it is paused.")
   int run(
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
-    return make(Intervention.runJob(name, Requests.BY), database, requests, output);
+    return make(Intervention.runJob(name, InterventionClient.BY), database, requests, output);
   }
 
-  private static int make(Intervention wanted, Database database, Requests requests, Output output)
+  private static int make(
+      Intervention wanted, StoreOptions database, InterventionClient requests, ResultPrinter output)
       throws InterruptedException {
     try (StoreAdmin store = database.open()) {
       List<String> names = jobs(store).stream().map(StoredJob::name).toList();
@@ -63,7 +64,8 @@ final class JobsCommand {
         throw CommandFailure.notFound(
             "The store has no cron job %s. Its jobs are %s".formatted(wanted.type(), names));
       }
-      return requests.make(List.of(new Requests.Change(wanted, wanted.type())), store, output);
+      return requests.make(
+          List.of(new InterventionClient.Change(wanted, wanted.type())), store, output);
     }
   }
 
@@ -71,8 +73,8 @@ final class JobsCommand {
     return StoredJob.all(store, store.groups(2), JobMarks.read((JobMarks.Source) store));
   }
 
-  private static Fields fields(StoredJob job) {
-    return new Fields()
+  private static ResultFields fields(StoredJob job) {
+    return new ResultFields()
         .and("name", job.name())
         .and("status", job.isPaused() ? "paused" : "active")
         .and("due", job.due())

@@ -11,7 +11,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 
-/// Writes [Fields] as one line of JSON. The line has only ASCII, so it is safe for a terminal.
+/// Writes [ResultFields] as one line of JSON. The line has only ASCII, so it is safe for a terminal.
 final class JsonOutput {
   private static final JsonFactory JSON =
       JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -28,7 +28,7 @@ final class JsonOutput {
 
   private static void write(Object value, JsonGenerator out) {
     switch (value) {
-      case Fields fields -> {
+      case ResultFields fields -> {
         out.writeStartObject();
         fields.values().forEach((name, each) -> write(each, out.writeName(name)));
         out.writeEndObject();
@@ -39,10 +39,10 @@ final class JsonOutput {
         out.writeEndArray();
       }
       case Optional<?> maybe -> maybe.ifPresentOrElse(it -> write(it, out), out::writeNull);
-      case Fields.Json json -> out.writeRawValue(escaped(json.text()));
-      case Fields.Shown shown -> write(shown.json(), out);
-      case Fields.Lines lines -> out.writeString(lines.text());
-      case Fields.Blocks blocks -> write(blocks.all(), out);
+      case ResultFields.Json json -> out.writeRawValue(escaped(json.text()));
+      case ResultFields.Shown shown -> write(shown.json(), out);
+      case ResultFields.Lines lines -> out.writeString(lines.text());
+      case ResultFields.Blocks blocks -> write(blocks.all(), out);
       case Number number -> out.writeNumber(number.toString());
       case Boolean flag -> out.writeBoolean(flag);
       default -> out.writeString(value.toString());

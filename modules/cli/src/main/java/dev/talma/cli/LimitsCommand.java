@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 final class LimitsCommand {
 
   @Command(description = "Lists the limits with their bounds, permits and backlogs.")
-  void list(@Mixin Database database, @Mixin Output output) {
+  void list(@Mixin StoreOptions database, @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       output.table(
           StoredLimit.all(store).stream().map(LimitsCommand::fields).toList(),
@@ -31,9 +31,9 @@ final class LimitsCommand {
     }
   }
 
-  private static Fields fields(StoredLimit limit) {
-    Fields fields =
-        new Fields()
+  private static ResultFields fields(StoredLimit limit) {
+    ResultFields fields =
+        new ResultFields()
             .and("name", limit.name())
             .and("permits", limit.permits())
             .and("waiting", limit.waiting());
@@ -55,9 +55,9 @@ final class LimitsCommand {
               paramLabel = "N/TIME",
               description = "The same for each key.")
           Optional<String> ratePerKey,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     Map<String, String> bounds = new HashMap<>();
     running.ifPresent(it -> bounds.put("running", it));
@@ -70,7 +70,9 @@ final class LimitsCommand {
     try (StoreAdmin store = database.open()) {
       StoredLimit limit = StoredLimit.read(store, name).orElseThrow(() -> unknown(store, name));
       return requests.make(
-          List.of(new Requests.Change(limit.change(bounds, Requests.BY), name)), store, output);
+          List.of(new InterventionClient.Change(limit.change(bounds, InterventionClient.BY), name)),
+          store,
+          output);
     } catch (IllegalArgumentException wrong) {
       throw CommandFailure.wrongUse(String.valueOf(wrong.getMessage()));
     }

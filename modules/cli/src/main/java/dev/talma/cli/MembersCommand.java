@@ -11,8 +11,8 @@ import picocli.CommandLine.Mixin;
 
 @Command(name = "members", description = "Lists the members of a cluster.")
 final class MembersCommand implements Callable<Integer> {
-  @Mixin private Client client = new Client();
-  @Mixin private Output output = new Output();
+  @Mixin private ClusterOptions client = new ClusterOptions();
+  @Mixin private ResultPrinter output = new ResultPrinter();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -30,8 +30,8 @@ final class MembersCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static Fields fields(Member member, Map<NodeId, Double> shares) {
-    return new Fields()
+  private static ResultFields fields(Member member, Map<NodeId, Double> shares) {
+    return new ResultFields()
         .and("name", member.name())
         .and("address", member.address())
         .and("status", member.status().name().toLowerCase(Locale.ROOT))

@@ -26,9 +26,9 @@ final class MessagesCommand {
   void list(
       @Parameters(paramLabel = "TYPE", arity = "0..1", description = "By default, all types.")
           Optional<String> type,
-      @Mixin Database database,
-      @Mixin Output output) {
-    List<Fields> rows =
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
+    List<ResultFields> rows =
         run(
             database,
             "select * from talma_examples where type = coalesce(?, type) order by type, function desc, message",
@@ -42,8 +42,8 @@ final class MessagesCommand {
     output.result(rows, rows.stream().map(row -> String.valueOf(row.values().get("sql"))).toList());
   }
 
-  private static List<Fields> examples(PreparedStatement select) throws SQLException {
-    List<Fields> rows = new ArrayList<>();
+  private static List<ResultFields> examples(PreparedStatement select) throws SQLException {
+    List<ResultFields> rows = new ArrayList<>();
     try (ResultSet row = select.executeQuery()) {
       while (row.next()) {
         String type = row.getString("type");
@@ -60,11 +60,11 @@ final class MessagesCommand {
             "select %s('%s', 'NAME', %s'%s');"
                 .formatted(function, type, middle, example.replace("'", "''"));
         rows.add(
-            new Fields()
+            new ResultFields()
                 .and("type", type)
                 .and("function", function)
                 .and("message", message)
-                .and("example", new Fields.Json(example))
+                .and("example", new ResultFields.Json(example))
                 .and("sql", sql));
       }
     }
@@ -79,8 +79,8 @@ final class MessagesCommand {
       @Parameters(paramLabel = "JSON", defaultValue = "{}", description = JSON) String json,
       @Option(names = "--id", paramLabel = "ID", description = "Makes a repeat harmless.")
           Optional<String> id,
-      @Mixin Database database,
-      @Mixin Output output) {
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
     boolean isNew =
         run(
             database,
@@ -99,8 +99,8 @@ final class MessagesCommand {
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "JSON", defaultValue = "{}", description = JSON) String json,
-      @Mixin Database database,
-      @Mixin Output output) {
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
     String sql = "select talma_start(?, ?, ?::jsonb)";
     boolean _ = run(database, sql, PreparedStatement::execute, type, name, json);
     report(true, output);
@@ -113,16 +113,16 @@ final class MessagesCommand {
       @Parameters(paramLabel = "ID", description = "Makes a repeat harmless.") String id,
       @Parameters(paramLabel = "MESSAGE") String message,
       @Parameters(paramLabel = "JSON", defaultValue = "{}", description = JSON) String json,
-      @Mixin Database database,
-      @Mixin Output output) {
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
     String sql = "select talma_deliver(?, ?, ?, ?, ?::jsonb)";
     boolean _ = run(database, sql, PreparedStatement::execute, type, name, id, message, json);
     report(true, output);
   }
 
-  private static void report(boolean isNew, Output output) {
+  private static void report(boolean isNew, ResultPrinter output) {
     output.result(
-        new Fields().and("stored", isNew),
+        new ResultFields().and("stored", isNew),
         List.of(
             isNew
                 ? "Stored. The program takes it, or parks it with a cause."
@@ -130,7 +130,7 @@ final class MessagesCommand {
   }
 
   private static <T> T run(
-      Database database, String sql, Work<T> work, @Nullable String... parameters) {
+      StoreOptions database, String sql, Work<T> work, @Nullable String... parameters) {
     try (Connection connection = database.postgres().getConnection();
         PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 final class ObserveCommand implements Callable<Integer> {
   private static final Duration DAY = Duration.ofDays(1);
 
-  @Mixin private Client client = new Client();
+  @Mixin private ClusterOptions client = new ClusterOptions();
 
   @Option(names = "--page", paramLabel = "PORT", description = "By default, a free port.")
   private int port;
@@ -27,7 +27,7 @@ final class ObserveCommand implements Callable<Integer> {
       description = "Lets the page stop actors, retry parked work and repair workflows.")
   private boolean hasControl;
 
-  @Mixin private Output output = new Output();
+  @Mixin private ResultPrinter output = new ResultPrinter();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -35,7 +35,7 @@ final class ObserveCommand implements Callable<Integer> {
     try (Cluster cluster = client.join()) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
       URI address = Observer.open(cluster, _ -> page).address();
-      output.result(new Fields().and("address", address), List.of(address.toString()));
+      output.result(new ResultFields().and("address", address), List.of(address.toString()));
       while (!cluster.awaitTermination(DAY)) {
         // until Ctrl-C
       }

@@ -19,15 +19,15 @@ final class ParkedCommand {
 
   @Command(description = "Lists the parked messages and reminders, the oldest first.")
   void list(
-      @Mixin Database database,
+      @Mixin StoreOptions database,
       @Option(
               names = "--after",
               paramLabel = "ID",
               defaultValue = "",
               description = "Begins after this id.")
           String after,
-      @Mixin Limit limit,
-      @Mixin Output output) {
+      @Mixin ListLimitOption limit,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       String last = after.isEmpty() ? "" : find(store, after).id();
       List<StoredFailure> found =
@@ -44,10 +44,13 @@ final class ParkedCommand {
 
   @Command(description = "Shows parked work with its message, its error and its stack trace.")
   void show(
-      @Parameters(paramLabel = "ID") String id, @Mixin Database database, @Mixin Output output) {
+      @Parameters(paramLabel = "ID") String id,
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       StoredFailure work = find(store, id);
-      output.details(fields(work).and(Output.TRACE, work.trace().map(Fields.Lines::new)));
+      output.details(
+          fields(work).and(ResultPrinter.TRACE, work.trace().map(ResultFields.Lines::new)));
     }
   }
 
@@ -55,8 +58,8 @@ final class ParkedCommand {
   void export(
       @Parameters(paramLabel = "ID") String id,
       @Parameters(paramLabel = "FILE") Path file,
-      @Mixin Database database,
-      @Mixin Output output) {
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       StoredFailure work = find(store, id);
       ExportFile export = ExportFile.of(store, work.receiver());
@@ -69,11 +72,11 @@ final class ParkedCommand {
   @Command(description = "Retries parked work.")
   int retry(
       @Parameters(paramLabel = "ID", arity = "1..*") List<String> ids,
-      @Mixin Database database,
+      @Mixin StoreOptions database,
       @Option(names = "--force", description = "Also retries work that is partly done.")
           boolean isForced,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     try (StoreAdmin store = database.open()) {
       List<StoredFailure> all = findAll(store, ids);
@@ -105,14 +108,14 @@ final class ParkedCommand {
           String error,
       @Option(names = "--force", description = "Also retries work that is partly done.")
           boolean isForced,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     try (StoreAdmin store = database.open()) {
       // The list is complete before the first retry, because failing work is parked again.
-      Map<String, Requests.Change> all = new LinkedHashMap<>();
-      List<StoredFailure> page = store.parkedAfter("", Requests.BATCH);
+      Map<String, InterventionClient.Change> all = new LinkedHashMap<>();
+      List<StoredFailure> page = store.parkedAfter("", InterventionClient.BATCH);
       while (!page.isEmpty()) {
         for (StoredFailure work : page) {
           boolean isMatch =
@@ -124,36 +127,39 @@ final class ParkedCommand {
             all.put(work.id(), change(Action.RETRY, work, store));
           }
         }
-        page = store.parkedAfter(page.getLast().id(), Requests.BATCH);
+        page = store.parkedAfter(page.getLast().id(), InterventionClient.BATCH);
       }
       output.remark("Items to retry: " + all.size() + ".");
       return requests.makeAll(
-          all.values().stream().gather(Gatherers.windowFixed(Requests.BATCH)), store, output);
+          all.values().stream().gather(Gatherers.windowFixed(InterventionClient.BATCH)),
+          store,
+          output);
     }
   }
 
   @Command(description = "Deletes parked work permanently.")
   int discard(
       @Parameters(paramLabel = "ID", arity = "1..*") List<String> ids,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     try (StoreAdmin store = database.open()) {
       return requests.make(changes(Action.DISCARD, findAll(store, ids), store), store, output);
     }
   }
 
-  private static List<Requests.Change> changes(
+  private static List<InterventionClient.Change> changes(
       Action action, List<StoredFailure> all, StoreAdmin store) {
     return all.stream().map(work -> change(action, work, store)).toList();
   }
 
   /// Work that fails again at once is parked with the same id, but with one more retry.
-  private static Requests.Change change(Action action, StoredFailure work, StoreAdmin store) {
+  private static InterventionClient.Change change(
+      Action action, StoredFailure work, StoreAdmin store) {
     String id = work.id();
     int retries = work.retries();
-    return new Requests.Change(
+    return new InterventionClient.Change(
         action,
         work.owner().type(),
         id,
@@ -184,8 +190,8 @@ final class ParkedCommand {
     return work.status() == StoredFailure.Status.PARTLY_DONE;
   }
 
-  private static Fields fields(StoredFailure work) {
-    return new Fields()
+  private static ResultFields fields(StoredFailure work) {
+    return new ResultFields()
         .and("id", work.id())
         .and("receiver", work.receiver())
         .and("sender", Optional.of(work.owner()).filter(_ -> work.reminder().isEmpty()))
@@ -194,7 +200,7 @@ final class ParkedCommand {
         .and("attempts", work.attempts())
         .and("retries", work.retries())
         .and("partlyDone", isPartlyDone(work))
-        .and("message", new Fields.Json(work.message()))
+        .and("message", new ResultFields.Json(work.message()))
         .and("error", work.summary());
   }
 }

@@ -15,12 +15,14 @@ final class ProjectionsCommand {
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "POSITION", description = "The problem in the log names it.")
           long position,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     try (StoreAdmin store = database.open()) {
-      var change = new Requests.Change(Intervention.skipEvent(name, position, Requests.BY), name);
+      var change =
+          new InterventionClient.Change(
+              Intervention.skipEvent(name, position, InterventionClient.BY), name);
       return requests.make(List.of(change), store, output);
     }
   }

@@ -13,12 +13,14 @@ final class RetriesCommand {
   @Command(description = "Starts all retries of a type that wait for a lane.")
   int release(
       @Parameters(paramLabel = "TYPE") String type,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     try (StoreAdmin store = database.open()) {
-      var change = new Requests.Change(Intervention.releaseRetries(type, Requests.BY), type);
+      var change =
+          new InterventionClient.Change(
+              Intervention.releaseRetries(type, InterventionClient.BY), type);
       return requests.make(List.of(change), store, output);
     }
   }

@@ -43,9 +43,9 @@ final class SignalCommand implements Callable<Integer> {
           "Makes a repeat harmless, because a workflow takes each id once. By default, a new id.")
   private String id = "operator-" + UUID.randomUUID().toString().substring(0, 8);
 
-  @Mixin private Database database = new Database();
-  @Mixin private Requests requests = new Requests();
-  @Mixin private Output output = new Output();
+  @Mixin private StoreOptions database = new StoreOptions();
+  @Mixin private InterventionClient requests = new InterventionClient();
+  @Mixin private ResultPrinter output = new ResultPrinter();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -55,7 +55,8 @@ final class SignalCommand implements Callable<Integer> {
       if (message.isEmpty()) {
         return printExamples(store);
       }
-      Intervention signal = Intervention.signal(workflow, id, message.get(), json, Requests.BY);
+      Intervention signal =
+          Intervention.signal(workflow, id, message.get(), json, InterventionClient.BY);
       return send(signal, store);
     }
   }
@@ -72,7 +73,7 @@ final class SignalCommand implements Callable<Integer> {
                         : "The program may have sent the signal. See: talma actions show"));
     Runtime.getRuntime().addShutdownHook(withdrawal);
     try {
-      return requests.make(List.of(new Requests.Change(signal, name)), store, output);
+      return requests.make(List.of(new InterventionClient.Change(signal, name)), store, output);
     } finally {
       try {
         Runtime.getRuntime().removeShutdownHook(withdrawal);
@@ -83,9 +84,9 @@ final class SignalCommand implements Callable<Integer> {
   }
 
   private int printExamples(StoreAdmin store) throws InterruptedException {
-    Intervention question = Operation.Verb.LIST_SIGNALS.of(type, Requests.BY, name);
+    Intervention question = Operation.Verb.LIST_SIGNALS.of(type, InterventionClient.BY, name);
     Optional<List<String>> answer =
-        requests.ask(new Requests.Change(question, name), store, output);
+        requests.ask(new InterventionClient.Change(question, name), store, output);
     if (answer.isEmpty()) {
       return 1;
     }
@@ -95,7 +96,11 @@ final class SignalCommand implements Callable<Integer> {
     List<String[]> signals = answer.get().stream().skip(1).map(it -> it.split(" ", 2)).toList();
     output.result(
         signals.stream()
-            .map(it -> new Fields().and("message", it[0]).and("example", new Fields.Json(it[1])))
+            .map(
+                it ->
+                    new ResultFields()
+                        .and("message", it[0])
+                        .and("example", new ResultFields.Json(it[1])))
             .toList(),
         signals.stream().map(it -> it[0] + " '" + it[1] + "'").toList());
     return 0;

@@ -22,13 +22,13 @@ final class SqlCommand implements Runnable {
       description = "store or cluster; both by default. The SQL can run more than once.")
   private @Nullable Part part;
 
-  @Mixin private Output output = new Output();
+  @Mixin private ResultPrinter output = new ResultPrinter();
 
   @Override
   public void run() {
     String sql =
         (part == Part.CLUSTER ? "" : Stores.postgresSql())
             + (part == Part.STORE ? "" : Cluster.postgresSql());
-    output.result(new Fields().and("sql", sql), sql.lines().toList());
+    output.result(new ResultFields().and("sql", sql), sql.lines().toList());
   }
 }

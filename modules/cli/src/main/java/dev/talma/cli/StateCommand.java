@@ -19,13 +19,13 @@ import picocli.CommandLine.Parameters;
 final class StateCommand {
 
   @Command(description = "Counts the stored actors of each type.")
-  void types(@Mixin Database database, @Mixin Output output) {
+  void types(@Mixin StoreOptions database, @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       output.table(
           store.groups(Integer.MAX_VALUE).stream()
               .map(
                   it ->
-                      new Fields()
+                      new ResultFields()
                           .and("type", it.type())
                           .and("label", it.label())
                           .and("count", it.count()))
@@ -40,15 +40,15 @@ final class StateCommand {
   @Command(description = "Lists the stored actors of a type, with the beginning of their states.")
   void list(
       @Parameters(paramLabel = "TYPE") String type,
-      @Mixin Database database,
+      @Mixin StoreOptions database,
       @Option(
               names = "--after",
               paramLabel = "NAME",
               defaultValue = "",
               description = "Begins after this name.")
           String after,
-      @Mixin Limit limit,
-      @Mixin Output output) {
+      @Mixin ListLimitOption limit,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       List<StoreAdmin.Row> rows =
           limit.read(
@@ -77,8 +77,8 @@ final class StateCommand {
   void show(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Output output) {
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       ActorId actor = new ActorId(type, name);
       Loaded data =
@@ -86,13 +86,15 @@ final class StateCommand {
               .read(actor)
               .orElseThrow(() -> CommandFailure.notFound("The store has no actor " + actor));
       output.details(
-          new Fields()
+          new ResultFields()
               .and("type", type)
               .and("name", name)
               .and("revision", data.revision())
-              .and("state", data.state().map(Fields.Json::new))
+              .and("state", data.state().map(ResultFields.Json::new))
               .and("rows", StoredMaps.names(store, actor))
-              .and("reminders", data.timers().stream().map(it -> with(it, new Fields())).toList())
+              .and(
+                  "reminders",
+                  data.timers().stream().map(it -> with(it, new ResultFields())).toList())
               .and("outbox", data.outbox().stream().map(StateCommand::fields).toList()));
     }
   }
@@ -102,15 +104,15 @@ final class StateCommand {
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "MAP") String map,
-      @Mixin Database database,
+      @Mixin StoreOptions database,
       @Option(
               names = "--after",
               paramLabel = "KEY",
               defaultValue = "",
               description = "Begins after this key.")
           String after,
-      @Mixin Limit limit,
-      @Mixin Output output) {
+      @Mixin ListLimitOption limit,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       ActorId actor = new ActorId(type, name);
       List<String> known = StoredMaps.names(store, actor);
@@ -123,7 +125,11 @@ final class StateCommand {
           limit
               .read(n -> StoredMaps.page(store, place, n), output, "--after with the last key")
               .stream()
-              .map(it -> new Fields().and("key", it.key()).and("value", new Fields.Json(it.json())))
+              .map(
+                  it ->
+                      new ResultFields()
+                          .and("key", it.key())
+                          .and("value", new ResultFields.Json(it.json())))
               .toList(),
           "There are no further rows.",
           "key",
@@ -135,26 +141,28 @@ final class StateCommand {
   int erase(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     try (StoreAdmin store = database.open()) {
       ActorId actor = new ActorId(type, name);
       if (!store.hasData(actor)) {
         throw CommandFailure.notFound("The store has no data of " + actor);
       }
-      var change = new Requests.Change(Intervention.erase(actor, Requests.BY), name);
+      var change =
+          new InterventionClient.Change(Intervention.erase(actor, InterventionClient.BY), name);
       return requests.make(List.of(change), store, output);
     }
   }
 
   @Command(description = "Lists the next reminders of all actors.")
-  void reminders(@Mixin Database database, @Mixin Limit limit, @Mixin Output output) {
+  void reminders(
+      @Mixin StoreOptions database, @Mixin ListLimitOption limit, @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       output.table(
           limit.read(store::reminders, output, "--limit").stream()
-              .map(it -> with(it.timer(), new Fields().and("actor", it.actor())))
+              .map(it -> with(it.timer(), new ResultFields().and("actor", it.actor())))
               .toList(),
           "No actor has a reminder.",
           "actor",
@@ -165,25 +173,25 @@ final class StateCommand {
     }
   }
 
-  private static Fields fields(StoreAdmin.Row row) {
-    return new Fields()
+  private static ResultFields fields(StoreAdmin.Row row) {
+    return new ResultFields()
         .and("name", row.actor().name())
         .and("changed", row.changed())
-        .and("state", row.state().map(Fields.Json::new));
+        .and("state", row.state().map(ResultFields.Json::new));
   }
 
-  private static Fields fields(StoredMessage message) {
-    return new Fields()
+  private static ResultFields fields(StoredMessage message) {
+    return new ResultFields()
         .and("receiver", message.target())
         .and("sent", message.sent())
-        .and("message", new Fields.Json(message.message()));
+        .and("message", new ResultFields.Json(message.message()));
   }
 
-  private static Fields with(StoredTimer timer, Fields fields) {
+  private static ResultFields with(StoredTimer timer, ResultFields fields) {
     return fields
         .and("key", timer.key())
         .and("due", timer.due())
         .and("period", timer.period())
-        .and("message", new Fields.Json(timer.message()));
+        .and("message", new ResultFields.Json(timer.message()));
   }
 }

@@ -16,13 +16,13 @@ final class SummaryCommand implements Runnable {
   @Parameters(paramLabel = "TYPE", arity = "0..1", description = "By default, all types.")
   private Optional<String> type = Optional.empty();
 
-  @Mixin private Database database = new Database();
-  @Mixin private Output output = new Output();
+  @Mixin private StoreOptions database = new StoreOptions();
+  @Mixin private ResultPrinter output = new ResultPrinter();
 
   @Override
   public void run() {
     try (StoreAdmin store = database.open()) {
-      Matches.requireType(store, type);
+      WorkflowFilterOptions.requireType(store, type);
       List<Summary.Row> rows = Summary.read(store, type);
       output.table(
           rows.stream().map(row -> WorkflowTables.fields(row, shownException(row, rows))).toList(),

@@ -64,7 +64,7 @@ public final class TalmaCli {
       command.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
     }
     try {
-      System.exit(command.execute(TypedArguments.of(args, Path.of("/proc/self/cmdline"))));
+      System.exit(command.execute(ArgumentEncodingRepair.of(args, Path.of("/proc/self/cmdline"))));
     } catch (CommandFailure unreadable) {
       say(command, String.valueOf(unreadable.getMessage()));
       System.exit(unreadable.exitCode);

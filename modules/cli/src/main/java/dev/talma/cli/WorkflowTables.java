@@ -25,7 +25,7 @@ final class WorkflowTables {
 
   /// {@return the rows of `list`} Only a filter by position adds the fields of the open call, because
   /// scripts read the other lists.
-  static List<Fields> listed(
+  static List<ResultFields> listed(
       StoreAdmin store, List<StoreAdmin.Row> rows, Optional<PositionFilter> filter) {
     if (filter.isEmpty()) {
       return rows.stream().map(row -> listed(store, row)).toList();
@@ -51,8 +51,8 @@ final class WorkflowTables {
         .toList();
   }
 
-  private static Fields listed(StoreAdmin store, StoreAdmin.Row row) {
-    return new Fields()
+  private static ResultFields listed(StoreAdmin store, StoreAdmin.Row row) {
+    return new ResultFields()
         .and("type", row.actor().type())
         .and("name", row.actor().name())
         .and("phase", row.label())
@@ -60,15 +60,17 @@ final class WorkflowTables {
         .and("detail", WorkflowFilter.detail(store, row));
   }
 
-  static Fields fields(Summary.Row row, String shownException) {
+  static ResultFields fields(Summary.Row row, String shownException) {
     Optional<String> exception = Optional.of(row.exception()).filter(it -> !it.isEmpty());
-    return new Fields()
+    return new ResultFields()
         .and("type", row.actorType())
         .and("phase", row.phase())
-        .and("count", new Fields.Shown(row.count(), row.count() + (row.isPartial() ? "+" : "")))
-        .and("at", new Fields.Shown(row.call(), row.call().orElse("(other calls)")))
+        .and(
+            "count",
+            new ResultFields.Shown(row.count(), row.count() + (row.isPartial() ? "+" : "")))
+        .and("at", new ResultFields.Shown(row.call(), row.call().orElse("(other calls)")))
         .and("notAt", row.notAt())
-        .and("exception", new Fields.Shown(exception, shownException))
+        .and("exception", new ResultFields.Shown(exception, shownException))
         .and("oldest", age(row.oldest()))
         .and("newest", age(row.newest()))
         .and("message", row.message())
@@ -76,8 +78,8 @@ final class WorkflowTables {
   }
 
   /// {@return a time that people see as an age, such as `39 min`} JSON has the time itself.
-  private static Fields.Shown age(Optional<Instant> time) {
-    return new Fields.Shown(time, time.map(it -> duration(millisSince(it))).orElse("-"));
+  private static ResultFields.Shown age(Optional<Instant> time) {
+    return new ResultFields.Shown(time, time.map(it -> duration(millisSince(it))).orElse("-"));
   }
 
   private static long millisSince(Instant time) {
@@ -96,8 +98,8 @@ final class WorkflowTables {
     return Math.round(minutes / (24 * 60.0)) + " days";
   }
 
-  static Fields fields(LiveStep step) {
-    return new Fields()
+  static ResultFields fields(LiveStep step) {
+    return new ResultFields()
         .and("kind", step.kind())
         .and("name", step.name().isEmpty() ? "(the first step)" : step.name())
         .and("attempt", step.attempt())
@@ -105,8 +107,8 @@ final class WorkflowTables {
         .and("millis", millisSince(step.since()));
   }
 
-  static Fields fields(Step event) {
-    return new Fields()
+  static ResultFields fields(Step event) {
+    return new ResultFields()
         .and("number", event.number())
         .and("kind", event.kind())
         .and("name", event.name())
@@ -114,15 +116,15 @@ final class WorkflowTables {
         .and("begin", event.begin())
         .and("millis", event.millis())
         .and("attempts", Optional.of(event.attempts()).filter(it -> it > 0))
-        .and(Output.TRACE, event.trace().map(Fields.Lines::new))
+        .and(ResultPrinter.TRACE, event.trace().map(ResultFields.Lines::new))
         .and("value", value(event));
   }
 
   /// An open call shows its time so far. The line of an open child has the child's status as its value.
-  static Fields fields(CallList.Line line) {
+  static ResultFields fields(CallList.Line line) {
     Step call = line.call();
     boolean isOpen = List.of("open", "failing", "stuck").contains(call.outcome());
-    return new Fields()
+    return new ResultFields()
         .and("kind", call.kind())
         .and("name", call.name())
         .and("outcome", call.outcome())
@@ -131,14 +133,14 @@ final class WorkflowTables {
         .and("attempts", Optional.of(call.attempts()).filter(it -> it > 0))
         .and("phase", line.status().map(CallList.Status::phase))
         .and("key", call.key())
-        .and(Output.TRACE, call.trace().map(Fields.Lines::new))
+        .and(ResultPrinter.TRACE, call.trace().map(ResultFields.Lines::new))
         .and("value", value(call).or(() -> line.status().map(CallList.Status::detail)));
   }
 
   private static Optional<Object> value(Step event) {
     Object value =
         event.hasResult() || event.outcome().equals("unread")
-            ? new Fields.Json(event.value())
+            ? new ResultFields.Json(event.value())
             : event.value();
     return Optional.of(value).filter(_ -> !event.value().isEmpty());
   }

@@ -35,16 +35,16 @@ final class WorkflowsCommand {
   void list(
       @Parameters(paramLabel = "TYPE", arity = "0..1", description = "By default, all types.")
           Optional<String> type,
-      @Mixin Database database,
-      @Mixin Matches matches,
+      @Mixin StoreOptions database,
+      @Mixin WorkflowFilterOptions matches,
       @Option(
               names = "--after",
               paramLabel = "NAME",
               defaultValue = "",
               description = "Begins after this name.")
           String after,
-      @Mixin Limit limit,
-      @Mixin Output output) {
+      @Mixin ListLimitOption limit,
+      @Mixin ResultPrinter output) {
     if (type.isEmpty() && !after.isEmpty()) {
       throw CommandFailure.wrongUse("--after needs a TYPE");
     }
@@ -71,8 +71,8 @@ final class WorkflowsCommand {
               names = "--calls",
               description = "Prints one line for each call, instead of the journal's entries.")
           boolean foldsCalls,
-      @Mixin Database database,
-      @Mixin Output output) {
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       var id = new ActorId(type, name);
       Inspection workflow = whole(store, id);
@@ -81,8 +81,8 @@ final class WorkflowsCommand {
         output.remark("Some entries have no times, because an older Talma has stored them.");
       }
       WorkflowStatus status = workflow.status();
-      Fields fields =
-          new Fields()
+      ResultFields fields =
+          new ResultFields()
               .and("type", type)
               .and("name", name)
               .and("phase", status.phase())
@@ -90,15 +90,15 @@ final class WorkflowsCommand {
               .and("until", status.until())
               .and("cancelled", workflow.isCancelled())
               .andIfPresent("uncompensated", workflow.uncompensated())
-              .and("result", workflow.result().map(Fields.Json::new))
-              .and("progress", timeline.progress().map(Fields.Json::new))
+              .and("result", workflow.result().map(ResultFields.Json::new))
+              .and("progress", timeline.progress().map(ResultFields.Json::new))
               .and("origin", timeline.origin())
               .and("fork", timeline.fork());
       if (foldsCalls) {
         CallList calls = workflow.calls(store);
         fields =
             fields
-                .and("input", new Fields.Json(timeline.steps().getFirst().value()))
+                .and("input", new ResultFields.Json(timeline.steps().getFirst().value()))
                 .and("undone", calls.undone())
                 .and("calls", calls.lines().stream().map(WorkflowTables::fields).toList());
       } else {
@@ -109,7 +109,7 @@ final class WorkflowsCommand {
       }
       output.details(
           fields
-              .and(Output.TRACE, timeline.trace().map(Fields.Lines::new))
+              .and(ResultPrinter.TRACE, timeline.trace().map(ResultFields.Lines::new))
               .and("parents", workflow.parents())
               .and("children", workflow.children())
               .and("running", workflow.running().stream().map(WorkflowTables::fields).toList())
@@ -122,8 +122,8 @@ final class WorkflowsCommand {
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "FILE") Path file,
-      @Mixin Database database,
-      @Mixin Output output) {
+      @Mixin StoreOptions database,
+      @Mixin ResultPrinter output) {
     try (StoreAdmin store = database.open()) {
       var workflow = new ActorId(type, name);
       ExportFile export = ExportFile.of(store, workflow);
@@ -136,15 +136,15 @@ final class WorkflowsCommand {
   int cancel(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       require(whole(store, workflow).whyNoCancel());
       BooleanSupplier isDone = () -> head(store, workflow).isCancelled();
-      var change = new Requests.Change(Action.CANCEL, type, name, isDone);
+      var change = new InterventionClient.Change(Action.CANCEL, type, name, isDone);
       return requests.cancel(change, () -> Inspection.read(store, workflow), store, output);
     }
   }
@@ -153,16 +153,16 @@ final class WorkflowsCommand {
   int abandon(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       require(head(store, workflow).whyNotOpen());
       BooleanSupplier isDone =
           () -> head(store, workflow).status().phase() == WorkflowStatus.Phase.ABANDONED;
-      var change = new Requests.Change(Action.ABANDON, type, name, isDone);
+      var change = new InterventionClient.Change(Action.ABANDON, type, name, isDone);
       return requests.make(List.of(change), store, output);
     }
   }
@@ -172,14 +172,16 @@ final class WorkflowsCommand {
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "UNDO") String undo,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       require(whole(store, workflow).whyNoSkip(undo));
-      var change = new Requests.Change(Intervention.skipUndo(type, name, undo, Requests.BY), name);
+      var change =
+          new InterventionClient.Change(
+              Intervention.skipUndo(type, name, undo, InterventionClient.BY), name);
       return requests.make(List.of(change), store, output);
     }
   }
@@ -188,14 +190,16 @@ final class WorkflowsCommand {
   int retry(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       require(head(store, workflow).whyNotOpen());
-      var change = new Requests.Change(Intervention.retryNow(workflow, Requests.BY), name);
+      var change =
+          new InterventionClient.Change(
+              Intervention.retryNow(workflow, InterventionClient.BY), name);
       return requests.make(List.of(change), store, output);
     }
   }
@@ -208,15 +212,16 @@ final class WorkflowsCommand {
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "NEW_NAME") String successor,
       @Option(names = "--confirm", description = CONFIRM) boolean isConfirmed,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       Inspection _ = head(store, workflow);
-      Intervention change = Intervention.startOver(workflow, successor, isConfirmed, Requests.BY);
-      return requests.make(List.of(new Requests.Change(change, name)), store, output);
+      Intervention change =
+          Intervention.startOver(workflow, successor, isConfirmed, InterventionClient.BY);
+      return requests.make(List.of(new InterventionClient.Change(change, name)), store, output);
     }
   }
 
@@ -226,17 +231,17 @@ final class WorkflowsCommand {
   int restart(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
-      @Mixin Answers answers,
+      @Mixin RerunAnswerOptions answers,
       @Option(names = "--dry-run", description = DRY_RUN) boolean isPreview,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       Inspection _ = head(store, workflow);
-      Intervention restart = answers.addTo(Intervention.restart(workflow, Requests.BY));
-      return requests.rerun(new Requests.Change(restart, name), isPreview, store, output);
+      Intervention restart = answers.addTo(Intervention.restart(workflow, InterventionClient.BY));
+      return requests.rerun(new InterventionClient.Change(restart, name), isPreview, store, output);
     }
   }
 
@@ -246,17 +251,18 @@ final class WorkflowsCommand {
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "NEW_NAME") String fork,
       @Parameters(paramLabel = "STEP", description = "Its name, or # and its number.") String step,
-      @Mixin Answers answers,
+      @Mixin RerunAnswerOptions answers,
       @Option(names = "--dry-run", description = DRY_RUN) boolean isPreview,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       Inspection _ = head(store, workflow);
-      Intervention change = answers.addTo(Intervention.fork(workflow, fork, step, Requests.BY));
-      return requests.rerun(new Requests.Change(change, name), isPreview, store, output);
+      Intervention change =
+          answers.addTo(Intervention.fork(workflow, fork, step, InterventionClient.BY));
+      return requests.rerun(new InterventionClient.Change(change, name), isPreview, store, output);
     }
   }
 
@@ -267,7 +273,7 @@ final class WorkflowsCommand {
               description = "retry, start-over, fork, restart, cancel, abandon or skip-undo.")
           String action,
       @Parameters(paramLabel = "TYPE") String type,
-      @Mixin Matches matches,
+      @Mixin WorkflowFilterOptions matches,
       @Option(
               names = "--step",
               paramLabel = "STEP",
@@ -281,12 +287,12 @@ final class WorkflowsCommand {
               description = "A fork or a new start gets the name of its origin and this string.")
           String suffix,
       @Option(names = "--confirm", description = CONFIRM) boolean isConfirmed,
-      @Mixin Answers answers,
+      @Mixin RerunAnswerOptions answers,
       @Option(names = "--dry-run", description = "Only shows how many workflows it would change.")
           boolean isPreview,
-      @Mixin Database database,
-      @Mixin Requests requests,
-      @Mixin Output output)
+      @Mixin StoreOptions database,
+      @Mixin InterventionClient requests,
+      @Mixin ResultPrinter output)
       throws InterruptedException {
     Remedy remedy = new Remedy(action, step, suffix);
     check(remedy, matches, answers);
@@ -296,13 +302,14 @@ final class WorkflowsCommand {
     Function<ActorId, Intervention> change =
         it ->
             isConfirmed
-                ? remedy.startOver(it, true, Requests.BY)
-                : answers.addTo(remedy.of(it, Requests.BY));
+                ? remedy.startOver(it, true, InterventionClient.BY)
+                : answers.addTo(remedy.of(it, InterventionClient.BY));
     try (StoreAdmin store = database.open()) {
 
       long count = 0;
       long cancelled = 0;
-      for (var pages = matches.pages(store, Optional.of(type), "", Requests.BATCH).iterator();
+      for (var pages =
+              matches.pages(store, Optional.of(type), "", InterventionClient.BATCH).iterator();
           pages.hasNext(); ) {
         for (StoreAdmin.Row row : pages.next()) {
           count += remedy.includes(store, row) ? 1 : 0;
@@ -310,7 +317,7 @@ final class WorkflowsCommand {
         }
       }
       String forecast = "Workflows of the type %s to %s: %d.".formatted(type, action, count);
-      Fields counts = new Fields().and("matches", count);
+      ResultFields counts = new ResultFields().and("matches", count);
       if (cancelled > 0) {
         counts = counts.and("cancelled", cancelled);
         forecast +=
@@ -324,16 +331,17 @@ final class WorkflowsCommand {
       output.remark(forecast);
       return requests.makeAll(
           matches
-              .pages(store, Optional.of(type), "", Requests.BATCH)
+              .pages(store, Optional.of(type), "", InterventionClient.BATCH)
               .map(rows -> changes(remedy, change, rows, store)),
           store,
           output);
     }
   }
 
-  private static void check(Remedy remedy, Matches matches, Answers answers) {
+  private static void check(
+      Remedy remedy, WorkflowFilterOptions matches, RerunAnswerOptions answers) {
     try {
-      Intervention _ = answers.addTo(remedy.of(WorkflowFilter.START, Requests.BY));
+      Intervention _ = answers.addTo(remedy.of(WorkflowFilter.START, InterventionClient.BY));
     } catch (IllegalArgumentException wrong) {
       throw CommandFailure.wrongUse(String.valueOf(wrong.getMessage()));
     }
@@ -346,14 +354,14 @@ final class WorkflowsCommand {
     }
   }
 
-  private static List<Requests.Change> changes(
+  private static List<InterventionClient.Change> changes(
       Remedy remedy,
       Function<ActorId, Intervention> change,
       List<StoreAdmin.Row> rows,
       StoreAdmin store) {
     return rows.stream()
         .filter(row -> remedy.includes(store, row))
-        .map(row -> new Requests.Change(change.apply(row.actor()), row.actor().name()))
+        .map(row -> new InterventionClient.Change(change.apply(row.actor()), row.actor().name()))
         .toList();
   }
 

@@ -48,7 +48,7 @@ class UsualFormsTest {
     "23:00, 2027-01-30T22:00:00Z"
   })
   void timeIsRead(String text, Instant expected) {
-    assertEquals(expected, Times.parse(text, NOW));
+    assertEquals(expected, TimeArgumentParser.parse(text, NOW));
   }
 
   /// On that night, the clocks of Berlin show each time from 02:00 to 02:59 twice.
@@ -59,7 +59,8 @@ class UsualFormsTest {
     "2026-10-25T02:45+02:00, 02:30, 2026-10-25T00:30:00Z"
   })
   void timeOfDayIsTheLastOneWhenTheClocksGoBack(String now, String text, Instant expected) {
-    assertEquals(expected, Times.parse(text, ZonedDateTime.parse(now + "[Europe/Berlin]")));
+    assertEquals(
+        expected, TimeArgumentParser.parse(text, ZonedDateTime.parse(now + "[Europe/Berlin]")));
   }
 
   @ParameterizedTest
@@ -76,7 +77,7 @@ class UsualFormsTest {
         "25:00"
       })
   void unclearTimeIsRefused(String text) {
-    assertThrows(CommandFailure.class, () -> Times.parse(text, NOW));
+    assertThrows(CommandFailure.class, () -> TimeArgumentParser.parse(text, NOW));
   }
 
   @ParameterizedTest
@@ -89,7 +90,7 @@ class UsualFormsTest {
     "jdbc:postgresql://127.0.0.1/shop?user=ada&password=secret, secret, 5432"
   })
   void addressIsRead(String url, String password, int port) {
-    var source = Database.source(url);
+    var source = StoreOptions.source(url);
     assertEquals(
         List.of("ada", password, "127.0.0.1", port, "shop"),
         List.of(
@@ -103,12 +104,12 @@ class UsualFormsTest {
   @Test
   void optionsOfAnAddressReachTheDriver() {
     assertEquals(
-        "require", Database.source("postgres://ada@[::1]/shop?sslmode=require").getSslMode());
+        "require", StoreOptions.source("postgres://ada@[::1]/shop?sslmode=require").getSslMode());
   }
 
   @Test
   void plusInTheNameOfADatabaseIsNoSpace() {
-    assertEquals("a+b c", Database.source("postgres://127.0.0.1/a+b%20c").getDatabaseName());
+    assertEquals("a+b c", StoreOptions.source("postgres://127.0.0.1/a+b%20c").getDatabaseName());
   }
 
   @ParameterizedTest
@@ -122,7 +123,7 @@ class UsualFormsTest {
   })
   void optionsOfPsqlReachTheDriver(String target, String serverType) {
     var source =
-        Database.source(
+        StoreOptions.source(
             "postgres://127.0.0.1/shop?channel_binding=require&require_auth=scram-sha-256"
                 + "&connect_timeout=3&application_name=night&target_session_attrs="
                 + target);
@@ -164,7 +165,7 @@ class UsualFormsTest {
     Logger driver = Logger.getLogger("org.postgresql");
     driver.addHandler(console);
     try {
-      shown.add(String.valueOf(assertThrows(CommandFailure.class, () -> Database.source(url))));
+      shown.add(String.valueOf(assertThrows(CommandFailure.class, () -> StoreOptions.source(url))));
     } finally {
       driver.removeHandler(console);
     }
@@ -177,9 +178,10 @@ class UsualFormsTest {
       new String("Zoë".getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII), ""
     };
     Path line = Files.writeString(folder.resolve("line"), "java\0Zoë\0\0");
-    assertEquals(List.of("Zoë", ""), List.of(TypedArguments.of(decoded, line)));
+    assertEquals(List.of("Zoë", ""), List.of(ArgumentEncodingRepair.of(decoded, line)));
     Files.writeString(line, "java\0@options\0");
-    assertThrows(CommandFailure.class, () -> TypedArguments.of(decoded, line));
-    assertThrows(CommandFailure.class, () -> TypedArguments.of(decoded, folder.resolve("none")));
+    assertThrows(CommandFailure.class, () -> ArgumentEncodingRepair.of(decoded, line));
+    assertThrows(
+        CommandFailure.class, () -> ArgumentEncodingRepair.of(decoded, folder.resolve("none")));
   }
 }

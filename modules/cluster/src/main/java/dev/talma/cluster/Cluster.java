@@ -5,7 +5,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.cluster.internal.node.ClusterNode;
-import dev.talma.cluster.internal.postgres.PostgresViews;
+import dev.talma.cluster.internal.postgres.PostgresViewStore;
 import dev.talma.cluster.internal.postgres.StoredMembers;
 import java.time.Duration;
 import java.util.List;
@@ -82,7 +82,7 @@ public interface Cluster extends ActorSystem {
   /// {@return the SQL that creates the tables for [ClusterSettings#withPostgres]} If the role of
   /// the program may not create tables, let their owner run this script. It can run more than once.
   static String postgresSql() {
-    return PostgresViews.SQL;
+    return PostgresViewStore.SQL;
   }
 
   /// {@return the addresses of the members of a cluster that uses [ClusterSettings#withPostgres]}

@@ -295,7 +295,7 @@ public final class ClusterSettings {
   ///
   /// @param value a positive duration
   public ClusterSettings withLeaveTimeout(Duration value) {
-    return with(copy -> copy.leaveTimeout = Durations.bounded(value));
+    return with(copy -> copy.leaveTimeout = SettingDurations.bounded(value));
   }
 
   /// {@return these settings with other settings of the actor system}

@@ -2,7 +2,7 @@ package dev.talma.cluster;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
-import dev.talma.cluster.internal.coordination.MemoryViews;
+import dev.talma.cluster.internal.coordination.MemoryViewStore;
 import dev.talma.cluster.internal.node.ClusterNode;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class DevelopmentCluster implements AutoCloseable {
 
   private final UnaryOperator<ClusterSettings> configure;
   private final List<Cluster> nodes = new CopyOnWriteArrayList<>();
-  private final MemoryViews memory = new MemoryViews();
+  private final MemoryViewStore memory = new MemoryViewStore();
   private int started;
 
   private DevelopmentCluster(UnaryOperator<ClusterSettings> configure) {

@@ -104,6 +104,6 @@ public final class Outbound {
   ///
   /// @param value a positive duration
   public Outbound withPatience(Duration value) {
-    return new Outbound(frames, bytes, whenFull, Durations.bounded(value));
+    return new Outbound(frames, bytes, whenFull, SettingDurations.bounded(value));
   }
 }

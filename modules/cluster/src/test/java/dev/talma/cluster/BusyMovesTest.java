@@ -9,9 +9,9 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.cluster.internal.agreement.AgreedMember;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
 import dev.talma.cluster.internal.agreement.Hashes;
-import dev.talma.cluster.internal.agreement.Origin;
-import dev.talma.cluster.internal.agreement.Owners;
+import dev.talma.cluster.internal.agreement.ShardOwners;
 import dev.talma.cluster.internal.agreement.Views;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.testkit.Await;
@@ -68,7 +68,7 @@ class BusyMovesTest {
   }
 
   /// {@return the owner nodes of all names in a cluster with the given number of nodes}
-  private static Owners owners(int nodes) {
+  private static ShardOwners owners(int nodes) {
     List<AgreedMember> members =
         IntStream.rangeClosed(1, nodes)
             .mapToObj(
@@ -76,14 +76,14 @@ class BusyMovesTest {
                     new AgreedMember(
                         new NodeId("node-" + i, "x"), new Address("x", i), 1, Set.of(), 1, false))
             .toList();
-    Origin origin = new Origin(0, members.getFirst().id());
-    return new Owners(Views.view(origin, 1, members, List.of(JOB.name())));
+    ClusterIdentity identity = new ClusterIdentity(0, members.getFirst().id());
+    return new ShardOwners(Views.view(identity, 1, members, List.of(JOB.name())));
   }
 
   /// {@return the name of an actor that moves from the given node to node 3 when node 3 joins}
   private static String movingFrom(String node) {
-    Owners before = owners(2);
-    Owners after = owners(3);
+    ShardOwners before = owners(2);
+    ShardOwners after = owners(3);
     return Stream.iterate(0, i -> i + 1)
         .map(i -> "j" + i)
         .filter(name -> owner(before, name).equals(node) && owner(after, name).equals("node-3"))
@@ -91,7 +91,7 @@ class BusyMovesTest {
         .orElseThrow();
   }
 
-  private static String owner(Owners owners, String name) {
+  private static String owner(ShardOwners owners, String name) {
     int shard = owners.shard(Hashes.of(JOB.name(), name));
     return owners.owner(JOB.name(), shard).orElseThrow().name();
   }

@@ -8,7 +8,7 @@ import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.SystemClosedException;
 import dev.talma.cluster.internal.node.ClusterNode;
-import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,10 +24,11 @@ import org.junit.jupiter.api.Test;
 class RollingUpgradeTest {
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final int COUNTERS = 200;
-  private static final Versions OLD =
-      new Versions(Versions.KNOWN.oldest(), Versions.KNOWN.oldest());
-  private static final Versions NEW = new Versions(OLD.newest(), OLD.newest() + 1);
-  private static final Versions NEWEST = new Versions(NEW.newest(), NEW.newest() + 1);
+  private static final ProtocolVersions OLD =
+      new ProtocolVersions(ProtocolVersions.KNOWN.oldest(), ProtocolVersions.KNOWN.oldest());
+  private static final ProtocolVersions NEW = new ProtocolVersions(OLD.newest(), OLD.newest() + 1);
+  private static final ProtocolVersions NEWEST =
+      new ProtocolVersions(NEW.newest(), NEW.newest() + 1);
 
   record Add(int amount) implements Request<Add, Integer> {}
 
@@ -56,7 +57,7 @@ class RollingUpgradeTest {
   }
 
   /// Starts a node whose seeds are the running nodes.
-  private Cluster start(String name, Versions versions) {
+  private Cluster start(String name, ProtocolVersions versions) {
     String[] seeds =
         nodes.values().stream().map(node -> node.address().toString()).toArray(String[]::new);
     return ClusterNode.join(
@@ -69,7 +70,7 @@ class RollingUpgradeTest {
         versions);
   }
 
-  private void join(String name, Versions versions) throws InterruptedException {
+  private void join(String name, ProtocolVersions versions) throws InterruptedException {
     nodes.put(name, start(name, versions));
     for (Cluster node : nodes.values()) {
       assertTrue(node.awaitMembers(nodes.size(), LONG), () -> node + " sees " + node.members());
@@ -78,7 +79,7 @@ class RollingUpgradeTest {
 
   /// Replaces a node, while the other nodes send requests to all counters. No reply may be missing,
   /// and each counter must have the right value.
-  private void replace(String name, Versions versions) throws InterruptedException {
+  private void replace(String name, ProtocolVersions versions) throws InterruptedException {
     var replies = new ArrayList<CompletableFuture<Integer>>();
     Cluster leaver = nodes.remove(name);
     replies.addAll(add());

@@ -1,8 +1,8 @@
 package dev.talma.codec;
 
-import dev.talma.codec.format.types.Conversion;
-import dev.talma.codec.format.types.Jackson;
+import dev.talma.codec.format.types.JacksonBridge;
 import dev.talma.codec.format.types.RegisteredExceptions;
+import dev.talma.codec.format.types.SubstituteConversion;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -39,7 +39,7 @@ public final class Converters {
       Class<S> substitute,
       Function<? super T, ? extends S> write,
       Function<? super S, ? extends T> read) {
-    Conversion.register(
+    SubstituteConversion.register(
         Objects.requireNonNull(type, "type"),
         Objects.requireNonNull(substitute, "substitute"),
         Objects.requireNonNull(write, "write"),
@@ -86,7 +86,7 @@ public final class Converters {
   ///
   /// @throws IllegalStateException if the program lacks `jackson-databind`
   public static void useJackson() {
-    Jackson.useDefault();
+    JacksonBridge.useDefault();
   }
 
   /// As [#useJackson()], with a mapper of the program. A later call replaces the mapper, for
@@ -95,6 +95,6 @@ public final class Converters {
   /// @param mapper an `ObjectMapper` of Jackson 2 or 3 that writes JSON
   /// @throws IllegalArgumentException if it is no `ObjectMapper`
   public static void useJackson(Object mapper) {
-    Jackson.use(Objects.requireNonNull(mapper, "mapper"));
+    JacksonBridge.use(Objects.requireNonNull(mapper, "mapper"));
   }
 }

@@ -2,7 +2,7 @@ package dev.talma.codec;
 
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.codec.format.json.Json;
+import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.json.SchemaHistory;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.UnwritableException;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: every thread may call every method.
 public final class JsonTranslator implements Translator {
   private final String type;
-  private final Json json;
+  private final ActorJsonCodec json;
 
   private final @Nullable SchemaHistory history;
   private final boolean refusesMerges;
@@ -47,7 +47,7 @@ public final class JsonTranslator implements Translator {
   public record Refusal(int schema, String reason) {}
 
   private JsonTranslator(
-      String type, Json json, @Nullable SchemaHistory history, boolean refusesMerges) {
+      String type, ActorJsonCodec json, @Nullable SchemaHistory history, boolean refusesMerges) {
     this.refusesMerges = refusesMerges;
     this.type = type;
     this.json = json;
@@ -61,7 +61,7 @@ public final class JsonTranslator implements Translator {
   /// @throws IllegalArgumentException if a class in the state or in the messages cannot be stored.
   ///   The message names the class and the field
   public static JsonTranslator of(ActorType<?> type, References references) {
-    return new JsonTranslator(type.name(), new Json(type, references), null, false);
+    return new JsonTranslator(type.name(), new ActorJsonCodec(type, references), null, false);
   }
 
   /// {@return a translator whose states are single values} See [#values()].
@@ -72,14 +72,15 @@ public final class JsonTranslator implements Translator {
   /// @throws IllegalArgumentException if a class in the values cannot be stored
   public static JsonTranslator ofValues(
       ActorType<?> owner, ValueType<?> value, References references) {
-    return new JsonTranslator(owner.name(), new Json(owner, value.type(), references), null, false);
+    return new JsonTranslator(
+        owner.name(), new ActorJsonCodec(owner, value.type(), references), null, false);
   }
 
   /// {@return the states of this translator as single values}
   ///
   /// @param <T> the type that was given to [#ofValues]
   public <T> ValueCodec<T> values() {
-    Json.Kind values = states();
+    ActorJsonCodec.Kind values = states();
     return new ValueCodec<>() {
       @Override
       public String write(T value) {
@@ -320,7 +321,7 @@ public final class JsonTranslator implements Translator {
     }
   }
 
-  private Json.Kind states() {
+  private ActorJsonCodec.Kind states() {
     return json.states()
         .orElseThrow(
             () ->
@@ -328,7 +329,7 @@ public final class JsonTranslator implements Translator {
                     "The actor type \"" + type + "\" has no state; call withState(State.class)"));
   }
 
-  private Json.Kind replies(Request<?, ?> request) {
+  private ActorJsonCodec.Kind replies(Request<?, ?> request) {
     return json.replies(request.getClass())
         .orElseThrow(
             () ->
@@ -339,7 +340,7 @@ public final class JsonTranslator implements Translator {
                         + "\""));
   }
 
-  private static String write(Json.Kind kind, Object value) {
+  private static String write(ActorJsonCodec.Kind kind, Object value) {
     try {
       return kind.write(value);
     } catch (UnwritableException e) {
@@ -351,7 +352,7 @@ public final class JsonTranslator implements Translator {
     return new IllegalArgumentException(e.getMessage(), e.getCause());
   }
 
-  private Object read(Json.Kind kind, String text) {
+  private Object read(ActorJsonCodec.Kind kind, String text) {
     try {
       return refusesMerges ? kind.readWhole(text) : kind.read(text);
     } catch (MalformedException e) {
@@ -359,7 +360,7 @@ public final class JsonTranslator implements Translator {
     }
   }
 
-  private static Object readStrictly(Json.Kind kind, String text) {
+  private static Object readStrictly(ActorJsonCodec.Kind kind, String text) {
     try {
       return kind.readStrictly(text);
     } catch (MalformedException e) {

@@ -8,7 +8,7 @@ import dev.talma.durable.IndexStore;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreAdmin.Row;
-import dev.talma.internal.stored.Queries;
+import dev.talma.internal.stored.StoreQueries;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ public interface InputIndexes {
 
   /// Registers a type, and waits until its existing workflows have their keys in some indexes.
   static void prepareQuery(ActorSystem system, ActorType<?> type, List<Index<?>> indexes) {
-    Queries.of(system).prepare(type, indexes);
+    StoreQueries.of(system).prepare(type, indexes);
   }
 
   /// {@return an input as the text of an [IndexStore.Stale]}

@@ -1,6 +1,6 @@
 package dev.talma.admin;
 
-import dev.talma.internal.support.ReminderTexts;
+import dev.talma.internal.support.CalendarReminderFormat;
 
 /// Reads stored reminders for tools that look at the JSON of their messages.
 public final class ReminderMessages {
@@ -10,6 +10,6 @@ public final class ReminderMessages {
   ///
   /// @param stored the stored text of the reminder
   public static String of(String stored) {
-    return ReminderTexts.message(stored);
+    return CalendarReminderFormat.message(stored);
   }
 }

@@ -4,7 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredTimer;
-import dev.talma.internal.support.ReminderTexts;
+import dev.talma.internal.support.CalendarReminderFormat;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +36,8 @@ public record StoredJob(
     Set<String> runs = new HashSet<>(marks.runs(name).keySet());
     timers.stream().map(StoredTimer::key).filter(JobMarks::isRun).forEach(runs::add);
     for (StoredTimer timer : timers) {
-      String[] parts = ReminderTexts.scheduleText(timer.message()).orElse("").split(" ", 3);
+      String[] parts =
+          CalendarReminderFormat.scheduleText(timer.message()).orElse("").split(" ", 3);
       if (timer.key().equals(name) && parts.length == 3) {
         String schedule = parts[2] + " (" + parts[1] + ")";
         return Optional.of(

@@ -28,7 +28,7 @@ public final class Adapter<T> extends HandlerCell<T> {
   private Function<? super T, ?> function;
 
   private Adapter(ActorRuntime<?> actor, Function<? super T, ?> function) {
-    super(actor.system, actor, null, Blueprint.handler(Adapter::passive), Adapter::passive);
+    super(actor.system, actor, null, ActorBlueprint.handler(Adapter::passive), Adapter::passive);
     this.actor = actor;
     this.run = actor.restarts();
     this.function = function;
@@ -79,7 +79,8 @@ public final class Adapter<T> extends HandlerCell<T> {
   }
 
   private static boolean isForOwner(Envelope envelope) {
-    return !envelope.isSystem() && (envelope.isCounted() || envelope instanceof Notice.OfEvent);
+    return !envelope.isSystem()
+        && (envelope.isCounted() || envelope instanceof MessageFromRuntime.OfEvent);
   }
 
   private Envelope adapted(Envelope envelope) {
@@ -111,7 +112,7 @@ public final class Adapter<T> extends HandlerCell<T> {
       return cell.abandoned(ask);
     }
     if (adapter.actor != cell || adapter.run != cell.restarts()) {
-      Undeliverable.discardOne(
+      MessageRejections.discardOne(
           adapter,
           envelope,
           DeadLetter.Reason.STOPPED,
@@ -121,7 +122,7 @@ public final class Adapter<T> extends HandlerCell<T> {
     try {
       return adapter.adapt(adapted.origin());
     } catch (Throwable thrown) {
-      Undeliverable.discardOne(
+      MessageRejections.discardOne(
           cell,
           envelope,
           DeadLetter.Reason.CRASHED,
@@ -140,7 +141,8 @@ public final class Adapter<T> extends HandlerCell<T> {
       return new Like(made, from);
     }
     if (made instanceof Request<?, ?> request
-        && !RequestShape.of(ask.pending.request).canBeAnsweredAs(RequestShape.of(request))) {
+        && !RequestTypeArguments.of(ask.pending.request)
+            .canBeAnsweredAs(RequestTypeArguments.of(request))) {
       throw new IllegalArgumentException(
           "The adapter made "
               + made.getClass().getName()
@@ -173,7 +175,7 @@ public final class Adapter<T> extends HandlerCell<T> {
     boolean isRefused();
   }
 
-  /// The result of the adapter's function. The sender and the [EventTrail] come from the original
+  /// The result of the adapter's function. The sender and the [TelemetryListenerChain] come from the original
   /// envelope. The counters include this envelope only if they would include the original envelope.
   private static class Like extends Envelope {
     final Envelope origin;
@@ -184,7 +186,7 @@ public final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    final @Nullable EventTrail trail() {
+    final @Nullable TelemetryListenerChain trail() {
       return origin.trail();
     }
 

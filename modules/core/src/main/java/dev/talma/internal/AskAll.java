@@ -63,7 +63,7 @@ final class AskAll<K, R> {
       Request<?, R> request,
       Duration timeout) {
     Objects.requireNonNull(target, "target");
-    RequestShape.of(Objects.requireNonNull(request, "request")).check(request);
+    RequestTypeArguments.of(Objects.requireNonNull(request, "request")).check(request);
     long nanos =
         Math.min(Nanos.positive(timeout, "The timeout of an ask"), PendingAsk.LONGEST_NANOS);
     long begin = asker.system.time().nanoTime();
@@ -90,8 +90,8 @@ final class AskAll<K, R> {
     Part none = new Part(asker);
     var ask = new ContextAsk<R>(asker, request, asker, PendingAsk.LONGEST_NANOS, none, none::fail);
     asker.resources().asked(ask);
-    ask.isLastPoll = ask.isRepetition() && AskWait.windsDown(asker);
-    AskWait.opens(asker);
+    ask.isLastPoll = ask.isRepetition() && HandoffDelay.windsDown(asker);
+    HandoffDelay.opens(asker);
     boolean _ = ask.complete(Done.DONE);
   }
 

@@ -94,12 +94,12 @@ public class AskEnvelope extends Envelope {
   public void taken() {
     pending.requestTaken();
     if (pending instanceof RemoteAsk) {
-      AwaitedChildren.takenAfterDetour(sender);
+      ChildAskGuard.takenAfterDetour(sender);
     }
   }
 
   @Override
-  final @Nullable EventTrail trail() {
+  final @Nullable TelemetryListenerChain trail() {
     return pending.trail;
   }
 

@@ -7,11 +7,11 @@ import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.SendInterruptedException;
 import dev.talma.TalmaException;
-import dev.talma.internal.stored.OutageWatch;
-import dev.talma.internal.stored.RepeatingAsk;
+import dev.talma.internal.stored.OutageSnapshot;
+import dev.talma.internal.stored.RetryingAsk;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
@@ -27,9 +27,9 @@ public final class Asks {
 
   static <R> R blocking(AbstractActorRef<?> target, Request<?, R> request, Duration timeout) {
     StackReserve.require(2);
-    RequestShape.of(Objects.requireNonNull(request, "request")).check(request);
-    Work.AskId id = StoredWork.nestedId(Runner.currentCell(), target);
-    if (Runner.currentCell() instanceof ActorRuntime<?> asker
+    RequestTypeArguments.of(Objects.requireNonNull(request, "request")).check(request);
+    DurableWork.AskId id = DurableWorkDispatcher.nestedId(ActorThreadLookup.currentCell(), target);
+    if (ActorThreadLookup.currentCell() instanceof ActorRuntime<?> asker
         && asker.gate != null
         && !asker.workInHand().isEmpty()) {
       return forWork(asker, id, target, request, timeout);
@@ -41,7 +41,7 @@ public final class Asks {
   /// the default timeout and has only queued, it is repeated instead.
   private static <R> R forWork(
       ActorRuntime<?> asker,
-      Work.@Nullable AskId first,
+      DurableWork.@Nullable AskId first,
       AbstractActorRef<?> target,
       Request<?, R> request,
       Duration timeout) {
@@ -52,16 +52,18 @@ public final class Asks {
           ask.needsMargin = waits(asker, timeout);
           return new AskEnvelope(message, sender, ask);
         };
-    for (Work.AskId id = first; ; id = id == null ? null : new Work.AskId(id.text(), true)) {
+    for (DurableWork.AskId id = first;
+        ;
+        id = id == null ? null : new DurableWork.AskId(id.text(), true)) {
       try {
         return id == null
             ? blocking(target, request, timeout, plain)
-            : RepeatingAsk.nested(target, id, request, timeout);
+            : RetryingAsk.nested(target, id, request, timeout);
       } catch (AskTimeoutException late) {
         PendingAsk ask = last.getAndSet(null);
         boolean repeats =
             late.isOverload()
-                && (id != null || (ask != null && QueueWatch.isUnhandled(ask)))
+                && (id != null || (ask != null && AskProgressCheck.isUnhandled(ask)))
                 && waits(asker, timeout);
         if (!repeats) {
           throw late;
@@ -72,16 +74,17 @@ public final class Asks {
 
   private static boolean waits(ActorRuntime<?> asker, Duration timeout) {
     return timeout.equals(asker.system.settings().askTimeout())
-        && asker.workInHand().stream().allMatch(it -> it.isBegun && !(it instanceof Work.Request));
+        && asker.workInHand().stream()
+            .allMatch(it -> it.isBegun && !(it instanceof DurableWork.Request));
   }
 
   /// {@return the envelope of a request whose asker does not wait}
   private static AskEnvelope envelope(
       Object request, @Nullable ActorCell<?> asker, PendingAsk ask) {
-    Work.AskId id = StoredWork.nestedId(asker, (AbstractActorRef<?>) ask.asked);
+    DurableWork.AskId id = DurableWorkDispatcher.nestedId(asker, (AbstractActorRef<?>) ask.asked);
     return id == null
         ? new AskEnvelope(request, asker, ask)
-        : new IdempotentAsk(
+        : new DurableRequestWork(
             new RepeatableRequest<>(id.text(), id.isRepeated(), request, true), asker, ask);
   }
 
@@ -94,7 +97,7 @@ public final class Asks {
   static <R> CompletableFuture<R> async(
       AbstractActorRef<?> target, Request<?, R> request, Duration timeout) {
     StackReserve.require(3);
-    RequestShape.of(Objects.requireNonNull(request, "request")).check(request);
+    RequestTypeArguments.of(Objects.requireNonNull(request, "request")).check(request);
     return async(target, request, timeout, Asks::envelope);
   }
 
@@ -117,7 +120,7 @@ public final class Asks {
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
   public static <R> R blocking(
       AbstractActorRef<?> target, Object request, Duration timeout, Kind kind) {
-    ActorCell<?> asker = Runner.currentCell();
+    ActorCell<?> asker = ActorThreadLookup.currentCell();
     if (asker != null && target.isSame(asker)) {
       throw new AskException(
           target
@@ -133,12 +136,12 @@ public final class Asks {
     if (!(asker instanceof ActorRuntime<?> cell) || !cell.isNamed || cell.workInHand().isEmpty()) {
       return (R) sendAndWait(target, ask, kind);
     }
-    OutageWatch before = OutageWatch.of(cell.system);
+    OutageSnapshot before = OutageSnapshot.of(cell.system);
     try {
       return (R) sendAndWait(target, ask, kind);
     } catch (AskException failure) {
-      if (before.explain(ask) || cell.steps().isBehind()) {
-        cell.workInHand().forEach(Work::disturb);
+      if (before.explain(ask) || cell.commitHooks().isBehind()) {
+        cell.workInHand().forEach(DurableWork::disturb);
       }
       throw failure;
     }
@@ -163,7 +166,7 @@ public final class Asks {
       return ask.await(); // throws, and the request is not sent
     }
     if (asker != null) {
-      AwaitedChildren.asks(ask, asker);
+      ChildAskGuard.asks(ask, asker);
     }
     if (asker != null && asker.gate != null && !asker.gate.awaitOpen(asker, ask)) {
       throw notSent(ask);
@@ -205,7 +208,7 @@ public final class Asks {
 
   private static <R> CompletableFuture<R> async(
       AbstractActorRef<?> target, Object request, Duration timeout, Kind kind) {
-    ActorCell<?> asker = Runner.currentCell();
+    ActorCell<?> asker = ActorThreadLookup.currentCell();
     long nanos = granted(timeout, asker);
     var ask = new AsyncAsk<R>(target.system, asker, request, target, Math.max(0, nanos));
     if (nanos <= 0) {
@@ -214,7 +217,7 @@ public final class Asks {
     }
     try {
       target.requestFrom(asker, kind.envelope(request, asker, ask));
-      Passivation.asked(asker, ask);
+      NamedActorPassivation.asked(asker, ask);
     } catch (SendInterruptedException e) {
       ask.complete(new AskFailure.Interrupted());
       return CompletableFuture.failedFuture(
@@ -235,7 +238,7 @@ public final class Asks {
       Duration timeout,
       Function<? super R, ?> onReply,
       Function<? super AskException, ?> onFailure) {
-    RequestShape.of(Objects.requireNonNull(request, "request")).check(request);
+    RequestTypeArguments.of(Objects.requireNonNull(request, "request")).check(request);
     long nanos = granted(timeout, asker);
     var ask = new ContextAsk<R>(asker, request, target, Math.max(0, nanos), onReply, onFailure);
     asker.resources().asked(ask);
@@ -243,8 +246,8 @@ public final class Asks {
       boolean _ = ask.complete(new AskFailure.TimedOut());
       return;
     }
-    ask.isLastPoll = ask.isRepetition() && AskWait.windsDown(asker);
-    AskWait.opens(asker);
+    ask.isLastPoll = ask.isRepetition() && HandoffDelay.windsDown(asker);
+    HandoffDelay.opens(asker);
     try {
       target.requestFrom(asker, envelope(request, asker, ask));
     } catch (TalmaException notSent) {
@@ -252,12 +255,12 @@ public final class Asks {
     }
   }
 
-  /// {@return how long an ask may take, in nanoseconds} See [RequestsInHand#nanosLeft].
+  /// {@return how long an ask may take, in nanoseconds} See [RequestsInProgress#nanosLeft].
   private static long granted(Duration timeout, @Nullable ActorCell<?> asker) {
     long nanos =
         Math.min(Nanos.positive(timeout, "The timeout of an ask"), PendingAsk.LONGEST_NANOS);
     return asker instanceof ActorRuntime<?> runtime
-        ? Math.min(nanos, RequestsInHand.nanosLeft(runtime))
+        ? Math.min(nanos, RequestsInProgress.nanosLeft(runtime))
         : nanos;
   }
 }

@@ -1,8 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.Cancellable;
-import dev.talma.internal.dispatch.RetryQueue;
-import dev.talma.internal.support.Threads;
+import dev.talma.internal.dispatch.OutOfMemoryRetryQueue;
+import dev.talma.internal.support.VirtualThreads;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Tracing.Trace;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The future completes on a new virtual thread. The user's code that depends on the future may
 /// block, so it must not run on the thread of the replying actor.
-final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
+final class AsyncAsk<R> extends PendingAsk implements OutOfMemoryRetryQueue.Retry {
   private final CompletableFuture<R> future = new CompletableFuture<>();
 
   /// Contains the stack trace of the code that asked. If the ask fails, its exception gets this
@@ -23,9 +23,9 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
   /// The trace of the code that has asked. The code that depends on the future belongs to it, too.
   private final Trace askerTrace;
 
-  private final RequestsInHand.@Nullable Caller limitedBy;
+  private final RequestsInProgress.@Nullable Caller limitedBy;
   private final Cancellable timer;
-  private RetryQueue.@Nullable Retry nextRetry;
+  private OutOfMemoryRetryQueue.@Nullable Retry nextRetry;
 
   AsyncAsk(
       LocalSystem system,
@@ -34,9 +34,9 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
       Object asked,
       long timeoutNanos) {
     super(system, asker, request, asked, timeoutNanos);
-    this.askerTrace = Instruments.current(system);
-    this.watch = new QueueWatch(asked);
-    this.limitedBy = RequestsInHand.limiting(asker, this);
+    this.askerTrace = Telemetry.current(system);
+    this.watch = new AskProgressCheck(asked);
+    this.limitedBy = RequestsInProgress.limiting(asker, this);
     observe();
     this.timer =
         system
@@ -56,7 +56,7 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
   }
 
   @Override
-  RequestsInHand.@Nullable Caller limitedBy() {
+  RequestsInProgress.@Nullable Caller limitedBy() {
     return limitedBy;
   }
 
@@ -73,24 +73,24 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
   @Override
   public void beginAgain() {
     try {
-      Threads.virtual("talma-ask", system.loader, this::finishInTrace).start();
+      VirtualThreads.virtual("talma-ask", system.loader, this::finishInTrace).start();
     } catch (OutOfMemoryError noThread) {
-      RetryQueue.add(this);
+      OutOfMemoryRetryQueue.add(this);
     }
   }
 
   @Override
-  public RetryQueue.@Nullable Retry nextRetry() {
+  public OutOfMemoryRetryQueue.@Nullable Retry nextRetry() {
     return nextRetry;
   }
 
   @Override
-  public void nextRetry(RetryQueue.@Nullable Retry following) {
+  public void nextRetry(OutOfMemoryRetryQueue.@Nullable Retry following) {
     nextRetry = following;
   }
 
   private void finishInTrace() {
-    Instruments.within(system, askerTrace, this::finish);
+    Telemetry.within(system, askerTrace, this::finish);
   }
 
   @SuppressWarnings("unchecked") // a Request<M, R> gets replies of type R

@@ -1,6 +1,6 @@
 package dev.talma.internal;
 
-import dev.talma.internal.support.FullHeap;
+import dev.talma.internal.support.OutOfMemoryRetry;
 import org.jspecify.annotations.Nullable;
 
 /// Initialises all classes of this module that have static initialisers, before the first system
@@ -18,8 +18,8 @@ final class ClassInitializer implements Runnable {
       """
       Done
       Overflow
-      Reasons
       Selection$Skip
+      SimpleExitReasons
       Supervision$Plain
       SystemSettings
       admin.Bound$Reason
@@ -39,117 +39,117 @@ final class ClassInitializer implements Runnable {
       durable.Store
       durable.StoredFailure$Status
       internal.AbstractActorRef
+      internal.ActorBlueprint
       internal.ActorCell
       internal.ActorCell$1
+      internal.ActorProtocols
+      internal.ActorTreeNode
       internal.AskAll
       internal.AskEnvelope
       internal.AskEnvelope$Duty
-      internal.AskWait
-      internal.AwaitedChildren
       internal.BlockingAsk
-      internal.Blueprint
-      internal.Children
-      internal.Companions
-      internal.Conveyors
-      internal.Ending
-      internal.Ending$Step
-      internal.ExitCallers
+      internal.ChildAskGuard
+      internal.ChildStopper
+      internal.ChildrenContainer
+      internal.DeathWatchSubscribers
+      internal.DurableCompanions
       internal.HandlerCell
       internal.HandlerCell$Phase
+      internal.HandoffDelay
+      internal.HandoffLoss
+      internal.HandoffLossChecks
+      internal.HandoffTrials
       internal.InstanceRelay
-      internal.Instruments
+      internal.InstanceRelayMessage$Kind
+      internal.InstanceWatcher
       internal.KillEnforcer
-      internal.LastCall
-      internal.LastRestarts
-      internal.Life
-      internal.Life$Order$Kill
-      internal.Life$Stage
-      internal.LinksAndMonitors
-      internal.Loss
-      internal.MoveChecks
-      internal.OpenSystems
-      internal.Pace
-      internal.Passivation
+      internal.LifecycleState
+      internal.LifecycleState$Order$Kill
+      internal.LifecycleState$Stage
+      internal.LifecycleTermination
+      internal.LifecycleTermination$Step
+      internal.LoadSheddingPolicy
+      internal.MessageRejections$1
+      internal.NamedActorPassivation
       internal.PendingAsk
-      internal.Protocols
-      internal.RelayedText$Kind
-      internal.RequestShape
-      internal.Siblings
-      internal.StartChecks
-      internal.StopChildren
+      internal.RequestTypeArguments
+      internal.ShutdownExitCallers
+      internal.ShutdownGracePeriod
+      internal.ShutdownRestarts
+      internal.ShutdownStreamFlush
+      internal.ShutdownWaiter
+      internal.SignalEnvelope$1
       internal.StreamOutlet$Room
-      internal.SystemShutdown
-      internal.SystemSignal$1
+      internal.SystemRegistry
+      internal.SystemStartChecks
+      internal.Telemetry
       internal.Timer$Origin
       internal.Timer$Repeat
       internal.TopicDelivery
-      internal.TreeNode
-      internal.TrialMoves
-      internal.Undeliverable$1
+      internal.dispatch.BlockedWorkerMonitor
       internal.dispatch.CarrierQueues$Admission
       internal.dispatch.Dispatcher
-      internal.dispatch.LaneMonitor
-      internal.dispatch.LoopSpin
-      internal.dispatch.LoopSpin$Result
-      internal.dispatch.RetryQueue
-      internal.dispatch.RunOrder
-      internal.dispatch.TaskSlot
+      internal.dispatch.LoopSpinWait
+      internal.dispatch.LoopSpinWait$Result
+      internal.dispatch.NextActorPolicy
+      internal.dispatch.OutOfMemoryRetryQueue
+      internal.dispatch.PaddedActorReference
       internal.dispatch.Worker
       internal.durable.actor.ReminderProblems
       internal.durable.actor.Reminders
-      internal.durable.admission.BoundGauges
-      internal.durable.admission.Isolation
-      internal.durable.admission.Isolation$Place
-      internal.durable.admission.LaneQueue
+      internal.durable.admission.ConcurrencyLimitGauges
+      internal.durable.admission.PoisonIsolationBudget
+      internal.durable.admission.PoisonIsolationBudget$Place
+      internal.durable.admission.RetryLaneQueue
       internal.durable.commit.CommitState$1
       internal.durable.commit.CommitState$Phase
-      internal.durable.commit.Step
+      internal.durable.commit.UnitOfWork
       internal.durable.delivery.Outbox
       internal.durable.delivery.RetryDecision$Cause
       internal.durable.io.Committer
-      internal.durable.io.Crowd
-      internal.durable.io.DurableLog
-      internal.durable.io.MessageNumbers
+      internal.durable.io.DurabilityLogging
+      internal.durable.io.GroupCommitDelay
+      internal.durable.io.MessageIdGenerator
       internal.durable.io.StoreHealth
-      internal.durable.io.StoreOutage
+      internal.durable.io.StoreOutageRetry
       internal.durable.io.StoreQueue
       internal.durable.io.StoreWriter
       internal.durable.io.WakeUpTimes
-      internal.durable.jobs.CleanUp
-      internal.durable.jobs.DueSearch
-      internal.durable.jobs.EndedSweep
-      internal.durable.jobs.InboxPoll
-      internal.durable.jobs.IndexFiller
-      internal.durable.jobs.JobScheduler
+      internal.durable.jobs.DueActorPoller
+      internal.durable.jobs.InboxTablePoller
+      internal.durable.jobs.IndexBackfill
+      internal.durable.jobs.MaintenanceScheduler
+      internal.durable.jobs.RetentionSweep
+      internal.durable.jobs.StoreCleanup
       internal.durable.jobs.StoreMonitor
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
-      internal.named.AlwaysRunning
-      internal.named.Eviction
-      internal.named.SharedHandlers
+      internal.named.AlwaysRunningActors
+      internal.named.HeapPressureEviction
+      internal.named.SharedHandlerCheck
       internal.observe.CrashLog
       internal.observe.LogContext
       internal.observe.OpenStreams
-      internal.observe.ProblemBoard
-      internal.observe.RejectedCommits
+      internal.observe.ProblemRegistry
+      internal.observe.RejectedCommitReporter
       internal.observe.RuntimeLog
       internal.stored.Erasure
       internal.stored.Interventions
-      internal.stored.Queries
-      internal.stored.RepeatingAsk
-      internal.support.Deadline
-      internal.support.HeapWatch$State
+      internal.stored.RetryingAsk
+      internal.stored.StoreQueries
+      internal.support.AlteredStateCheck
+      internal.support.DeadlineParking
+      internal.support.HeapPressure$State
       internal.support.LogQueue
       internal.support.Nanos
       internal.support.RuntimeTimers
       internal.support.SafeLog
+      internal.support.SafeToString
       internal.support.Spinner
       internal.support.StackReserve
-      internal.support.StateCheck
       internal.support.SystemTime
-      internal.support.Texts
-      internal.work.Need
-      internal.work.Steps
+      internal.work.CommitCondition
+      internal.work.CommitHooks
       jdbc.DatabaseCalls
       jdbc.Instances
       jdbc.PoolBypass
@@ -166,8 +166,8 @@ final class ClassInitializer implements Runnable {
       observation.Problem$Kind
       observation.Problem$Severity
       remote.Gateway
-      remote.Parcel$Kind
       remote.RoomClaim
+      remote.RoutableEnvelope$Kind
       routing.RouterHandler
       spi.Metrics$AskOutcome
       spi.Tracing$Span
@@ -226,7 +226,7 @@ final class ClassInitializer implements Runnable {
     // load ActorResources, too: otherwise the JIT compiler does not inline the methods that return
     // it
     Class<?> _ = ActorResources.class;
-    Class<?> _ = FullHeap.class; // a full heap has no room to load it
+    Class<?> _ = OutOfMemoryRetry.class; // a full heap has no room to load it
     initialized = true;
   }
 }

@@ -18,7 +18,7 @@ final class ContextAsk<R> extends PendingAsk {
 
   /// The signal for the asker. This object is created early, because the thread that sets the
   /// outcome must not run out of memory.
-  private final SystemSignal.AskEnded ended = new SystemSignal.AskEnded(this);
+  private final SignalEnvelope.AskEnded ended = new SignalEnvelope.AskEnded(this);
 
   /// Contains the stack trace of the code that asked. If the ask fails, its exception gets this
   /// stack trace.
@@ -27,7 +27,7 @@ final class ContextAsk<R> extends PendingAsk {
   /// The trace of the code that has asked. The message with the outcome belongs to this trace, too.
   final Trace origin;
 
-  private final RequestsInHand.@Nullable Caller limitedBy;
+  private final RequestsInProgress.@Nullable Caller limitedBy;
   private final Cancellable timer;
 
   /// What the start code has asked: one class of requests to one actor.
@@ -58,18 +58,19 @@ final class ContextAsk<R> extends PendingAsk {
     super(asker.system, asker, request, target, timeoutNanos);
     this.asker = asker;
     this.onReply = onReply;
-    this.origin = Instruments.current(asker.system);
+    this.origin = Telemetry.current(asker.system);
     // All asks of one askAll are polls, or none is. So their targets must not matter.
     var kind = new StartAsk(isPartOfAll() ? asker : target, request.getClass());
-    if (asker.moveStage == MoveChecks.STARTING) {
+    if (asker.moveStage == HandoffLossChecks.STARTING) {
       this.root = kind;
     } else {
-      this.root = asker.current instanceof Notice.OfStartCode outcome ? outcome.root : null;
+      this.root =
+          asker.current instanceof MessageFromRuntime.OfStartCode outcome ? outcome.root : null;
     }
     this.isOfMessage = root == null || !root.equals(kind);
     this.onFailure = onFailure;
-    this.watch = new QueueWatch(target);
-    this.limitedBy = RequestsInHand.limiting(asker, this);
+    this.watch = new AskProgressCheck(target);
+    this.limitedBy = RequestsInProgress.limiting(asker, this);
     observe();
     this.timer =
         system
@@ -84,7 +85,7 @@ final class ContextAsk<R> extends PendingAsk {
 
   /// Whether a message repeats an ask of the start code. Only the asker calls this.
   boolean isRepetition() {
-    return !isOfMessage && asker.moveStage == MoveChecks.RUNNING;
+    return !isOfMessage && asker.moveStage == HandoffLossChecks.RUNNING;
   }
 
   /// Called when the asker restarts or ends. After this call, the asker gets no message about this
@@ -99,7 +100,7 @@ final class ContextAsk<R> extends PendingAsk {
   }
 
   @Override
-  RequestsInHand.@Nullable Caller limitedBy() {
+  RequestsInProgress.@Nullable Caller limitedBy() {
     return limitedBy;
   }
 

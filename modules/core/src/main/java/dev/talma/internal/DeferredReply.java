@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ReplyTo;
 import dev.talma.internal.observe.SystemCounters;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
@@ -30,7 +30,7 @@ final class DeferredReply<R> implements ReplyTo<R> {
   /// The reply passes the gate of the calling actor, and then that of the actor that has deferred
   /// it.
   private void complete(Object value) {
-    ActorCell<?> self = Runner.currentCell();
+    ActorCell<?> self = ActorThreadLookup.currentCell();
     if (actor == null) {
       pending.answerFrom(self, value);
     } else if (self == null || self == actor || self.gate == null) {
@@ -52,7 +52,7 @@ final class DeferredReply<R> implements ReplyTo<R> {
 
   @Override
   public boolean isOpen() {
-    Work.Request request = pending.storedFor; // its asker may repeat it after the timeout
+    DurableWork.Request request = pending.storedFor; // its asker may repeat it after the timeout
     return pending.isOpen() || (request != null && request.wantsReply());
   }
 

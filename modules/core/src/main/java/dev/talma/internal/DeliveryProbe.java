@@ -7,7 +7,7 @@ import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.spi.SystemRequest;
 import org.jspecify.annotations.Nullable;
 
-/// See [Courier#probe]. Only the reply to a [Request] can go to another node.
+/// See [StoredMessageTransport#probe]. Only the reply to a [Request] can go to another node.
 ///
 /// @param id the id of the message
 public record DeliveryProbe(MessageId id)

@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
-import dev.talma.internal.work.Steps;
+import dev.talma.internal.work.CommitHooks;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether and when a message, a reply or a stop signal leaves an actor.
@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// | actor | gate | an effect leaves |
 /// |---|---|---|
 /// | plain | none | at once |
-/// | named actor of a cluster, or its child | [LeaseGate] | while the node has its lease |
-/// | durable | [DurableGate] | when the step of the effect is stored |
+/// | named actor of a cluster, or its child | [ClusterLeaseGate] | while the node has its lease |
+/// | durable | [DurableEffectGate] | when the step of the effect is stored |
 ///
 /// *Threading*: `self` is the actor that has this gate. Only that actor calls a method, unless its
 /// comment says otherwise.
@@ -55,8 +55,8 @@ public interface EffectGate {
   void replyForOther(ActorCell<?> other, PendingAsk ask, Object value);
 
   /// {@return the object that has to know of the actor's steps} Any thread may call this.
-  Steps steps();
+  CommitHooks commitHooks();
 
   /// {@return the gate for the actor's children; null without a cluster} Any thread may call this.
-  @Nullable LeaseGate lease();
+  @Nullable ClusterLeaseGate lease();
 }

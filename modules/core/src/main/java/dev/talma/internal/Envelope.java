@@ -2,21 +2,21 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
-import dev.talma.internal.mailbox.Entry;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.mailbox.MailboxNode;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
-import dev.talma.remote.Parcel;
 import dev.talma.remote.PendingReply;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A message with its sender. An envelope is also an [Entry] of the list in which it waits, so a
+/// A message with its sender. An envelope is also an [MailboxNode] of the list in which it waits, so a
 /// message costs only one small object.
-public class Envelope extends Entry<Envelope> implements Parcel {
+public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope {
   final Object message;
   final @Nullable ActorRef<?> sender;
 
@@ -31,12 +31,12 @@ public class Envelope extends Entry<Envelope> implements Parcel {
   }
 
   /// {@return this message as work that may come again; null for all other messages}
-  public @Nullable Work work() {
+  public @Nullable DurableWork work() {
     return null;
   }
 
   /// {@return the events that led to this message; null if there are none}
-  @Nullable EventTrail trail() {
+  @Nullable TelemetryListenerChain trail() {
     return null;
   }
 
@@ -55,25 +55,25 @@ public class Envelope extends Entry<Envelope> implements Parcel {
       @Nullable ActorRef<?> sender,
       @Nullable ActorCell<?> self,
       boolean isSystem) {
-    EventTrail trail = EventTrail.onward(self);
-    Trace trace = Instruments.current(system);
+    TelemetryListenerChain trail = TelemetryListenerChain.onward(self);
+    Trace trace = Telemetry.current(system);
     if (trail != null || trace != Trace.NONE) {
       return new WithCause(message, sender, trail, trace, isSystem);
     }
     return isSystem ? new OfSystem(message, sender) : new Envelope(message, sender);
   }
 
-  /// A message with an [EventTrail] or a trace. This is a subclass, so that other messages need no
+  /// A message with an [TelemetryListenerChain] or a trace. This is a subclass, so that other messages need no
   /// memory for them.
   private static final class WithCause extends Envelope {
-    private final @Nullable EventTrail trail;
+    private final @Nullable TelemetryListenerChain trail;
     private final Trace trace;
     private final boolean isSystem;
 
     WithCause(
         Object message,
         @Nullable ActorRef<?> sender,
-        @Nullable EventTrail trail,
+        @Nullable TelemetryListenerChain trail,
         Trace trace,
         boolean isSystem) {
       super(message, sender);
@@ -83,7 +83,7 @@ public class Envelope extends Entry<Envelope> implements Parcel {
     }
 
     @Override
-    @Nullable EventTrail trail() {
+    @Nullable TelemetryListenerChain trail() {
       return trail;
     }
 
@@ -174,7 +174,7 @@ public class Envelope extends Entry<Envelope> implements Parcel {
   public void taken() {}
 
   /// Called when an ended actor leaves the message to the next actor of its name. A blocking ask does
-  /// not count as taken then, so that a [Deadlock] with that next actor is found.
+  /// not count as taken then, so that a [AskDeadlockDetector] with that next actor is found.
   final void leftToSuccessor() {
     if (!(this instanceof AskEnvelope asked && asked.pending instanceof BlockingAsk)) {
       taken();
@@ -208,7 +208,7 @@ public class Envelope extends Entry<Envelope> implements Parcel {
 
   @Override
   public Map<String, String> traceFields(ActorRef<?> target) {
-    return Instruments.fields(AbstractActorRef.of(target).system, trace());
+    return Telemetry.fields(AbstractActorRef.of(target).system, trace());
   }
 
   @Override
@@ -249,13 +249,13 @@ public class Envelope extends Entry<Envelope> implements Parcel {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
     undelivered(
         to, failure instanceof AskFailure.NoProcess ? to.endOfLink() : ExitReason.noConnection());
-    Undeliverable.discardOne(to, this, reason, failure);
+    MessageRejections.discardOne(to, this, reason, failure);
   }
 
   @Override
   public final void deadLetter(ActorRef<?> target, DeadLetter.Reason reason) {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
     undelivered(to, ExitReason.noConnection());
-    Undeliverable.report(to, this, reason);
+    MessageRejections.report(to, this, reason);
   }
 }

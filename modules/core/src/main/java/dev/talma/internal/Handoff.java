@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.TalmaException;
-import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.mailbox.MailboxNode;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.observation.DeadLetter;
@@ -27,7 +27,7 @@ final class Handoff {
   private final AbstractActorRef<?> successor;
   private final AbstractActorRef<?> monitorTarget;
   private final boolean continues;
-  final @Nullable AskWait askWait;
+  final @Nullable HandoffDelay handoffDelay;
   private final Consumer<? super Optional<Object>> onState;
 
   /// The messages of the runtime that go in front of the waiting ones. Only the receiver uses this field.
@@ -49,31 +49,33 @@ final class Handoff {
   /// @param successor the reference that gets the messages
   /// @param monitorTarget the reference that the monitors of the actor watch after the move
   /// @param continues false if the actor ends because it was idle
-  /// @param askWait null if the actor does not stay for its asks
+  /// @param handoffDelay null if the actor does not stay for its asks
   /// @param onState gets the saved state of the actor, before the first message is sent
   Handoff(
       ExitReason reason,
       AbstractActorRef<?> successor,
       AbstractActorRef<?> monitorTarget,
       boolean continues,
-      @Nullable AskWait askWait,
+      @Nullable HandoffDelay handoffDelay,
       Consumer<? super Optional<Object>> onState) {
     this.reason = Objects.requireNonNull(reason, "reason");
     this.successor = successor;
     this.monitorTarget = monitorTarget;
     this.continues = continues;
-    this.askWait = askWait;
+    this.handoffDelay = handoffDelay;
     this.onState = onState;
   }
 
   /// Called by the receiver. {@return whether the actor has to stay for its open work}
   boolean waitsFor(ActorRuntime<?> cell) {
-    return askWait != null && cell.moveStage != MoveChecks.UNWATCHED && askWait.holds();
+    return handoffDelay != null
+        && cell.moveStage != HandoffLossChecks.UNWATCHED
+        && handoffDelay.holds();
   }
 
   /// Called by the receiver. {@return whether a receive without a timeout may go on}
   boolean letsReceive(ActorRuntime<?> cell) {
-    return askWait == null ? cell.resources().awaitsOwnWork() : askWait.holdsReceive();
+    return handoffDelay == null ? cell.resources().awaitsOwnWork() : handoffDelay.holdsReceive();
   }
 
   /// Called by the receiver before the timers and monitors of the run end.
@@ -81,8 +83,8 @@ final class Handoff {
   /// Without a state or a message, the next actor would not start before its next message. If this one
   /// has anything else, such as a timer or a child, the next start code has to create it at once.
   void pack(ActorRuntime<?> cell, ActorResources has) {
-    if (continues && cell.moveStage != MoveChecks.UNWATCHED && baggage.isEmpty()) {
-      List<SystemMessage> all = new ArrayList<>(hasCrashed ? List.of() : KeyedTimers.moving(has));
+    if (continues && cell.moveStage != HandoffLossChecks.UNWATCHED && baggage.isEmpty()) {
+      List<SystemMessage> all = new ArrayList<>(hasCrashed ? List.of() : TimersByKey.moving(has));
       if (!has.timers.isEmpty()
           || has.hasTies()
           || has.hasRestoreHook
@@ -119,10 +121,10 @@ final class Handoff {
     }
     baggage.forEach(each -> passOn(new Envelope.OfSystem(each, null)));
     if (stop != null) {
-      passOn(new SystemSignal.StopCall(stop));
+      passOn(new SignalEnvelope.StopCall(stop));
     }
-    Entry.drain(first, this::passOn);
-    Entry.drain(second, this::passOn);
+    MailboxNode.drain(first, this::passOn);
+    MailboxNode.drain(second, this::passOn);
     for (Envelope next = nextLate(); next != null; next = nextLate()) {
       passOn(next);
     }
@@ -151,10 +153,10 @@ final class Handoff {
     try {
       give(envelope);
     } catch (TalmaException refused) {
-      Undeliverable.discardOne(
+      MessageRejections.discardOne(
           successor, envelope, DeadLetter.Reason.NODE_LOST, new AskFailure.Refused(refused));
     } catch (RuntimeException failed) { // the next message is still sent
-      Undeliverable.discardOne(
+      MessageRejections.discardOne(
           successor, envelope, DeadLetter.Reason.NODE_LOST, new AskFailure.Failed(failed));
     }
   }
@@ -162,12 +164,12 @@ final class Handoff {
   /// Sends one envelope to the successor. Sends only those signals that kill or stop the actor: all other
   /// signals were meant for the ended actor. The message of a timer comes again from the moved timer.
   private void give(Envelope envelope) {
-    if (envelope instanceof SystemSignal.KillCall) {
+    if (envelope instanceof SignalEnvelope.KillCall) {
       successor.kill();
-    } else if (envelope instanceof SystemSignal.StopCall stop) {
+    } else if (envelope instanceof SignalEnvelope.StopCall stop) {
       successor.stopAtOnce(stop.reason);
     } else if (envelope instanceof Adapter.Adapted) { // the successor has other adapters
-      Undeliverable.noProcess(successor, envelope, reason);
+      MessageRejections.noProcess(successor, envelope, reason);
     } else if (envelope instanceof Timer.Tick tick && tick.isLastOnHold()) {
       successor.deliver(new Envelope(tick.message, null));
     } else if (envelope.isCounted()) {

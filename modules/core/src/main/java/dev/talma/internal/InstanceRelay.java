@@ -5,9 +5,9 @@ import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
-import dev.talma.internal.mailbox.Entry;
-import dev.talma.internal.named.TypedActors;
-import dev.talma.internal.stored.StoreHost;
+import dev.talma.internal.mailbox.MailboxNode;
+import dev.talma.internal.named.NamedActorRegistry;
+import dev.talma.internal.stored.DurableSystemHost;
 import dev.talma.internal.stored.SystemStorage;
 import dev.talma.jdbc.Instances;
 import dev.talma.jdbc.Instances.Letter;
@@ -54,7 +54,7 @@ public final class InstanceRelay {
 
   private record Item(ActorId to, Envelope envelope) {}
 
-  private record Sent(Item item, RelayedText.Kind kind, long holder, long until) {}
+  private record Sent(Item item, InstanceRelayMessage.Kind kind, long holder, long until) {}
 
   private final LocalSystem system;
   private final SystemStorage storage;
@@ -75,7 +75,7 @@ public final class InstanceRelay {
 
   /// Takes the messages of an actor whose load was refused. Never waits.
   public void add(ActorId to, @Nullable Envelope messages) {
-    Entry.drain(messages, each -> waiting.add(new Item(to, each)));
+    MailboxNode.drain(messages, each -> waiting.add(new Item(to, each)));
     start();
     LockSupport.unpark(thread);
   }
@@ -87,7 +87,7 @@ public final class InstanceRelay {
         envelope instanceof AskEnvelope
             && !system.isClosing()
             && !instances.others().isEmpty()
-            && system.typedActors().typeFor(envelope.message).isPresent();
+            && system.registry().typeFor(envelope.message).isPresent();
     if (takes) {
       waiting.add(new Item(to, envelope));
       start();
@@ -96,7 +96,7 @@ public final class InstanceRelay {
   }
 
   private Translator translator(Item item) {
-    TypedActors actors = system.typedActors();
+    NamedActorRegistry actors = system.registry();
     return storage.translator(
         actors.type(item.to.type()) != null
             ? item.to.type()
@@ -105,7 +105,7 @@ public final class InstanceRelay {
 
   void start() {
     if (isRunning.compareAndSet(false, true)) {
-      new StoreHost(system).inBackground("talma-store-relay", this::run);
+      new DurableSystemHost(system).inBackground("talma-store-relay", this::run);
     }
   }
 
@@ -172,18 +172,17 @@ public final class InstanceRelay {
   }
 
   private void deliver(Item item) {
-    if (system.typedActors().type(item.to.type()) == null) {
+    if (system.registry().type(item.to.type()) == null) {
       item.envelope
           .ask()
-          .ifPresent(
-              it -> it.fail(new AskFailure.Failed(system.typedActors().unknownType(item.to))));
+          .ifPresent(it -> it.fail(new AskFailure.Failed(system.registry().unknownType(item.to))));
     } else {
-      AbstractActorRef<?> target = AbstractActorRef.of(system.typedActors().refer(item.to));
+      AbstractActorRef<?> target = AbstractActorRef.of(system.registry().refer(item.to));
       try {
         target.deliver(item.envelope);
       } catch (TalmaException refused) {
         // A closing node throws. Another instance then repeats its request, and takes over.
-        Undeliverable.discardOne(
+        MessageRejections.discardOne(
             target, item.envelope, DeadLetter.Reason.STOPPED, new AskFailure.Refused(refused));
       }
     }
@@ -198,9 +197,9 @@ public final class InstanceRelay {
     if (life == 0) {
       return Optional.empty();
     }
-    Optional<RelayedText> question;
+    Optional<InstanceRelayMessage> question;
     try {
-      question = RelayedText.question(++numbers, item.to, item.envelope, translator(item));
+      question = InstanceRelayMessage.question(++numbers, item.to, item.envelope, translator(item));
     } catch (IllegalArgumentException unwritable) {
       ask.ifPresent(it -> it.fail(new AskFailure.Failed(unwritable)));
       return Optional.empty();
@@ -225,7 +224,7 @@ public final class InstanceRelay {
   /// The outbox of a stored message repeats it itself, in the right order.
   private void repeat(Sent lost) {
     PendingReply ask = lost.item.envelope.ask().orElseThrow();
-    if (lost.kind != RelayedText.Kind.REQUEST) {
+    if (lost.kind != InstanceRelayMessage.Kind.REQUEST) {
       ask.fail(new AskFailure.NodeLost(lost.item.to, "the instance that runs it has not answered"));
     } else if (ask.isOpen()) {
       deliver(lost.item);
@@ -233,20 +232,20 @@ public final class InstanceRelay {
   }
 
   private void take(Letter letter) {
-    RelayedText text = RelayedText.parse(letter.text());
+    InstanceRelayMessage text = InstanceRelayMessage.parse(letter.text());
     if (!text.isAnswer()) {
       serve(text, letter);
       return;
     }
     Sent question = sent.remove(text.number());
-    if (question != null && text.kind() == RelayedText.Kind.LOST) {
+    if (question != null && text.kind() == InstanceRelayMessage.Kind.LOST) {
       repeat(question);
     } else if (question != null) {
       complete(question, text);
     }
   }
 
-  private void complete(Sent question, RelayedText answer) {
+  private void complete(Sent question, InstanceRelayMessage answer) {
     Envelope envelope = question.item.envelope;
     Object outcome;
     try {
@@ -259,7 +258,7 @@ public final class InstanceRelay {
 
   // --- questions of other instances
 
-  private void serve(RelayedText question, Letter letter) {
+  private void serve(InstanceRelayMessage question, Letter letter) {
     try {
       Translator translator = storage.translator(question.receiver().type());
       Envelope envelope =
@@ -278,18 +277,20 @@ public final class InstanceRelay {
 
   /// The ask of another instance.
   private final class Served extends PendingAsk {
-    private final RelayedText question;
+    private final InstanceRelayMessage question;
     private final long asker;
     private final Translator translator;
     private volatile @Nullable Cancellable timer;
 
-    Served(Object request, RelayedText question, Letter letter, Translator translator) {
+    Served(Object request, InstanceRelayMessage question, Letter letter, Translator translator) {
       super(
           InstanceRelay.this.system,
           null,
           request,
           question.receiver(),
-          question.kind() == RelayedText.Kind.REQUEST ? letter.life().toNanos() : Long.MAX_VALUE);
+          question.kind() == InstanceRelayMessage.Kind.REQUEST
+              ? letter.life().toNanos()
+              : Long.MAX_VALUE);
       this.question = question;
       this.asker = letter.other();
       this.translator = translator;

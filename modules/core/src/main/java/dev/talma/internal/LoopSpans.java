@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// The open spans of an actor of the loop style. The loop can handle two messages at a time: the
 /// message that it has taken last, and the message of a selective receive inside the loop. The span
 /// of a message ends when the actor waits for the next message. The same calls begin and end the
-/// time of a message in a [TimedLoopCell].
+/// time of a message in a [LoopCellWithMetrics].
 ///
 /// The methods do nothing if the system has neither metrics nor tracing. Only the thread of the
 /// actor calls them.
@@ -17,9 +17,9 @@ final class LoopSpans {
   /// Called when the actor begins a run. The code before the first message belongs to the trace of
   /// the code that has started the actor.
   static void beginRun(ActorRuntime<?> cell) {
-    Instruments instruments = cell.system.instruments;
-    if (instruments != null) {
-      keep(cell, instruments.start(cell), false);
+    Telemetry telemetry = cell.system.telemetry;
+    if (telemetry != null) {
+      keep(cell, telemetry.start(cell), false);
     }
   }
 
@@ -27,9 +27,9 @@ final class LoopSpans {
   ///
   /// @param isReceived whether a selective receive has taken the message
   static void begin(ActorRuntime<?> cell, Envelope envelope, boolean isReceived) {
-    Instruments instruments = cell.system.instruments;
-    if (instruments != null) {
-      keep(cell, instruments.handle(cell, envelope), isReceived);
+    Telemetry telemetry = cell.system.telemetry;
+    if (telemetry != null) {
+      keep(cell, telemetry.handle(cell, envelope), isReceived);
       beginTiming(cell, envelope);
     }
   }
@@ -40,13 +40,13 @@ final class LoopSpans {
   }
 
   private static void beginTiming(ActorRuntime<?> cell, @Nullable Envelope inHand) {
-    if (cell instanceof TimedLoopCell<?> timed) {
+    if (cell instanceof LoopCellWithMetrics<?> timed) {
       timed.beginTiming(inHand);
     }
   }
 
   private static void endTiming(ActorRuntime<?> cell) {
-    if (cell instanceof TimedLoopCell<?> timed) {
+    if (cell instanceof LoopCellWithMetrics<?> timed) {
       timed.endTiming();
     }
   }
@@ -99,14 +99,14 @@ final class LoopSpans {
   }
 
   private static void end(ActorRuntime<?> cell, Span span, @Nullable Throwable thrown) {
-    Instruments instruments = cell.system.instruments;
-    if (instruments != null) {
-      instruments.end(span, thrown);
+    Telemetry telemetry = cell.system.telemetry;
+    if (telemetry != null) {
+      telemetry.end(span, thrown);
     }
   }
 
   private static @Nullable LoopSpans of(ActorRuntime<?> cell) {
-    ActorResources has = cell.system.instruments == null ? null : cell.resourcesIfAny();
+    ActorResources has = cell.system.telemetry == null ? null : cell.resourcesIfAny();
     return has == null ? null : has.spans;
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /// A timer with a key, on its way to the next actor of a name. It travels in front of the waiting
 /// messages. The codec sends it only to a node that has this class.
 ///
-/// @param key the key, as `TimerKeys` writes it
+/// @param key the key, as `TimerKeyEncoder` writes it
 /// @param message the message of the timer
 /// @param delayNanos the time that was left at the move
 /// @param periodNanos 0 if the timer fires once

@@ -4,8 +4,8 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.SystemClosedException;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.named.LeftMessages;
-import dev.talma.internal.named.TypedActors;
+import dev.talma.internal.named.MessagesForSuccessor;
+import dev.talma.internal.named.NamedActorRegistry;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.stored.SystemStorage;
 import dev.talma.observation.DeadLetter;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class NamedRef<M> extends AbstractActorRef<M> {
   private final ActorId id;
 
-  /// The [step][Names#step(String, String)] of the actors.
+  /// The [step][ActorNames#step(String, String)] of the actors.
   private final String step;
 
   /// The type of the last `system.actor` for this name; null if there was no such call.
@@ -83,7 +83,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
     if (known != null && !known.isEnding()) {
       return known;
     }
-    TypedActors actors = system.typedActors();
+    NamedActorRegistry actors = system.registry();
     ActorType<?> given = type;
     ActorCell<?> found = actors.currentActor(given == null ? actors.known(id) : given, id.name());
     last = found;
@@ -96,7 +96,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
     if (known != null && !known.isEnding()) {
       return known;
     }
-    ActorCell<?> holder = system.typedActors().holder(step);
+    ActorCell<?> holder = system.registry().holder(step);
     return holder == null ? known : holder;
   }
 
@@ -133,7 +133,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
       if (actor == before && !actor.isAlive()) { // it has ended just now, so the next actor is new
         pass(envelope, take);
       } else {
-        Undeliverable.noProcess(this, envelope, actor.endReason());
+        MessageRejections.noProcess(this, envelope, actor.endReason());
       }
     }
   }
@@ -144,23 +144,26 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
     try {
       actor = running();
     } catch (SystemClosedException closed) {
-      Undeliverable.noProcess(this, envelope, exitReason().orElse(ExitReason.shutdown()));
+      MessageRejections.noProcess(this, envelope, exitReason().orElse(ExitReason.shutdown()));
       return null;
     } catch (RuntimeException notStarted) {
-      if (type == null && system.typedActors().type(id.type()) == null) {
+      if (type == null && system.registry().type(id.type()) == null) {
         SystemStorage storage = system.storageIfAny();
         if (storage != null
-            && storage.siblings.filter(it -> it.relay.takesUnknown(id, envelope)).isPresent()) {
+            && storage
+                .instanceWatcher
+                .filter(it -> it.relay.takesUnknown(id, envelope))
+                .isPresent()) {
           return null;
         }
         throw notStarted;
       }
       RuntimeLog.notStarted(this, notStarted);
-      Undeliverable.discardOne(
+      MessageRejections.discardOne(
           this, envelope, DeadLetter.Reason.CRASHED, new AskFailure.Failed(notStarted));
       return null;
     }
-    LeftMessages next = actor.life.leftMessages();
+    MessagesForSuccessor next = actor.lifecycle.forSuccessor();
     if (next != null && !next.takesWaiting) { // the mailbox of the crashed actor may still be open
       next.forwardLate(actor, envelope);
       return null;

@@ -4,7 +4,7 @@ import dev.talma.AskException;
 import dev.talma.internal.observe.LoadByType;
 import dev.talma.internal.observe.MessageHistory;
 import dev.talma.internal.support.StackReserve;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.Poll;
@@ -50,15 +50,15 @@ public abstract class PendingAsk implements PendingReply {
   final long timeoutNanos;
   public final long deadline;
 
-  /// The [EventTrail] of the ask: the events that led to it.
-  final @Nullable EventTrail trail;
+  /// The [TelemetryListenerChain] of the ask: the events that led to it.
+  final @Nullable TelemetryListenerChain trail;
 
   /// The trace of the request, see [dev.talma.spi.Tracing]. Written before the request is sent.
   Trace trace = Trace.NONE;
 
   /// The instruments that need to know the outcome; null if there are none. Written before the
   /// request is sent.
-  private @Nullable Instruments observer;
+  private @Nullable Telemetry observer;
 
   /// Whether a tool has recorded the load when the ask began. Written before the request is sent.
   private boolean isMeasured;
@@ -74,13 +74,13 @@ public abstract class PendingAsk implements PendingReply {
   volatile boolean isReplyHeld;
 
   /// The request as the durable actor that handles it knows it; null if the request has no id.
-  volatile Work.@Nullable Request storedFor;
+  volatile DurableWork.@Nullable Request storedFor;
 
   /// Whether an actor has reached the request, and may handle it. The actor sets this field before it
   /// checks the deadline. So if the field is false after the timeout, the request is never handled.
   boolean isReached;
 
-  /// Whether the request has [lost time][Pace#isLate] in a mailbox.
+  /// Whether the request has [lost time][LoadSheddingPolicy#isLate] in a mailbox.
   boolean isLate;
 
   /// Whether the asker repeats a refused request, but cannot repeat one that was handled too late.
@@ -88,8 +88,8 @@ public abstract class PendingAsk implements PendingReply {
   boolean needsMargin;
 
   // These plain fields serve estimates, so another thread may miss their values.
-  LateRequests.@Nullable Sample sample;
-  @Nullable QueueWatch watch;
+  LoadShedder.@Nullable Sample sample;
+  @Nullable AskProgressCheck watch;
 
   /// The last blocking ask of the actor that handles the request.
   @Nullable PendingAsk inner;
@@ -106,7 +106,7 @@ public abstract class PendingAsk implements PendingReply {
       Object asked,
       long timeoutNanos) {
     this.system = system;
-    this.trail = EventTrail.onward(asker);
+    this.trail = TelemetryListenerChain.onward(asker);
     this.request = request;
     this.asked = asked;
     this.timeoutNanos = timeoutNanos;
@@ -117,12 +117,12 @@ public abstract class PendingAsk implements PendingReply {
   /// system has metrics or tracing, they get to know the ask. They do not get to know asks without
   /// a deadline, which are subscriptions: these can last for months.
   final void observe() {
-    Instruments instruments = system.instruments;
-    if (instruments != null && timeoutNanos < LONGEST_NANOS) {
-      trace = instruments.asks(this);
-      observer = instruments;
+    Telemetry telemetry = system.telemetry;
+    if (telemetry != null && timeoutNanos < LONGEST_NANOS) {
+      trace = telemetry.asks(this);
+      observer = telemetry;
     }
-    isMeasured = system.observations.load() != null && timeoutNanos < LONGEST_NANOS;
+    isMeasured = system.diagnostics.load() != null && timeoutNanos < LONGEST_NANOS;
     if (system.recordsHistory) {
       trace = MessageHistory.onward(trace);
     }
@@ -154,7 +154,7 @@ public abstract class PendingAsk implements PendingReply {
     if (observer != null) {
       observer.asked(this, counted(value));
     }
-    LoadByType load = isMeasured ? system.observations.load() : null;
+    LoadByType load = isMeasured ? system.diagnostics.load() : null;
     if (load != null) {
       load.asked(this, counted(value));
     }
@@ -173,12 +173,12 @@ public abstract class PendingAsk implements PendingReply {
 
   private void noteEnd(Object value) {
     try {
-      LateRequests.Sample measured = sample;
+      LoadShedder.Sample measured = sample;
       ActorCell<?> target = !isReached && isAbandoned() ? AbstractActorRef.here(asked) : null;
       if (measured != null) {
         measured.end(this, value);
       } else if (target != null) {
-        target.system.lateRequests.abandoned(target);
+        target.system.loadShedder.abandoned(target);
       }
     } catch (VirtualMachineError _) {
       // the asker has its outcome, and the actor drops an abandoned request when it reaches it
@@ -285,13 +285,13 @@ public abstract class PendingAsk implements PendingReply {
   }
 
   /// {@return the caller whose deadline this ask has inherited; null if there is none}
-  RequestsInHand.@Nullable Caller limitedBy() {
+  RequestsInProgress.@Nullable Caller limitedBy() {
     return null;
   }
 
   final AskException failed(AskFailure failure) {
     return failure instanceof AskFailure.TimedOut
-        ? TimeoutReasons.explain(this, delayOf(asked))
+        ? AskTimeoutReasons.explain(this, delayOf(asked))
         : failure.exception(request, String.valueOf(asked), Duration.ofNanos(timeoutNanos));
   }
 
@@ -309,9 +309,9 @@ public abstract class PendingAsk implements PendingReply {
     if (cell == null) {
       return "";
     }
-    if (cell.life.stage() == Life.Stage.RESTARTING) {
+    if (cell.lifecycle.stage() == LifecycleState.Stage.RESTARTING) {
       return ", which has crashed and waits for its restart,";
     }
-    return cell.steps().isBehind() ? ", which waits for its store," : "";
+    return cell.commitHooks().isBehind() ? ", which waits for its store," : "";
   }
 }

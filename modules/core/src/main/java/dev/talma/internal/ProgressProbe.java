@@ -3,11 +3,11 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.TalmaException;
-import dev.talma.internal.stored.StoreHost;
+import dev.talma.internal.stored.DurableSystemHost;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
 
-/// Asks another node whether an actor works through a queue: see [QueueWatch]. A node of an older
+/// Asks another node whether an actor works through a queue: see [AskProgressCheck]. A node of an older
 /// release fails this request.
 ///
 /// @param nanos how long the node watches the actor before it replies
@@ -54,7 +54,7 @@ public record ProgressProbe(long nanos)
     @Override
     boolean enter(ActorCell<?> cell, boolean atOnce) {
       taken();
-      var watch = new QueueWatch(cell);
+      var watch = new AskProgressCheck(cell);
       Runnable reply =
           () -> {
             boolean _ = pending.complete(watch.hasSeenProgress() && cell.waiting() > 0);
@@ -64,7 +64,7 @@ public record ProgressProbe(long nanos)
               .time()
               .schedule(
                   Duration.ofNanos(((ProgressProbe) message).nanos),
-                  () -> new StoreHost(cell.system).inBackground("talma-ask", reply));
+                  () -> new DurableSystemHost(cell.system).inBackground("talma-ask", reply));
       return true;
     }
   }

@@ -6,13 +6,13 @@ import dev.talma.MailboxFullException;
 import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.support.ActorNames;
 import dev.talma.internal.support.GuardedBy;
-import dev.talma.internal.support.Names;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
-import dev.talma.remote.Parcel;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.remote.Route;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     super(system);
     this.path = Objects.requireNonNull(path, "path");
     this.route = Objects.requireNonNull(route, "route");
-    this.id = Names.idIn(path.substring(1));
+    this.id = ActorNames.idIn(path.substring(1));
   }
 
   @Override
@@ -65,13 +65,13 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
 
   @Override
   public void deliver(Envelope envelope) {
-    if (envelope instanceof SystemSignal.LinkExit exit) {
+    if (envelope instanceof SignalEnvelope.LinkExit exit) {
       boolean _ = relations().unlink(exit.from); // the link of `exit.from` ends, too
     }
     ExitReason reason = ended;
     if (reason != null) {
-      Undeliverable.noProcess(this, envelope, reason);
-    } else if (envelope instanceof SystemSignal.LinkExit) {
+      MessageRejections.noProcess(this, envelope, reason);
+    } else if (envelope instanceof SignalEnvelope.LinkExit) {
       carryIfPossible(envelope);
     } else {
       route.carry(envelope);
@@ -97,7 +97,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
           notSent instanceof MailboxFullException
               ? DeadLetter.Reason.OVERFLOW
               : DeadLetter.Reason.NODE_LOST;
-      Undeliverable.discardOne(this, envelope, reason, new AskFailure.Refused(notSent));
+      MessageRejections.discardOne(this, envelope, reason, new AskFailure.Refused(notSent));
     }
   }
 
@@ -147,7 +147,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
       }
     }
     try {
-      route.carry(new SystemSignal.Call(Parcel.Kind.LINK, other, this));
+      route.carry(new SignalEnvelope.Call(RoutableEnvelope.Kind.LINK, other, this));
     } catch (TalmaException notLinked) {
       boolean _ = relations().unlink(other);
       throw notLinked;
@@ -158,12 +158,12 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   @Override
   void unlinkedBy(AbstractActorRef<?> other) {
     if (relations().unlink(other) && ended == null) {
-      carryIfPossible(new SystemSignal.Call(Parcel.Kind.UNLINK, other, this));
+      carryIfPossible(new SignalEnvelope.Call(RoutableEnvelope.Kind.UNLINK, other, this));
     }
   }
 
   @Override
-  synchronized boolean watchedBy(ActorMonitor watch) {
+  synchronized boolean watchedBy(DeathWatchMonitor watch) {
     if (ended != null || !relations().watch(watch)) {
       return false;
     }
@@ -172,7 +172,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   }
 
   @Override
-  synchronized void unwatchedBy(ActorMonitor watch) {
+  synchronized void unwatchedBy(DeathWatchMonitor watch) {
     relations().unwatch(watch);
     endWatch();
   }
@@ -228,13 +228,14 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   @Override
   public void end(ExitReason reason) {
     ended = Objects.requireNonNull(reason, "reason");
-    forget(reason, LinksAndMonitors.CLOSED).run();
+    forget(reason, DeathWatchSubscribers.CLOSED).run();
   }
 
-  private synchronized Runnable forget(ExitReason reason, @Nullable LinksAndMonitors following) {
+  private synchronized Runnable forget(
+      ExitReason reason, @Nullable DeathWatchSubscribers following) {
     watched = false;
     monitored = false;
-    LinksAndMonitors forgotten = exchangeRelations(following);
+    DeathWatchSubscribers forgotten = exchangeRelations(following);
     return forgotten == null ? () -> {} : () -> forgotten.end(this, reason);
   }
 
@@ -242,13 +243,13 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
 
   @Override
   public void stopAtOnce(ExitReason reason) {
-    deliver(new SystemSignal.StopCall(reason));
+    deliver(new SignalEnvelope.StopCall(reason));
   }
 
   @Override
   public void kill() {
     if (ended == null) {
-      route.carry(new SystemSignal.Call(Parcel.Kind.KILL, null, this));
+      route.carry(new SignalEnvelope.Call(RoutableEnvelope.Kind.KILL, null, this));
     }
   }
 
@@ -269,7 +270,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
 
   @Override
   public String name() {
-    return Names.nameIn(path.substring(path.lastIndexOf('/') + 1));
+    return ActorNames.nameIn(path.substring(path.lastIndexOf('/') + 1));
   }
 
   @Override

@@ -42,8 +42,8 @@ final class Replies {
       case AskEnvelope ask -> {
         ask.duty = AskEnvelope.Duty.DEFERRED;
         cell.resources().deferred(ask.pending);
-        if (ask instanceof IdempotentAsk once) {
-          StoredWork.defer(cell, once);
+        if (ask instanceof DurableRequestWork once) {
+          DurableWorkDispatcher.defer(cell, once);
         }
         yield new DeferredReply<>(ask.pending, cell.gate != null ? cell : null);
       }
@@ -54,7 +54,7 @@ final class Replies {
   /// Forwards a message. If the current message is a request, the target of the forwarded message
   /// can reply to it.
   static void forward(ActorRuntime<?> cell, Object message, AbstractActorRef<?> to) {
-    Envelope same = RequestsInHand.find(cell, message);
+    Envelope same = RequestsInProgress.find(cell, message);
     Envelope from = same != null ? same : cell.latest();
     if (!(from instanceof AskEnvelope ask)) {
       to.sendFrom(cell, from == null ? null : from.sender, message, false);
@@ -71,7 +71,8 @@ final class Replies {
               + " send the other request with ask or send");
     }
     if (!(message instanceof Request<?, ?> request
-        && RequestShape.of(ask.pending.request).canBeAnsweredAs(RequestShape.of(request)))) {
+        && RequestTypeArguments.of(ask.pending.request)
+            .canBeAnsweredAs(RequestTypeArguments.of(request)))) {
       throw new IllegalArgumentException(
           message.getClass().getName()
               + " cannot be forwarded for "
@@ -79,11 +80,11 @@ final class Replies {
               + ", because it has another type of reply. Forward a request with the same type of"
               + " reply, or call ctx.deferReply(request) and reply later");
     }
-    RequestShape.of(request).check(request);
+    RequestTypeArguments.of(request).check(request);
     ask.pending.share();
     PendingAsk replies =
-        ask instanceof IdempotentAsk once
-            ? StoredWork.forward(cell, once, message, to)
+        ask instanceof DurableRequestWork once
+            ? DurableWorkDispatcher.forward(cell, once, message, to)
             : ask.pending;
     try {
       to.requestFrom(cell, ask.forwardedAs(message, replies));
@@ -101,7 +102,7 @@ final class Replies {
   /// @throws IllegalStateException if the actor does not handle this request now, or has already
   ///   replied, deferred or forwarded it
   private static Envelope open(ActorRuntime<?> cell, Object request) {
-    Envelope envelope = RequestsInHand.find(cell, Objects.requireNonNull(request, "request"));
+    Envelope envelope = RequestsInProgress.find(cell, Objects.requireNonNull(request, "request"));
     if (envelope == null) {
       throw new IllegalStateException(
           cell

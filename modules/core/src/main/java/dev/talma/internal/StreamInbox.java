@@ -82,10 +82,10 @@ public final class StreamInbox<E> implements DirectSubscriber<E>, Cancellable {
     }
   }
 
-  private void signal(Supplier<Notice> message) {
+  private void signal(Supplier<MessageFromRuntime> message) {
     if (!isCancelled) {
       cell.deliver(
-          new SystemSignal.Streamed(() -> hasEnded || !isCurrent() ? null : message.get()));
+          new SignalEnvelope.Streamed(() -> hasEnded || !isCurrent() ? null : message.get()));
     }
   }
 
@@ -93,9 +93,9 @@ public final class StreamInbox<E> implements DirectSubscriber<E>, Cancellable {
     return !isCancelled && run == cell.restarts();
   }
 
-  private Notice messageFor(E event) {
+  private MessageFromRuntime messageFor(E event) {
     try {
-      return new Item(Signals.made(toMessage.apply(event)), true);
+      return new Item(SignalHandler.made(toMessage.apply(event)), true);
     } catch (VirtualMachineError fatal) {
       throw fatal;
     } catch (Throwable thrown) {
@@ -104,14 +104,14 @@ public final class StreamInbox<E> implements DirectSubscriber<E>, Cancellable {
     }
   }
 
-  private Notice lastMessage(TaskResult<Done> end) {
+  private MessageFromRuntime lastMessage(TaskResult<Done> end) {
     hasEnded = true;
     ofRun.cancel();
-    return new Item(Signals.made(onEnd.apply(end)), false);
+    return new Item(SignalHandler.made(onEnd.apply(end)), false);
   }
 
   /// A message of this subscription. A stash or a selective receive can keep it beyond the run.
-  private final class Item extends Notice {
+  private final class Item extends MessageFromRuntime {
     /// Whether this event has a place in the window. A stash lets the actor take it again.
     private boolean isInWindow;
 

@@ -76,8 +76,8 @@ public final class StreamOutlet<E> {
   /// Waits for the lease if the calling actor needs one, so that a lost lease does not look like a
   /// full mailbox. {@return false if the subscription has to end because of a gap}
   public boolean send(Event<E> event) {
-    ActorCell<?> self = Objects.requireNonNull(Runner.currentCell());
-    if (self.gate instanceof LeaseGate lease) {
+    ActorCell<?> self = Objects.requireNonNull(ActorThreadLookup.currentCell());
+    if (self.gate instanceof ClusterLeaseGate lease) {
       lease.await(self);
     }
     if (!(to instanceof AbstractActorRef<E> target)) {
@@ -175,7 +175,7 @@ public final class StreamOutlet<E> {
   /// has the path of its sender, but only the number of its target. After the end of the follower,
   /// that number tells its node nothing.
   private final class Tracked extends Envelope {
-    private final Trace trace = Instruments.current(AbstractActorRef.of(to).system);
+    private final Trace trace = Telemetry.current(AbstractActorRef.of(to).system);
     private final boolean ignoresLimits;
     private final Event<?> event;
 

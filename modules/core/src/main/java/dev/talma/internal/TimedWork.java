@@ -7,7 +7,7 @@ import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.TaskResult;
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -33,7 +33,7 @@ final class TimedWork<R> {
   private boolean isTimedOut;
 
   /// Only the actor uses these two fields.
-  private @Nullable ActorMonitor monitor;
+  private @Nullable DeathWatchMonitor monitor;
 
   private Cancellable timer = () -> {};
 
@@ -46,7 +46,7 @@ final class TimedWork<R> {
   /// {@return the worker}
   ActorRef<?> start(Callable<? extends R> work, Function<? super TaskResult<R>, ?> onEnd) {
     Objects.requireNonNull(onEnd, "onEnd");
-    var tracked = new AsyncWork(cell, Objects.requireNonNull(work, "work").getClass());
+    var tracked = new HandoffAsyncWork(cell, Objects.requireNonNull(work, "work").getClass());
     Function<Down, ?> toMessage =
         down -> {
           tracked.ended();
@@ -59,11 +59,11 @@ final class TimedWork<R> {
             null,
             code.stopTimeout(Duration.ZERO), // the worker reads no mailbox, so no stop reaches it
             child -> {
-              monitor = new ActorMonitor(cell, child, toMessage);
+              monitor = new DeathWatchMonitor(cell, child, toMessage);
               monitor.begin();
             });
     tracked.started(worker);
-    ActorMonitor watch = Objects.requireNonNull(monitor);
+    DeathWatchMonitor watch = Objects.requireNonNull(monitor);
     timer = cell.system.time().scheduleAt(due, () -> expire(watch));
     var _ = worker.onExit().thenRun(timer::cancel);
     return worker;
@@ -75,7 +75,7 @@ final class TimedWork<R> {
     }
   }
 
-  private void expire(ActorMonitor watch) {
+  private void expire(DeathWatchMonitor watch) {
     synchronized (this) {
       if (result != null || !watch.watched.isAlive()) {
         return;
@@ -93,7 +93,7 @@ final class TimedWork<R> {
         var late =
             new TimeoutException(
                 "The work that %s began with ctx.async had no result after %s, and was interrupted. It may still take effect"
-                    .formatted(cell, Texts.of(timeout)));
+                    .formatted(cell, SafeToString.of(timeout)));
         late.setStackTrace(place.getStackTrace());
         return new TaskResult.Failure<>(ExitReason.crashed(late));
       }

@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Cancellable;
-import dev.talma.internal.named.TimerKeys;
+import dev.talma.internal.named.TimerKeyEncoder;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.observation.ActorInspection;
 import dev.talma.remote.AskFailure;
@@ -43,7 +43,7 @@ final class Timer implements Cancellable {
   /// How many times the actor had restarted when it set this timer.
   private final int run;
 
-  /// The key of the timer in [KeyedTimers]; null if it has none. Only the actor changes it.
+  /// The key of the timer in [TimersByKey]; null if it has none. Only the actor changes it.
   private @Nullable Object key;
 
   private Origin origin;
@@ -60,8 +60,8 @@ final class Timer implements Cancellable {
   /// The reference that gets the reply, if the message is a request; otherwise null.
   private final @Nullable AbstractActorRef<?> replies;
 
-  /// The [EventTrail] of the action that has set the timer.
-  private final @Nullable EventTrail trail;
+  /// The [TelemetryListenerChain] of the action that has set the timer.
+  private final @Nullable TelemetryListenerChain trail;
 
   /// The trace of the action that has set the timer. The messages of a periodic timer belong to no
   /// trace, because the trace would never end.
@@ -75,7 +75,7 @@ final class Timer implements Cancellable {
   /// The next run of [#fire()], set in the system's time source.
   private volatile @Nullable Cancellable alarm;
 
-  private volatile @Nullable SentRequest request;
+  private volatile @Nullable RequestWithReplyTo request;
 
   /// When the next message is due, in nanoseconds of the system's time source.
   private long due;
@@ -98,12 +98,12 @@ final class Timer implements Cancellable {
     this.run = cell.restarts();
     this.key = key;
     this.origin =
-        cell instanceof ActorRuntime<?> actor && actor.moveStage == MoveChecks.STARTING
+        cell instanceof ActorRuntime<?> actor && actor.moveStage == HandoffLossChecks.STARTING
             ? Origin.START
             : Origin.MESSAGE;
     this.replies = replies;
-    this.trail = EventTrail.onward(cell);
-    this.trace = repeat == Repeat.NONE ? Instruments.current(cell.system) : Trace.NONE;
+    this.trail = TelemetryListenerChain.onward(cell);
+    this.trace = repeat == Repeat.NONE ? Telemetry.current(cell.system) : Trace.NONE;
   }
 
   static Timer once(ActorCell<?> cell, Object message) {
@@ -161,7 +161,7 @@ final class Timer implements Cancellable {
     long period = repeat == Repeat.NONE ? 0 : periodNanos;
     return Optional.ofNullable(key)
         .filter(_ -> origin != Origin.START)
-        .flatMap(TimerKeys::text)
+        .flatMap(TimerKeyEncoder::text)
         .map(
             text ->
                 new MovedTimer<>(
@@ -205,8 +205,8 @@ final class Timer implements Cancellable {
     StackReserve.require(2);
     setForNanos = delayNanos;
     if (key == null) {
-      MoveChecks.uses(cell, Loss.TIMER);
-      MoveChecks.uses(cell, Loss.TIMEOUT);
+      HandoffLossChecks.uses(cell, HandoffLoss.TIMER);
+      HandoffLossChecks.uses(cell, HandoffLoss.TIMEOUT);
     }
     due = cell.system.time().nanoTime() + delayNanos;
     cell.resources().timers.add(this);
@@ -263,7 +263,7 @@ final class Timer implements Cancellable {
   }
 
   private void sendRequest(AbstractActorRef<?> to) {
-    var pending = new SentRequest(cell.system, null, message, cell, to);
+    var pending = new RequestWithReplyTo(cell.system, null, message, cell, to);
     pending.trace = trace;
     var envelope = new AskEnvelope.OfTimer(message, pending, this);
     request = pending;
@@ -302,7 +302,7 @@ final class Timer implements Cancellable {
     if (set != null) {
       set.cancel();
     }
-    SentRequest waits = request;
+    RequestWithReplyTo waits = request;
     if (waits != null) {
       boolean _ = waits.complete(new AskFailure.Cancelled());
     }
@@ -310,7 +310,7 @@ final class Timer implements Cancellable {
   }
 
   /// The envelope of one message of the timer.
-  final class Tick extends Notice {
+  final class Tick extends MessageFromRuntime {
     private final long firedFor = due;
     private boolean taken;
 
@@ -319,7 +319,7 @@ final class Timer implements Cancellable {
     }
 
     @Override
-    @Nullable EventTrail trail() {
+    @Nullable TelemetryListenerChain trail() {
       return trail;
     }
 
@@ -336,7 +336,7 @@ final class Timer implements Cancellable {
           && (key != null || repeat != Repeat.NONE)
           && cell instanceof ActorRuntime<?> actor
           && actor.current == null
-          && AskWait.windsDown(actor);
+          && HandoffDelay.windsDown(actor);
     }
 
     @Override

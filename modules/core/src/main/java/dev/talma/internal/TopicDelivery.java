@@ -44,7 +44,7 @@ public final class TopicDelivery<M> implements Consumer<M> {
 
   @Override
   public void accept(M message) {
-    ActorCell<?> child = Objects.requireNonNull(Runner.currentCell());
+    ActorCell<?> child = Objects.requireNonNull(ActorThreadLookup.currentCell());
     if (child.gate != null && !child.gate.awaitOpen(child, null)) {
       throw new SendInterruptedException(
           "The thread was interrupted while " + child + " waited to send; nothing was sent");
@@ -63,7 +63,7 @@ public final class TopicDelivery<M> implements Consumer<M> {
     if (push == Inbox.Push.WAKE) {
       subscriber.wakeOrStrand();
     } else if (push != Inbox.Push.ACCEPTED) {
-      Undeliverable.refuse(subscriber, envelope, push);
+      MessageRejections.refuse(subscriber, envelope, push);
     }
   }
 

@@ -4,7 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.spi.SystemMessage;
 import java.util.List;
 
-/// Follows the asks of blocked actors from node to node, to find a [Deadlock]. The probe goes to an
+/// Follows the asks of blocked actors from node to node, to find a [AskDeadlockDetector]. The probe goes to an
 /// actor that was asked. If this actor is itself blocked in an ask, the probe goes on to the next
 /// actor.
 ///
@@ -41,7 +41,7 @@ public record WaitProbe(ActorRef<?> origin, long ask, ActorRef<?> asker, List<St
 
     @Override
     boolean enter(ActorCell<?> cell, boolean atOnce) {
-      Deadlock.arrived(probe, cell);
+      AskDeadlockDetector.arrived(probe, cell);
       return true;
     }
   }

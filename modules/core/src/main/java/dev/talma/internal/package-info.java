@@ -4,13 +4,13 @@
 /// which refers to it: [dev.talma.internal.durable], [dev.talma.internal.work],
 /// [dev.talma.internal.dispatch], [dev.talma.internal.mailbox] and [dev.talma.internal.support].
 /// Three further packages use this one, and are used by it: [dev.talma.internal.named],
-/// [dev.talma.internal.stored] and [dev.talma.internal.observe]. Begin at [Life] and [ActorCell].
+/// [dev.talma.internal.stored] and [dev.talma.internal.observe]. Begin at [LifecycleState] and [ActorCell].
 ///
 /// Each message, reply and stop signal of an actor passes its [EffectGate], if it has one.
 ///
 /// ## The life of an actor
 ///
-/// Each actor has one [Life] value, which any thread may replace by a compare-and-set:
+/// Each actor has one [LifecycleState] value, which any thread may replace by a compare-and-set:
 ///
 /// ```
 ///                  crash, and its supervision restarts it
@@ -29,7 +29,7 @@
 /// ```
 ///
 /// Other threads do not change the stage of an actor. Other threads only leave an *order* in the
-/// [Life] value: stop, move to another node, or kill. The thread that runs the actor follows the
+/// [LifecycleState] value: stop, move to another node, or kill. The thread that runs the actor follows the
 /// order. Only that thread knows which messages the actor is handling and why its run ends. These
 /// facts are plain fields of [ActorRuntime].
 ///
@@ -51,15 +51,15 @@
 ///    counts as handled ([ActorRuntime#settle]). If the message was an ask without a reply, the ask
 ///    fails at this moment.
 ///
-/// If the inbox is closed or full, [Undeliverable] decides what happens to the message.
+/// If the inbox is closed or full, [MessageRejections] decides what happens to the message.
 ///
 /// ## The way of a crash
 ///
-/// 1. The user's code throws. [Conclusion] fails the current ask and the deferred asks at once. The
-///    supervision of the actor then decides on a [RunResult].
-/// 2. The clean-up of a handler runs, and [StopChildren] stops the children.
+/// 1. The user's code throws. [CrashHandler] fails the current ask and the deferred asks at once. The
+///    supervision of the actor then decides on a [RestartDecision].
+/// 2. The clean-up of a handler runs, and [ChildStopper] stops the children.
 /// 3. For a restart, the actor waits for a [RestartDelay] and runs again with fresh state.
-/// 4. If the actor does not restart, [Ending] frees the name, decides what happens to the waiting
+/// 4. If the actor does not restart, [LifecycleTermination] frees the name, decides what happens to the waiting
 ///    messages, and tells monitors, linked actors and event subscribers. If the supervision
 ///    escalates the crash, the owner gets the cause as a signal, and crashes when it takes that
 ///    signal.

@@ -1,7 +1,7 @@
 package dev.talma.observation;
 
 import dev.talma.ActorRef;
-import dev.talma.internal.Inspections;
+import dev.talma.internal.ActorInspector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ public interface ActorInspection {
   ///
   /// @param actor the actor
   static Optional<ActorInspection> of(ActorRef<?> actor) {
-    return Inspections.of(actor);
+    return ActorInspector.of(actor);
   }
 
   /// {@return the type of the actor, as in [Counters#waiting()]}

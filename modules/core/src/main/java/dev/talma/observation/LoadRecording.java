@@ -1,7 +1,7 @@
 package dev.talma.observation;
 
 import dev.talma.ActorSystem;
-import dev.talma.internal.observe.Observations;
+import dev.talma.internal.observe.DiagnosticsRecorder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public interface LoadRecording extends AutoCloseable {
   ///
   /// @param system the system, or a node of a cluster
   static LoadRecording start(ActorSystem system) {
-    return Observations.recordLoad(system);
+    return DiagnosticsRecorder.recordLoad(system);
   }
 
   /// {@return the totals for each type, as in [Counters#waiting()]} Recordings of one system share

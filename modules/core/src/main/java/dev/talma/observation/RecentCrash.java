@@ -1,7 +1,7 @@
 package dev.talma.observation;
 
 import dev.talma.ActorSystem;
-import dev.talma.internal.observe.Observations;
+import dev.talma.internal.observe.DiagnosticsRecorder;
 import java.time.Instant;
 import java.util.List;
 
@@ -18,6 +18,6 @@ public record RecentCrash(String path, Instant time, String messageType, Throwab
   ///
   /// @param system the system, or a node of a cluster
   public static List<RecentCrash> of(ActorSystem system) {
-    return Observations.crashes(system);
+    return DiagnosticsRecorder.crashes(system);
   }
 }

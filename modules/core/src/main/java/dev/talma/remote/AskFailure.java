@@ -13,7 +13,7 @@ import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.SafeToString;
 import dev.talma.internal.work.FinalRefusal;
 import java.time.Duration;
 import java.util.List;
@@ -127,7 +127,7 @@ public sealed interface AskFailure {
                   + " did not reply to "
                   + what
                   + " within "
-                  + Texts.of(timeout)
+                  + SafeToString.of(timeout)
                   + ". If the actor needs longer, ask with a longer timeout. If it waits for the"
                   + " asker at the same time, let one of them send instead of ask");
       case Interrupted() ->
@@ -149,7 +149,7 @@ public sealed interface AskFailure {
                   + " had ended before "
                   + what
                   + " was sent; the request was not handled. Why it ended: "
-                  + Texts.why(reason),
+                  + SafeToString.why(reason),
               reason);
       case Stopped(Object target, ExitReason reason) ->
           new TargetStoppedException(
@@ -158,7 +158,7 @@ public sealed interface AskFailure {
                   + " before it replied to "
                   + what
                   + ": "
-                  + Texts.why(reason),
+                  + SafeToString.why(reason),
               reason);
       case NotAnswered(Object target) ->
           new NotAnsweredException(
@@ -185,7 +185,7 @@ public sealed interface AskFailure {
       }
       case Failed(Throwable cause) ->
           new RequestFailedException(
-              asked + " failed to reply to " + what + ": " + Texts.of(cause), cause);
+              asked + " failed to reply to " + what + ": " + SafeToString.of(cause), cause);
       case Full(Object target) ->
           new MailboxFullException(
               "The mailbox of " + target + " is full; " + what + " was dropped and is not handled");

@@ -28,7 +28,7 @@ public interface Gateway {
   ///   system
   static Gateway open(
       String name, SystemSettings settings, Function<? super Gateway, ? extends Extension> extend) {
-    return dev.talma.internal.SystemGateway.open(name, settings, extend);
+    return dev.talma.internal.ClusterGateway.open(name, settings, extend);
   }
 
   /// {@return the system without the cluster: only the actors in this JVM}
@@ -37,7 +37,7 @@ public interface Gateway {
   /// Call this before the current thread blocks. If the thread runs a handler actor, another
   /// thread then runs the other actors.
   static void aboutToBlock() {
-    dev.talma.internal.SystemGateway.aboutToBlock();
+    dev.talma.internal.ClusterGateway.aboutToBlock();
   }
 
   /// Notes that the calling actor holds a lock of the cluster, so that it is not evicted, and a move is
@@ -151,10 +151,10 @@ public interface Gateway {
   /// @param message the message
   /// @param sender the sender, if it is an actor
   /// @param system whether the message is a [dev.talma.spi.SystemMessage]
-  /// @param trace the result of [Parcel#traceFields(ActorRef)] on the other node
+  /// @param trace the result of [RoutableEnvelope#traceFields(ActorRef)] on the other node
   /// @param taken called when the message does not wait on this node any more; may be called more
   ///   than once
-  Parcel message(
+  RoutableEnvelope message(
       Object message,
       Optional<ActorRef<?>> sender,
       boolean system,
@@ -166,12 +166,12 @@ public interface Gateway {
   /// @param request the request
   /// @param sender the asker, if it is an actor
   /// @param system whether the request is a [dev.talma.spi.SystemRequest]
-  /// @param trace the result of [Parcel#traceFields(ActorRef)] on the other node
+  /// @param trace the result of [RoutableEnvelope#traceFields(ActorRef)] on the other node
   /// @param taken called when the request does not wait on this node any more; may be called more
   ///   than once
   /// @param nanosLeft how long the asker still waits
   /// @param outcome gets the reply or the failure, on the thread that replies
-  Parcel request(
+  RoutableEnvelope request(
       Object request,
       Optional<ActorRef<?>> sender,
       boolean system,
@@ -185,15 +185,16 @@ public interface Gateway {
   /// @param kind the kind of the signal
   /// @param from the linked actor, for a link, an unlink or an exit
   /// @param reason the reason of a stop or an exit
-  Parcel signal(Parcel.Kind kind, Optional<ActorRef<?>> from, Optional<ExitReason> reason);
+  RoutableEnvelope signal(
+      RoutableEnvelope.Kind kind, Optional<ActorRef<?>> from, Optional<ExitReason> reason);
 
   /// Delivers a parcel to an actor of this system, without waiting. A full mailbox drops a message,
   /// even with `Overflow.BLOCK`.
   ///
   /// @param target the actor
-  /// @param parcel a parcel from another node, or a parcel that was on its way to another node
+  /// @param envelope a parcel from another node, or a parcel that was on its way to another node
   /// @return false if the actor has ended; then the caller still has the parcel
-  boolean deliver(ActorRef<?> target, Parcel parcel);
+  boolean deliver(ActorRef<?> target, RoutableEnvelope envelope);
 
   /// {@return whether the next actor with the same name has to get the messages that came too late
   /// for an ended actor} The result is false if the actor has crashed or was killed, and if it has
@@ -218,7 +219,7 @@ public interface Gateway {
   /// @param name the name
   /// @throws IllegalArgumentException if the name is not valid
   static String checkedName(String type, String name) {
-    return dev.talma.internal.support.Names.checkNamed(type, name);
+    return dev.talma.internal.support.ActorNames.checkNamed(type, name);
   }
 
   /// {@return the path of a named actor}
@@ -226,7 +227,7 @@ public interface Gateway {
   /// @param type the name of the actor's type
   /// @param name the name of the actor
   static String path(String type, String name) {
-    return "/" + dev.talma.internal.support.Names.step(type, name);
+    return "/" + dev.talma.internal.support.ActorNames.step(type, name);
   }
 
   /// {@return the type and name of an actor of this system; empty if it is no named actor}

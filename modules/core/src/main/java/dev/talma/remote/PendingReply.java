@@ -32,7 +32,7 @@ public interface PendingReply {
   /// Reports that the request is about to be sent to another node. The ask will not learn when an
   /// actor takes that copy, even if the copy returns to this node.
   ///
-  /// @param type the class of the [message][Parcel#message()] that is sent
+  /// @param type the class of the [message][RoutableEnvelope#message()] that is sent
   default void requestCopied(Class<?> type) {}
 
   /// Gets the outcome of an ask from another node.

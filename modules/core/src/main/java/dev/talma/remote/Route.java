@@ -14,9 +14,9 @@ public interface Route {
   /// parcel. If this method throws an exception, the parcel was not sent, and the caller still has
   /// it.
   ///
-  /// @param parcel the message or signal
+  /// @param envelope the message or signal
   /// @throws dev.talma.TalmaException if the parcel cannot be sent
-  void carry(Parcel parcel);
+  void carry(RoutableEnvelope envelope);
 
   /// {@return a new claim on the room in the connection, for a stream that the actor reads}
   ///

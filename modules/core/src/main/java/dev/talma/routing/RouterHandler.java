@@ -33,7 +33,7 @@ final class RouterHandler<M> implements Handler<M> {
   private final Function<Context<M>, List<ActorRef<M>>> source;
 
   /// Chooses the routee for each message; empty if each message goes to all routees.
-  private final Optional<Choice<M>> choice;
+  private final Optional<RouteeSelector<M>> selector;
 
   /// The routees at the start.
   private List<ActorRef<M>> all = List.of();
@@ -57,7 +57,7 @@ final class RouterHandler<M> implements Handler<M> {
 
   RouterHandler(Routing<M> routing, Function<Context<M>, List<ActorRef<M>>> source) {
     this.source = source;
-    this.choice =
+    this.selector =
         switch (routing) {
           case Routing.ToOne<M> toOne -> Optional.of(toOne.begin());
           case Routing.ToAll<M> _ -> Optional.empty();
@@ -71,8 +71,8 @@ final class RouterHandler<M> implements Handler<M> {
     all = source.apply(ctx).stream().map(routee -> monitored(routee, ctx)).distinct().toList();
     routees.addAll(all);
     awaited.addAll(all);
-    choice.ifPresent(each -> each.init(BehaviourContext.of(ctx)));
-    choice.ifPresent(each -> each.over(routees));
+    selector.ifPresent(each -> each.init(BehaviourContext.of(ctx)));
+    selector.ifPresent(each -> each.over(routees));
   }
 
   /// {@return the actor that a reference leads to now} The router monitors it, unless it is named.
@@ -99,8 +99,8 @@ final class RouterHandler<M> implements Handler<M> {
 
   @Override
   public void handle(M message, Context<M> ctx) {
-    if (choice.isPresent()) {
-      passToOne(message, choice.get(), ctx);
+    if (selector.isPresent()) {
+      passToOne(message, selector.get(), ctx);
     } else {
       passToAll(message, ctx);
     }
@@ -128,22 +128,22 @@ final class RouterHandler<M> implements Handler<M> {
     }
   }
 
-  private void passToOne(M message, Choice<M> choice, Context<M> ctx) {
+  private void passToOne(M message, RouteeSelector<M> selector, Context<M> ctx) {
     while (!routees.isEmpty()) {
       int index;
       try {
-        index = choice.choose(message, routees);
+        index = selector.choose(message, routees);
       } catch (Throwable failure) {
         requireHarmless(failure);
         refuse(message, failure, ctx);
         return;
       }
       if (lives(routees.get(index))) {
-        offer(message, index, choice.anyWillDo() ? routees.size() : 1, ctx);
+        offer(message, index, selector.anyWillDo() ? routees.size() : 1, ctx);
         return;
       }
       routees.remove(index);
-      choice.over(routees);
+      selector.over(routees);
     }
     passToNobody(message, ctx);
   }
@@ -250,7 +250,7 @@ final class RouterHandler<M> implements Handler<M> {
   private void ended(Signal signal, Context<M> ctx) {
     awaited.remove(signal.ref());
     if (routees.removeIf(routee -> routee.equals(signal.ref()))) {
-      choice.ifPresent(each -> each.over(routees));
+      selector.ifPresent(each -> each.over(routees));
     }
     if (!awaited.isEmpty()) {
       return;

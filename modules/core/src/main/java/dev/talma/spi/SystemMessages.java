@@ -17,7 +17,7 @@ public final class SystemMessages {
   /// @throws NullPointerException if the message is null
   /// @throws dev.talma.MailboxFullException if the actor's mailbox is full and rejects the message
   public static void send(ActorRef<?> target, SystemMessage message) {
-    dev.talma.internal.SystemCalls.send(target, message);
+    dev.talma.internal.SystemMessageSender.send(target, message);
   }
 
   /// Asks the behaviour that an actor is built on, and waits for the reply, as
@@ -33,7 +33,7 @@ public final class SystemMessages {
   ///   system messages, the exception is a [dev.talma.RequestFailedException] with an
   ///   [UnsupportedOperationException] as its cause
   public static <R> R ask(ActorRef<?> target, SystemRequest<R> request, Duration timeout) {
-    return dev.talma.internal.SystemCalls.ask(target, request, timeout);
+    return dev.talma.internal.SystemMessageSender.ask(target, request, timeout);
   }
 
   /// As [#ask(ActorRef, SystemRequest, Duration)], but does not wait. See
@@ -47,6 +47,6 @@ public final class SystemMessages {
   /// @throws IllegalArgumentException if the timeout is not positive
   public static <R> CompletableFuture<R> askAsync(
       ActorRef<?> target, SystemRequest<R> request, Duration timeout) {
-    return dev.talma.internal.SystemCalls.askAsync(target, request, timeout);
+    return dev.talma.internal.SystemMessageSender.askAsync(target, request, timeout);
   }
 }

@@ -7,8 +7,8 @@ import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.TaskResult;
-import dev.talma.internal.Instruments;
 import dev.talma.internal.StreamInbox;
+import dev.talma.internal.Telemetry;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,7 +54,7 @@ import java.util.function.Supplier;
 public final class ActorStream<E> implements Flow.Publisher<E> {
   private final ActorSystem system;
   private final Function<Delivery<E>, Follower<?, E>> follower;
-  private final Buffering<E> buffer;
+  private final BufferPolicy<E> buffer;
 
   /// The type of the watched actor or topic, for the metrics.
   private final String type;
@@ -62,7 +62,7 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
   private ActorStream(
       ActorSystem system,
       Function<Delivery<E>, Follower<?, E>> follower,
-      Buffering<E> buffer,
+      BufferPolicy<E> buffer,
       String type) {
     this.system = Objects.requireNonNull(system, "system");
     this.follower = follower;
@@ -100,7 +100,7 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
     return new ActorStream<>(
         system,
         delivery -> new Follower<>(source, true, message, delivery),
-        Buffering.standard(),
+        BufferPolicy.standard(),
         type);
   }
 
@@ -122,8 +122,8 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
     return new ActorStream<>(
         system,
         delivery -> new Follower<>(() -> actor, false, message, delivery),
-        Buffering.standard(),
-        Instruments.typeOf(actor));
+        BufferPolicy.standard(),
+        Telemetry.typeOf(actor));
   }
 
   /// {@return the same stream with another buffer}
@@ -136,7 +136,7 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
           "The buffer must have room for at least 1 event, but the capacity is " + capacity);
     }
     return new ActorStream<>(
-        system, follower, new Buffering<>(capacity, buffer.drops(), buffer.gap()), type);
+        system, follower, new BufferPolicy<>(capacity, buffer.drops(), buffer.gap()), type);
   }
 
   /// {@return the same stream, which drops the oldest waiting events if a subscriber is too slow}
@@ -151,14 +151,17 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
   public ActorStream<E> droppingOldest(LongFunction<? extends E> lostEvents) {
     Objects.requireNonNull(lostEvents, "lostEvents");
     return new ActorStream<>(
-        system, follower, new Buffering<>(buffer.capacity(), true, Optional.of(lostEvents)), type);
+        system,
+        follower,
+        new BufferPolicy<>(buffer.capacity(), true, Optional.of(lostEvents)),
+        type);
   }
 
   /// {@return the same stream, in which only the latest event waits for a slow subscriber} A new
   /// event replaces the waiting one, and nothing tells the subscriber about the gap. Use it if each
   /// event has the whole value, such as a price. A later [#withBuffer] keeps more of the latest events.
   public ActorStream<E> latestOnly() {
-    return new ActorStream<>(system, follower, new Buffering<>(1, true, Optional.empty()), type);
+    return new ActorStream<>(system, follower, new BufferPolicy<>(1, true, Optional.empty()), type);
   }
 
   /// Starts a new stream for a subscriber.
@@ -230,7 +233,8 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
   /// @throws dev.talma.AskInterruptedException if the thread is interrupted while it waits
   public <X extends Exception> void forEach(Action<? super E, X> action) throws X {
     Objects.requireNonNull(action, "action");
-    new Loop<E>().run(this, Long.MAX_VALUE, event -> action.accept(event.orElseThrow()));
+    new ForEachSubscriber<E>()
+        .run(this, Long.MAX_VALUE, event -> action.accept(event.orElseThrow()));
   }
 
   /// As [#forEach(Action)], but also calls the function, with an empty Optional, when no event has
@@ -261,7 +265,7 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
     if (!quiet.isPositive()) {
       throw new IllegalArgumentException("The quiet time must be positive, but is " + quiet);
     }
-    new Loop<E>().run(this, TimeUnit.NANOSECONDS.convert(quiet), action);
+    new ForEachSubscriber<E>().run(this, TimeUnit.NANOSECONDS.convert(quiet), action);
   }
 
   /// What [#forEach(Action)] does with each event.

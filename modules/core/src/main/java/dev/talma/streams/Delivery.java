@@ -7,7 +7,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ExitReason;
 import dev.talma.Overflow;
 import dev.talma.SystemClosedException;
-import dev.talma.internal.Conveyors;
+import dev.talma.internal.ShutdownStreamFlush;
 import dev.talma.internal.StreamInbox;
 import dev.talma.internal.observe.OpenStreams;
 import dev.talma.spi.DirectSubscriber;
@@ -35,7 +35,7 @@ final class Delivery<E> implements Flow.Subscription {
   /// A subscriber counts as slow when its buffer has not been empty for this time.
   private static final long SLOW_NANOS = 1_000_000_000;
 
-  private final Buffering<E> buffer;
+  private final BufferPolicy<E> buffer;
   private final TimeSource time;
   private final boolean isDirect;
 
@@ -59,7 +59,7 @@ final class Delivery<E> implements Flow.Subscription {
 
   private @Nullable ActorRef<?> follower;
 
-  Delivery(Flow.Subscriber<? super E> subscriber, Buffering<E> buffer, TimeSource time) {
+  Delivery(Flow.Subscriber<? super E> subscriber, BufferPolicy<E> buffer, TimeSource time) {
     this.subscriber = subscriber;
     this.buffer = buffer;
     this.waiting = new EventBuffer<>(buffer);
@@ -89,7 +89,7 @@ final class Delivery<E> implements Flow.Subscription {
               .thenAccept(
                   reason -> {
                     uncount.run();
-                    boolean isClosed = owner == system || Conveyors.isClosing(started);
+                    boolean isClosed = owner == system || ShutdownStreamFlush.isClosing(started);
                     fail(isClosed ? closed(system) : stopped(started, reason));
                   });
       synchronized (this) {

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 ///
 /// @param <E> the type of the events
 final class EventBuffer<E> {
-  private final Buffering<E> policy;
+  private final BufferPolicy<E> policy;
 
   /// Events and gaps. No two gaps are neighbours, so the capacity limits the gaps, too.
   private final Deque<Object> entries = new ArrayDeque<>();
@@ -22,7 +22,7 @@ final class EventBuffer<E> {
 
   private record Gap(long lost) {}
 
-  EventBuffer(Buffering<E> policy) {
+  EventBuffer(BufferPolicy<E> policy) {
     this.policy = policy;
     this.limit = policy.capacity();
   }
@@ -30,7 +30,7 @@ final class EventBuffer<E> {
   /// Makes room for events that have piled up while the follower could not run. The follower passes
   /// them on faster than even a quick subscriber reads, which would fail the stream.
   ///
-  /// For example, 1,800 events are more than a [burst][Buffering#burst()]. So a buffer of 1,000
+  /// For example, 1,800 events are more than a [burst][BufferPolicy#burst()]. So a buffer of 1,000
   /// also gets the room of the mailbox, and holds 2,000 events until the subscriber has caught up.
   ///
   /// @param backlog how many events the follower has, including the one that it adds next

@@ -11,8 +11,8 @@ import dev.talma.NoProcessException;
 import dev.talma.NotAnsweredException;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
-import dev.talma.internal.Conveyors;
-import dev.talma.internal.FollowerMailbox;
+import dev.talma.internal.ShutdownStreamFlush;
+import dev.talma.internal.StreamGapTracker;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.ThreadLocalRandom;
@@ -88,14 +88,14 @@ final class Follower<M, E> implements Handler<Object> {
       case Ended _ -> end(ctx);
       case Failed(AskException failure) -> failed(failure, ctx);
       case Subscribe.End.MISSED -> { // a full connection has left a gap here
-        if (!delivery.miss(FollowerMailbox.gap(ctx))) {
+        if (!delivery.miss(StreamGapTracker.gap(ctx))) {
           end(ctx);
         }
       }
       case Cue.SUBSCRIBE -> subscribe(ctx);
       case Cue.LASTS -> failures = 0;
       default -> {
-        if (!delivery.add((E) received, FollowerMailbox.gap(ctx), FollowerMailbox.backlog(ctx))) {
+        if (!delivery.add((E) received, StreamGapTracker.gap(ctx), StreamGapTracker.backlog(ctx))) {
           end(ctx);
         }
       }
@@ -124,7 +124,7 @@ final class Follower<M, E> implements Handler<Object> {
   }
 
   private void failed(AskException failure, Context<Object> ctx) {
-    if (Conveyors.isClosing(ctx.self())) {
+    if (ShutdownStreamFlush.isClosing(ctx.self())) {
       end(ctx); // the stream fails, because its source has not finished by itself
       return;
     }

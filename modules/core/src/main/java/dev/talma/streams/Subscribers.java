@@ -4,7 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
-import dev.talma.internal.Notice;
+import dev.talma.internal.MessageFromRuntime;
 import dev.talma.spi.BehaviourContext;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,9 @@ public final class Subscribers<E> {
     Objects.requireNonNull(onLeave, "onLeave");
     ActorRef<E> to = subscriber.to();
     register(
-        subscriber, List.of(first), Notice.prepare(ctx, onLeave, () -> !current.containsKey(to)));
+        subscriber,
+        List.of(first),
+        MessageFromRuntime.prepare(ctx, onLeave, () -> !current.containsKey(to)));
   }
 
   /// {@return the number of subscribers, on all nodes} It includes a subscriber as soon as [#add]

@@ -7,7 +7,7 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Done;
-import dev.talma.internal.Conveyors;
+import dev.talma.internal.ShutdownStreamFlush;
 import dev.talma.internal.TopicDelivery;
 import dev.talma.internal.TopicMessages.Published;
 import dev.talma.spi.SystemMessages;
@@ -48,7 +48,7 @@ public final class Topic<E> {
     Objects.requireNonNull(message, "message");
     ActorRef<E> topic = actor();
     SystemMessages.send(topic, new Published<>(type.protocol().cast(message)));
-    Conveyors.fed(topic);
+    ShutdownStreamFlush.fed(topic);
   }
 
   /// Subscribes an actor, and waits until the subscription is confirmed. The subscription ends when

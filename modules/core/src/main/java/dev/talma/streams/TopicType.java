@@ -4,7 +4,7 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.internal.TopicMessages;
-import dev.talma.internal.support.Names;
+import dev.talma.internal.support.ActorNames;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -54,7 +54,9 @@ public final class TopicType<E> {
   /// @throws IllegalArgumentException if the name is empty or too long
   public Topic<E> on(ActorSystem system, String name) {
     return new Topic<>(
-        Objects.requireNonNull(system, "system"), actors, Names.checkNamed(actors.name(), name));
+        Objects.requireNonNull(system, "system"),
+        actors,
+        ActorNames.checkNamed(actors.name(), name));
   }
 
   /// {@return the name of the type and the class of the messages}

@@ -13,52 +13,55 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests [Pace] and [EvictionRule].
+/// Tests [LoadSheddingPolicy] and [EvictionRule].
 class OverloadRulesTest {
   private static final long MB = 1 << 20;
   private static final long SECOND = 1_000_000_000L;
 
-  private static boolean refuses(Pace pace, long left) {
-    return pace.isOverloaded(0) && pace.lacksMargin(5_000, left);
+  private static boolean refuses(LoadSheddingPolicy sheddingPolicy, long left) {
+    return sheddingPolicy.isOverloaded(0) && sheddingPolicy.lacksMargin(5_000, left);
   }
 
   @Test
   @Tag("D-6")
   void requestsThatAllFitAreNotRefused() {
-    Pace pace = Pace.UNKNOWN;
+    LoadSheddingPolicy sheddingPolicy = LoadSheddingPolicy.UNKNOWN;
     for (long left = 5_000; left >= 100; left -= 100) {
-      assertFalse(refuses(pace, left));
-      pace = pace.after(100, false, 0);
+      assertFalse(refuses(sheddingPolicy, left));
+      sheddingPolicy = sheddingPolicy.after(100, false, 0);
     }
-    assertFalse(refuses(pace.after(50, true, 0), 1));
-    assertTrue(refuses(pace.after(50, true, 0).after(50, true, 0), 150));
+    assertFalse(refuses(sheddingPolicy.after(50, true, 0), 1));
+    assertTrue(refuses(sheddingPolicy.after(50, true, 0).after(50, true, 0), 150));
   }
 
   @Test
   void oneHangRefusesNoQuickRequest() {
-    assertFalse(refuses(Pace.UNKNOWN.after(4_000, true, 0).after(1, true, 0), 500));
+    assertFalse(refuses(LoadSheddingPolicy.UNKNOWN.after(4_000, true, 0).after(1, true, 0), 500));
   }
 
   @Test
   void requestThatHasNotWaitedIsNeverRefused() {
-    assertFalse(refuses(Pace.UNKNOWN.after(5_000, true, 0).after(5_000, true, 0), 4_500));
+    assertFalse(
+        refuses(LoadSheddingPolicy.UNKNOWN.after(5_000, true, 0).after(5_000, true, 0), 4_500));
   }
 
   @Test
   @Tag("OV-3")
   void eachMissCountsForTenSeconds() {
-    Pace pace = Pace.UNKNOWN.after(1, true, 0).after(1, true, 8 * SECOND);
-    assertTrue(pace.isOverloaded(9 * SECOND));
-    assertFalse(pace.isOverloaded(10 * SECOND));
+    LoadSheddingPolicy sheddingPolicy =
+        LoadSheddingPolicy.UNKNOWN.after(1, true, 0).after(1, true, 8 * SECOND);
+    assertTrue(sheddingPolicy.isOverloaded(9 * SECOND));
+    assertFalse(sheddingPolicy.isOverloaded(10 * SECOND));
   }
 
   @Test
   @Tag("OV-3")
   void refusalsExtendTheEvidenceOnlyUntilTheActorHasCaughtUp() {
-    Pace pace = Pace.UNKNOWN.after(1, true, 0).after(1, true, 0).refused(9 * SECOND);
-    assertTrue(pace.isOverloaded(18 * SECOND));
-    assertFalse(pace.isOverloaded(19 * SECOND));
-    assertFalse(pace.caughtUp().refused(9 * SECOND).isOverloaded(10 * SECOND));
+    LoadSheddingPolicy sheddingPolicy =
+        LoadSheddingPolicy.UNKNOWN.after(1, true, 0).after(1, true, 0).refused(9 * SECOND);
+    assertTrue(sheddingPolicy.isOverloaded(18 * SECOND));
+    assertFalse(sheddingPolicy.isOverloaded(19 * SECOND));
+    assertFalse(sheddingPolicy.caughtUp().refused(9 * SECOND).isOverloaded(10 * SECOND));
   }
 
   @ParameterizedTest

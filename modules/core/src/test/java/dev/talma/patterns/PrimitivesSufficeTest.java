@@ -20,10 +20,10 @@ class PrimitivesSufficeTest {
           "routing.Router",
           "routing.RouterHandler",
           "routing.Routing",
-          "routing.Choice",
-          "routing.RoundRobin",
-          "routing.LeastLoaded",
-          "routing.ByKey",
+          "routing.RouteeSelector",
+          "routing.RoundRobinSelector",
+          "routing.LeastLoadedSelector",
+          "routing.ConsistentHashSelector",
           "routing.HashRing");
 
   @Test

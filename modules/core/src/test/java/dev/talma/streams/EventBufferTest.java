@@ -20,7 +20,7 @@ class EventBufferTest {
     long seed = Long.getLong("talma.seed", 1);
     var random = new Random(seed);
     for (int capacity = 1; capacity <= 5; capacity++) {
-      var buffer = new EventBuffer<>(new Buffering<Long>(capacity, true, Optional.of(n -> -n)));
+      var buffer = new EventBuffer<>(new BufferPolicy<Long>(capacity, true, Optional.of(n -> -n)));
       List<Long> model = new ArrayList<>();
       for (long event = 1; event <= 1_000; event++) {
         int choice = random.nextInt(6);

@@ -20,7 +20,7 @@ import dev.talma.observation.DeadLetter;
 import dev.talma.observation.LoadRecording;
 import dev.talma.observation.RecentCrash;
 import dev.talma.observation.SystemEvent;
-import dev.talma.observer.Look.Busy;
+import dev.talma.observer.ActorsSnapshot.Busy;
 import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Ask;
 import dev.talma.observer.Reply.Row;
@@ -71,8 +71,8 @@ final class Agent implements Handler<Question> {
 
   private static final int MOST = 20;
 
-  private final Failures failures = new Failures();
-  private final Troubles troubles = new Troubles();
+  private final RecentFailures failures = new RecentFailures();
+  private final SystemDiagnostics diagnostics = new SystemDiagnostics();
 
   /// The node that the page asks; empty if it is the node of the page.
   private final Optional<String> node;
@@ -80,7 +80,7 @@ final class Agent implements Handler<Question> {
   /// Limits the threads that wait for a store that does not answer.
   private final Semaphore storeCalls = new Semaphore(4);
 
-  private @Nullable Look last;
+  private @Nullable ActorsSnapshot last;
   private @Nullable Rates rates;
 
   private Agent(Optional<String> node) {
@@ -208,16 +208,16 @@ final class Agent implements Handler<Question> {
     } catch (StoreException | IllegalArgumentException e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      return new Reply.Failed(Texts.of(e));
+      return new Reply.Failed(PageStrings.of(e));
     }
   }
 
-  private Look look(Context<Question> ctx) {
+  private ActorsSnapshot look(Context<Question> ctx) {
     ActorSystem system = ctx.system();
     long now = system.settings().timeSource().nanoTime();
-    Look known = last;
+    ActorsSnapshot known = last;
     if (known == null || now - known.nanos() >= PAUSE) {
-      known = Look.at(system.snapshot(), now, known, Agent::isHidden);
+      known = ActorsSnapshot.at(system.snapshot(), now, known, Agent::isHidden);
       last = known;
     }
     return known;
@@ -230,8 +230,8 @@ final class Agent implements Handler<Question> {
 
   // --- the load
 
-  private Reply pulse(Look look, ActorSystem system, List<String> listed) {
-    StepTroubles steps = StepTroubles.of(system);
+  private Reply pulse(ActorsSnapshot snapshot, ActorSystem system, List<String> listed) {
+    StepDiagnostics steps = StepDiagnostics.of(system);
     Counters counters = system.counters();
     Map<String, Long> letters = new HashMap<>();
     for (DeadLetter.Reason reason : DeadLetter.Reason.values()) {
@@ -243,9 +243,9 @@ final class Agent implements Handler<Question> {
         system.name(),
         Optional.of(Release.CURRENT.toString()),
         System.currentTimeMillis(),
-        look.actors(),
-        look.running(),
-        look.waiting(),
+        snapshot.actors(),
+        snapshot.running(),
+        snapshot.waiting(),
         counters.handled(),
         counters.crashes(),
         counters.restarts(),
@@ -255,12 +255,15 @@ final class Agent implements Handler<Question> {
         runtime.maxMemory(),
         process.totalCpuDuration().orElse(Duration.ZERO).toMillis(),
         runtime.availableProcessors(),
-        troubles.after(look, failures, system, steps),
-        most(look, Comparator.comparing((Busy each) -> each.age(look)), each -> isLong(each, look)),
-        most(look, Comparator.comparingInt(Busy::waiting), each -> each.waiting() > 0),
+        diagnostics.after(snapshot, failures, system, steps),
+        most(
+            snapshot,
+            Comparator.comparing((Busy each) -> each.age(snapshot)),
+            each -> isLong(each, snapshot)),
+        most(snapshot, Comparator.comparingInt(Busy::waiting), each -> each.waiting() > 0),
         failures.crashes(),
         failures.letters(),
-        Objects.requireNonNull(rates).at(look.nanos()),
+        Objects.requireNonNull(rates).at(snapshot.nanos()),
         system.settings().store().flatMap(Store::admin).isPresent(),
         system.settings().types().stream()
             .filter(ActorType::isDurable)
@@ -271,35 +274,36 @@ final class Agent implements Handler<Question> {
         process.startInstant());
   }
 
-  private static boolean isLong(Busy actor, Look look) {
-    return actor.age(look).toSeconds() > 0;
+  private static boolean isLong(Busy actor, ActorsSnapshot snapshot) {
+    return actor.age(snapshot).toSeconds() > 0;
   }
 
-  private static List<Work> most(Look look, Comparator<Busy> order, Predicate<Busy> isShown) {
-    return look.busy().values().stream()
+  private static List<Work> most(
+      ActorsSnapshot snapshot, Comparator<Busy> order, Predicate<Busy> isShown) {
+    return snapshot.busy().values().stream()
         .filter(isShown)
         .sorted(order.reversed())
         .limit(MOST)
-        .map(each -> work(each, look))
+        .map(each -> work(each, snapshot))
         .toList();
   }
 
-  private static Work work(Busy actor, Look look) {
-    boolean isLong = isLong(actor, look);
+  private static Work work(Busy actor, ActorsSnapshot snapshot) {
+    boolean isLong = isLong(actor, snapshot);
     return new Work(
         actor.actor().path(),
-        actor.handled().map(Texts::classOf),
-        actor.age(look).toMillis(),
-        isLong ? Texts.place(actor.actor()) : "",
-        actor.awaits().map(ask -> Texts.name(ask.target())),
+        actor.handled().map(PageStrings::classOf),
+        actor.age(snapshot).toMillis(),
+        isLong ? PageStrings.place(actor.actor()) : "",
+        actor.awaits().map(ask -> PageStrings.name(ask.target())),
         actor.waiting(),
         actor.growth());
   }
 
   // --- lists of actors
 
-  private static Reply children(Look look, Question.Children ask) {
-    Optional<ActorSnapshot> parent = look.find(ask.path());
+  private static Reply children(ActorsSnapshot snapshot, Question.Children ask) {
+    Optional<ActorSnapshot> parent = snapshot.find(ask.path());
     if (parent.isEmpty()) {
       return new Reply.Failed("There is no actor " + ask.path());
     }
@@ -330,15 +334,16 @@ final class Agent implements Handler<Question> {
         below);
   }
 
-  private static Reply search(Look look, Question.Search ask) {
+  private static Reply search(ActorsSnapshot snapshot, Question.Search ask) {
     String text = ask.text().toLowerCase(Locale.ROOT);
     List<Row> rows = new ArrayList<>();
     int total = 0;
     var left = new ArrayDeque<ActorSnapshot>();
-    for (ActorSnapshot each = look.top(); each != null; each = left.poll()) {
+    for (ActorSnapshot each = snapshot.top(); each != null; each = left.poll()) {
       shown(each).forEach(left::add);
       String path = each.path().toLowerCase(Locale.ROOT);
-      if (each != look.top() && (path.contains(text) || path.replace("%2f", "/").contains(text))) {
+      if (each != snapshot.top()
+          && (path.contains(text) || path.replace("%2f", "/").contains(text))) {
         total++;
         if (rows.size() < ask.count()) {
           rows.add(row(each));
@@ -352,7 +357,7 @@ final class Agent implements Handler<Question> {
 
   /// An actor that does not run has details, too: a link may lead to it after its crash, and the
   /// store may have its data.
-  private static Reply details(Look look, ActorSystem system, String path) {
+  private static Reply details(ActorsSnapshot snapshot, ActorSystem system, String path) {
     ActorInspection inspection = system.find(path).flatMap(ActorInspection::of).orElse(null);
     StoreReader.Found found = new StoreReader(system).stored(path);
     if (inspection == null) {
@@ -370,15 +375,17 @@ final class Agent implements Handler<Question> {
           found.actions());
     }
     Optional<ActorSnapshot> seen =
-        look.find(path).or(() -> Look.find(system.snapshot(), path)); // it may have just started
+        snapshot
+            .find(path)
+            .or(() -> ActorsSnapshot.find(system.snapshot(), path)); // it may have just started
     Optional<Handled> handled = inspection.handling();
     return new Reply.Details(
         seen.map(Agent::row),
-        Optional.ofNullable(look.busy().get(path)).map(each -> work(each, look)),
-        handled.map(each -> Texts.of(each.message())).orElse(""),
-        handled.flatMap(Handled::sender).map(Texts::name),
+        Optional.ofNullable(snapshot.busy().get(path)).map(each -> work(each, snapshot)),
+        handled.map(each -> PageStrings.of(each.message())).orElse(""),
+        handled.flatMap(Handled::sender).map(PageStrings::name),
         inspection.stack().stream().map(StackTraceElement::toString).toList(),
-        inspection.waiting(Look.COUNTED),
+        inspection.waiting(ActorsSnapshot.COUNTED),
         Stream.concat(inspection.awaits().stream(), inspection.asks().stream())
             .map(Agent::ask)
             .toList(),
@@ -390,7 +397,7 @@ final class Agent implements Handler<Question> {
 
   private static Ask ask(ActorInspection.Ask ask) {
     return new Ask(
-        Texts.name(ask.target()),
+        PageStrings.name(ask.target()),
         ask.request().getClass().getName(),
         ask.age().toMillis(),
         ask.timeout().toMillis());
@@ -398,8 +405,8 @@ final class Agent implements Handler<Question> {
 
   private static Alarm alarm(ActorInspection.PendingTimer timer) {
     return new Alarm(
-        timer.key().map(Texts::of).orElse(""),
-        Texts.of(timer.message()),
+        timer.key().map(PageStrings::of).orElse(""),
+        PageStrings.of(timer.message()),
         timer.left().toMillis(),
         timer.period().map(Duration::toMillis));
   }

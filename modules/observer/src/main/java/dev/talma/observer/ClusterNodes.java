@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Each node has an agent, which is a named actor. The cluster decides on which node a named actor
 /// lives, and this depends on the name of the actor. So this class tries names until it finds one
 /// that belongs to the wanted node.
-final class ClusterNodes implements Nodes {
+final class ClusterNodes implements ObservedNodes {
   /// How many names this class tries for each node. A node with a very small share of the names may
   /// need many tries.
   private static final int TRIES = 20_000;

@@ -65,10 +65,10 @@ public final class ObserverPage {
   /// @param body the body, which the server sends in UTF-8
   public record Response(int status, Map<String, String> headers, String body) {}
 
-  private final Questions questions;
+  private final QuestionRouter questionRouter;
 
-  ObserverPage(Nodes nodes, String application) {
-    this.questions = new Questions(nodes, application);
+  ObserverPage(ObservedNodes nodes, String application) {
+    this.questionRouter = new QuestionRouter(nodes, application);
   }
 
   /// {@return the page of a running system} It needs no closing.
@@ -84,7 +84,7 @@ public final class ObserverPage {
   /// @param application the name at the top of the page; if empty, the name of the system
   public static ObserverPage of(ActorSystem system, String application) {
     return new ObserverPage(
-        Nodes.of(Objects.requireNonNull(system, "system")),
+        ObservedNodes.of(Objects.requireNonNull(system, "system")),
         Objects.requireNonNull(application, "application"));
   }
 
@@ -113,7 +113,7 @@ public final class ObserverPage {
     } catch (IllegalArgumentException _) {
       return refusal(400, "The name of the node is not URL-encoded");
     }
-    return questions.answer(call.body, node, visitor);
+    return questionRouter.answer(call.body, node, visitor);
   }
 
   /// Browsers send `Origin` with each POST, and `Sec-Fetch-Site` only to secure addresses. Tools

@@ -41,7 +41,7 @@ sealed interface Question {
   ///
   /// @param path the path of the actor
   /// @param kill whether to kill the actor
-  /// @param by the operator, for the log; [Questions] sets it
+  /// @param by the operator, for the log; [QuestionRouter] sets it
   record Stop(String path, boolean kill, Optional<String> by)
       implements Question, Request<Question, Reply> {}
 
@@ -64,7 +64,7 @@ sealed interface Question {
   /// @param action see [Intervention#action()]
   /// @param actorType see [Intervention#type()]
   /// @param name see [Intervention#name()]
-  /// @param by the operator, for the log; [Questions] sets it
+  /// @param by the operator, for the log; [QuestionRouter] sets it
   record Intervene(
       Intervention.Action action,
       String actorType,
@@ -126,7 +126,7 @@ sealed interface Question {
 
   /// Makes a change. As for [Stop], the page needs control.
   ///
-  /// @param by the operator, for the log; [Questions] sets it
+  /// @param by the operator, for the log; [QuestionRouter] sets it
   record Mend(Change change, Optional<String> by, Optional<String> reason)
       implements Question, Request<Question, Reply> {}
 

@@ -154,7 +154,7 @@ record StoreReader(ActorSystem system) {
         path(work.receiver()),
         work.reminder().isPresent() ? Optional.empty() : Optional.of(path(work.owner())),
         work.reminder(),
-        Texts.cut(work.message(), LONG),
+        PageStrings.cut(work.message(), LONG),
         PlainText.of(work.summary()),
         work.attempts(),
         work.status() == StoredFailure.Status.PARTLY_DONE,
@@ -194,7 +194,7 @@ record StoreReader(ActorSystem system) {
         path(row.actor()),
         row.actor().name(),
         row.label(),
-        PlainText.of(Texts.cut(summary, SHORT)),
+        PlainText.of(PageStrings.cut(summary, SHORT)),
         row.changed().map(time -> Math.max(0, -until(time))),
         position.map(Position::call),
         position.flatMap(Position::since).map(time -> Math.max(0, -until(time))));
@@ -279,13 +279,14 @@ record StoreReader(ActorSystem system) {
             .toList());
   }
 
-  Mender mender(Optional<String> by) {
-    return new Mender(system, admin(), by.orElse("the observer"));
+  ChangeExecutor mender(Optional<String> by) {
+    return new ChangeExecutor(system, admin(), by.orElse("the observer"));
   }
 
   Reply intervene(Question.Intervene ask) {
-    Mender mender = mender(ask.by());
-    return mender.one(new Intervention(ask.action(), ask.actorType(), ask.name(), mender.by()));
+    ChangeExecutor changeExecutor = mender(ask.by());
+    return changeExecutor.one(
+        new Intervention(ask.action(), ask.actorType(), ask.name(), changeExecutor.by()));
   }
 
   // --- one actor
@@ -298,8 +299,8 @@ record StoreReader(ActorSystem system) {
       return new Found(Optional.empty(), List.of());
     }
     try {
-      Optional<Loaded> data = ForeignCode.call(store, () -> store.read(actor));
-      return ForeignCode.call(store, FOR_DETAILS, () -> found(store, actor, data));
+      Optional<Loaded> data = TimeLimitedCalls.call(store, () -> store.read(actor));
+      return TimeLimitedCalls.call(store, FOR_DETAILS, () -> found(store, actor, data));
     } catch (ExecutionException e) {
       return unreadable("The store cannot be read: " + e.getMessage());
     } catch (TimeoutException e) {
@@ -353,7 +354,7 @@ record StoreReader(ActorSystem system) {
   private Stored stored(
       Store store, ActorId actor, Loaded data, Optional<Reply.Workflow> workflow) {
     return new Stored(
-        data.state().map(state -> Texts.cut(state, LONGEST_STATE)),
+        data.state().map(state -> PageStrings.cut(state, LONGEST_STATE)),
         data.revision(),
         data.timers().stream().map(this::reminder).toList(),
         data.outbox().size(),
@@ -375,7 +376,7 @@ record StoreReader(ActorSystem system) {
         map,
         rows.stream()
             .limit(MAP_ROWS)
-            .map(it -> new RowStore.Row(map, it.key(), Texts.cut(it.json(), SHORT)))
+            .map(it -> new RowStore.Row(map, it.key(), PageStrings.cut(it.json(), SHORT)))
             .toList(),
         rows.size() > MAP_ROWS);
   }
@@ -383,7 +384,7 @@ record StoreReader(ActorSystem system) {
   private Alarm reminder(StoredTimer timer) {
     return new Alarm(
         timer.key(),
-        Texts.cut(timer.message(), SHORT),
+        PageStrings.cut(timer.message(), SHORT),
         until(timer.due()),
         timer.period().map(Duration::toMillis));
   }

@@ -21,18 +21,18 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/// The own server of an [Observer]. It passes the requests that the [Guard] admits to the page.
+/// The own server of an [Observer]. It passes the requests that the [RequestGuard] admits to the page.
 final class WebServer implements AutoCloseable {
   private final ObserverPage page;
   private final ObserverSettings settings;
-  private final Guard guard;
+  private final RequestGuard guard;
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   private WebServer(ObserverPage page, ObserverSettings settings, HttpServer server) {
     this.page = page;
     this.settings = settings;
-    this.guard = new Guard(settings.password());
+    this.guard = new RequestGuard(settings.password());
     this.server = server;
     server.setExecutor(threads);
     var _ = server.createContext("/", this::serve);

@@ -97,10 +97,10 @@ record WorkflowReader(ActorSystem system) {
                         it.kind(),
                         it.name(),
                         it.outcome(),
-                        Texts.cut(it.value(), SHORT)))
+                        PageStrings.cut(it.value(), SHORT)))
             .toList(),
         whole.hasMore(),
-        whole.result().map(result -> Texts.cut(result, LONG)));
+        whole.result().map(result -> PageStrings.cut(result, LONG)));
   }
 
   Reply.Running running(LiveStep step) {

@@ -128,7 +128,7 @@ class AgentTest {
     gate.awaitArrival();
     assertEquals(List.of(), kinds(pulse()));
     // the clock moves only while all actors are idle, so the agent looks without it
-    Look first = look(Duration.ZERO, null);
+    ActorsSnapshot first = look(Duration.ZERO, null);
     assertEquals(List.of(), troubles(look(Duration.ofSeconds(4), first)));
     Trouble stuck = troubles(look(Duration.ofSeconds(9), first)).getFirst();
     assertEquals(Kind.STUCK, stuck.kind());
@@ -145,7 +145,7 @@ class AgentTest {
         system.spawn("asker", Actor.<Text>handler(() -> (text, _) -> asked.ask(text, AGES)));
     asker.send(new Text("pay"));
     gate.awaitArrival();
-    Look first = look(Duration.ZERO, null);
+    ActorsSnapshot first = look(Duration.ZERO, null);
     system.await(
         "the ask is visible", () -> look(SECOND, first).busy().get("/asker").awaits().isPresent());
     List<Trouble> troubles = troubles(look(Duration.ofSeconds(9), first));
@@ -158,7 +158,7 @@ class AgentTest {
   void growingMailboxIsTrouble() {
     Gate gate = system.gate("press");
     ActorRef<Text> actor = blocked("reports", gate);
-    Look first = look(Duration.ZERO, null);
+    ActorsSnapshot first = look(Duration.ZERO, null);
     for (int i = 0; i < 3_001; i++) {
       actor.send(new Text("sale"));
     }
@@ -172,12 +172,13 @@ class AgentTest {
     gate.open();
   }
 
-  private Look look(Duration time, Look before) {
-    return Look.at(system.snapshot(), time.toNanos(), before, agent::equals);
+  private ActorsSnapshot look(Duration time, ActorsSnapshot before) {
+    return ActorsSnapshot.at(system.snapshot(), time.toNanos(), before, agent::equals);
   }
 
-  private List<Trouble> troubles(Look look) {
-    return new Troubles().after(look, new Failures(), system, StepTroubles.of(system));
+  private List<Trouble> troubles(ActorsSnapshot snapshot) {
+    return new SystemDiagnostics()
+        .after(snapshot, new RecentFailures(), system, StepDiagnostics.of(system));
   }
 
   @Test

@@ -87,7 +87,7 @@ final class ContextTrace implements Tracing.Trace {
         wantsReply ? requestSpan(tracing, SpanKind.SERVER, name) : messageSpan(tracing, type, name);
     Span span = start(context, builder, actor);
     Context within = begin == null ? context.with(BEGIN, now) : context;
-    return new Work(tracing, within.with(span), span);
+    return new ActiveSpanScope(tracing, within.with(span), span);
   }
 
   private static SpanBuilder requestSpan(TalmaTracing tracing, SpanKind kind, String name) {
@@ -129,7 +129,7 @@ final class ContextTrace implements Tracing.Trace {
 
   @Override
   public Tracing.Span resume() {
-    return new Work(tracing, context, Span.getInvalid());
+    return new ActiveSpanScope(tracing, context, Span.getInvalid());
   }
 
   /// See [Tracing#step].
@@ -144,7 +144,7 @@ final class ContextTrace implements Tracing.Trace {
             .setAttribute(WORKFLOW, workflow)
             .setParent(context)
             .startSpan();
-    return new Work(tracing, context.with(span), span);
+    return new ActiveSpanScope(tracing, context.with(span), span);
   }
 
   @Override

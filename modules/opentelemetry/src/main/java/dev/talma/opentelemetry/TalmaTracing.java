@@ -110,7 +110,7 @@ public final class TalmaTracing implements Tracing {
 
   @Override
   public Span leave() {
-    return new Work(this, Context.root(), io.opentelemetry.api.trace.Span.getInvalid());
+    return new ActiveSpanScope(this, Context.root(), io.opentelemetry.api.trace.Span.getInvalid());
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class ChildSpec<M> {
   private static final int MAX_LENGTH = 255;
 
   private final String id;
-  private final ChildCode<M> code;
+  private final ChildFactory<M> code;
   private final RestartType restart;
   private final Shutdown shutdown;
   private final boolean significant;
@@ -43,7 +43,7 @@ public final class ChildSpec<M> {
 
   private ChildSpec(
       String id,
-      ChildCode<M> code,
+      ChildFactory<M> code,
       RestartType restart,
       Shutdown shutdown,
       boolean significant,
@@ -58,7 +58,7 @@ public final class ChildSpec<M> {
     this.initTimeout = initTimeout;
   }
 
-  private static <M> ChildSpec<M> of(String id, ChildCode<M> code) {
+  private static <M> ChildSpec<M> of(String id, ChildFactory<M> code) {
     checkId(id);
     return new ChildSpec<>(
         id,
@@ -81,7 +81,7 @@ public final class ChildSpec<M> {
   /// @throws IllegalArgumentException if the id is empty or too long
   public static <M> ChildSpec<M> server(String id, Supplier<? extends Server<M>> factory) {
     Objects.requireNonNull(factory, "factory");
-    return of(id, ChildCode.worker("server", report -> Start.actor(factory, report)));
+    return of(id, ChildFactory.worker("server", report -> Start.actor(factory, report)));
   }
 
   /// {@return a child that is an actor of the handler style} The child has started when its
@@ -95,7 +95,7 @@ public final class ChildSpec<M> {
     Objects.requireNonNull(factory, "factory");
     return of(
         id,
-        ChildCode.worker(
+        ChildFactory.worker(
             "handler",
             report ->
                 BehaviourContext.handler(
@@ -117,7 +117,7 @@ public final class ChildSpec<M> {
   /// @param <M> the type of the child's messages
   /// @throws IllegalArgumentException if the id is empty or too long
   public static <M> ChildSpec<M> actor(String id, Actor<M> actor) {
-    return of(id, ChildCode.loop(Objects.requireNonNull(actor, "actor")));
+    return of(id, ChildFactory.loop(Objects.requireNonNull(actor, "actor")));
   }
 
   /// {@return a child that is a supervisor} The child has started when all its children have
@@ -129,7 +129,7 @@ public final class ChildSpec<M> {
   ///   contradict each other
   public static ChildSpec<Supervisor.Message> supervisor(String id, SupervisorSpec spec) {
     spec.check();
-    return of(id, ChildCode.supervisor("supervisor", report -> Supervisor.actor(spec, report)));
+    return of(id, ChildFactory.supervisor("supervisor", report -> Supervisor.actor(spec, report)));
   }
 
   /// {@return a child that is a dynamic supervisor}
@@ -142,7 +142,7 @@ public final class ChildSpec<M> {
     Objects.requireNonNull(spec, "spec");
     return of(
         id,
-        ChildCode.supervisor(
+        ChildFactory.supervisor(
             "dynamic supervisor", report -> DynamicSupervisor.actor(spec, report)));
   }
 

@@ -54,7 +54,7 @@ final class ParallelRun<T, R> {
   private boolean readsAside;
 
   /// Null if the program has chosen the reading thread, or if no result can wait for the source.
-  private @Nullable BlockedSource blockedSource;
+  private @Nullable BlockedSourceCheck blockedSource;
 
   /// The tasks that run. The key is the index of the task's item.
   private final Map<Integer, Task<R>> running = new HashMap<>();
@@ -86,7 +86,7 @@ final class ParallelRun<T, R> {
     this.readsAside = mayReadAside && !options.isReadByCaller().orElse(true);
     this.blockedSource =
         mayReadAside && options.isReadByCaller().isEmpty() && !options.isOrdered()
-            ? new BlockedSource(() -> !replies.isEmpty(), work.getClass())
+            ? new BlockedSourceCheck(() -> !replies.isEmpty(), work.getClass())
             : null;
   }
 
@@ -131,7 +131,7 @@ final class ParallelRun<T, R> {
   private final class InOrder implements Iterator<TaskResult<R>> {
     private final Map<Integer, TaskResult<R>> early = new HashMap<>();
     private int index;
-    private @Nullable ResultRoom room;
+    private @Nullable ResultBufferLimit room;
 
     @Override
     public boolean hasNext() {
@@ -144,7 +144,7 @@ final class ParallelRun<T, R> {
         if (early.size() < options.limit()) {
           room = null;
         } else if (room == null) {
-          room = new ResultRoom();
+          room = new ResultBufferLimit();
         }
         Ended<R> ended = ParallelRun.this.next(room, early.size());
         early.put(ended.index, ended.result);
@@ -172,7 +172,7 @@ final class ParallelRun<T, R> {
   /// Waits until one more task has ended. If the wait fails, cancels all tasks.
   ///
   /// @param room bounds the waiting results; null while they are few
-  private Ended<R> next(@Nullable ResultRoom room, int waiting) {
+  private Ended<R> next(@Nullable ResultBufferLimit room, int waiting) {
     if (!hasNext()) {
       throw new NoSuchElementException("there are no more results");
     }
@@ -202,10 +202,11 @@ final class ParallelRun<T, R> {
     }
   }
 
-  private Reply awaitReply(@Nullable ResultRoom room, int waiting) throws InterruptedException {
+  private Reply awaitReply(@Nullable ResultBufferLimit room, int waiting)
+      throws InterruptedException {
     boolean hasItems = true;
     while (true) {
-      ResultRoom full = room == null || room.allows(waiting) ? null : room;
+      ResultBufferLimit full = room == null || room.allows(waiting) ? null : room;
       if (full == null && hasItems) {
         hasItems = startItems();
       }
@@ -250,7 +251,7 @@ final class ParallelRun<T, R> {
   }
 
   private List<T> takeItem() {
-    BlockedSource watch = blockedSource;
+    BlockedSourceCheck watch = blockedSource;
     if (watch == null || running.isEmpty()) {
       return items.take();
     }

@@ -40,7 +40,7 @@ final class PendingEvents<M> {
   private final Deque<Object> postponed = new ArrayDeque<>(0);
 
   /// The message that was put back into the mailbox, until the mailbox delivers it again.
-  private @Nullable HeldMessage expected;
+  private @Nullable PostponedMessage expected;
 
   private boolean isTicking;
   private Cancellable tick = NONE;
@@ -62,7 +62,7 @@ final class PendingEvents<M> {
 
   /// Adds the current message at the end of the queue.
   void addMessageInHand() {
-    arrived.addLast(HeldMessage.take(ctx));
+    arrived.addLast(PostponedMessage.take(ctx));
   }
 
   void addArrived(Object event) {
@@ -96,7 +96,7 @@ final class PendingEvents<M> {
 
   /// Postpones the current message, with its sender and its pending reply.
   void postponeMessageInHand() {
-    postponed.addLast(HeldMessage.take(ctx));
+    postponed.addLast(PostponedMessage.take(ctx));
   }
 
   void postpone(Object event) {
@@ -117,7 +117,7 @@ final class PendingEvents<M> {
     inOrder.addAll(inserted);
     inOrder.addAll(arrived);
     for (Object item : inOrder.reversed()) {
-      if (item instanceof HeldMessage message) {
+      if (item instanceof PostponedMessage message) {
         message.held().redeliver();
       }
     }
@@ -128,7 +128,7 @@ final class PendingEvents<M> {
   /// {@return whether this is the message that was put back into the mailbox} If the mailbox
   /// delivers another message, it has dropped the expected message, which was at the front.
   boolean isExpected(Object message) {
-    HeldMessage last = expected;
+    PostponedMessage last = expected;
     expected = null;
     return last != null && last.isInHand(message, ctx);
   }
@@ -140,7 +140,7 @@ final class PendingEvents<M> {
       return null;
     }
     Object next = poll();
-    if (next instanceof HeldMessage message) {
+    if (next instanceof PostponedMessage message) {
       expected = message;
       message.held().redeliver();
       next = null;

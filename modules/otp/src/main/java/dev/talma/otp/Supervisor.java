@@ -130,7 +130,7 @@ public final class Supervisor {
   /// @param <M> the type of the child's messages
   public static <M> ActorRef<M> child(
       ActorSystem system, ActorRef<?> supervisor, ChildSpec<M> child) {
-    return Lookup.below(system, supervisor.path(), child);
+    return ChildLookupRefs.below(system, supervisor.path(), child);
   }
 
   /// {@return a reference to a sibling: another child of the same supervisor} Only children of a
@@ -146,7 +146,7 @@ public final class Supervisor {
   /// @param <M> the type of the other child's messages
   public static <M> ActorRef<M> sibling(Context<?> ctx, ChildSpec<M> sibling) {
     String own = ctx.self().path();
-    return Lookup.below(ctx.system(), own.substring(0, own.lastIndexOf('/')), sibling);
+    return ChildLookupRefs.below(ctx.system(), own.substring(0, own.lastIndexOf('/')), sibling);
   }
 
   // --- at run time

@@ -163,6 +163,6 @@ public final class Sys {
               + reason
               + "; only monitors and references report this reason");
     }
-    Termination.of(server, reason);
+    ActorStopper.of(server, reason);
   }
 }

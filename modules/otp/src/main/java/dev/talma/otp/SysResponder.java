@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class SysResponder<M, S> {
   private final ServerHandler<M, S> server;
   private final BehaviourContext<M> ctx;
-  private @Nullable Inspection inspection;
+  private @Nullable SysDebugState inspection;
 
   SysResponder(ServerHandler<M, S> server, BehaviourContext<M> ctx) {
     this.server = server;
@@ -75,14 +75,14 @@ final class SysResponder<M, S> {
   }
 
   /// {@return the traces, the statistics and the log; empty if none of them was ever turned on}
-  Optional<Inspection> inspection() {
+  Optional<SysDebugState> inspection() {
     return Optional.ofNullable(inspection);
   }
 
-  private Inspection startInspection() {
-    Inspection existing = inspection;
+  private SysDebugState startInspection() {
+    SysDebugState existing = inspection;
     if (existing == null) {
-      existing = new Inspection(ctx.self(), ctx.system().settings().timeSource());
+      existing = new SysDebugState(ctx.self(), ctx.system().settings().timeSource());
       inspection = existing;
     }
     return existing;

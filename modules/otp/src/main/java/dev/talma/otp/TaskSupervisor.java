@@ -215,7 +215,7 @@ public final class TaskSupervisor {
       throw new IllegalArgumentException(
           "The time must not be negative, but is " + TimeText.of(grace));
     }
-    Termination.refuseInside(ref);
+    ActorStopper.refuseInside(ref);
     List<ActorRef<?>> left = AskWithoutDeadline.ask(ref, new Close());
     left.forEach(ActorRef::stop); // ends the tasks that wait for a restart
     long deadline = System.nanoTime() + Start.nanos(grace);

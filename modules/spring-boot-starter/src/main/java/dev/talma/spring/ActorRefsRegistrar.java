@@ -88,10 +88,10 @@ final class ActorRefsRegistrar implements BeanDefinitionRegistryPostProcessor {
   }
 
   static final class LazyRefs<M> implements ActorRefs<M> {
-    private final LateBeans<ActorType<M>> beans;
+    private final LazyTypeLookup<ActorType<M>> beans;
 
     LazyRefs(String type, BeanFactory beans) {
-      this.beans = new LateBeans<>(type, beans);
+      this.beans = new LazyTypeLookup<>(type, beans);
     }
 
     @Override

@@ -31,7 +31,7 @@ class LocalConfiguration {
             .bind(
                 "talma.cluster",
                 Bindable.mapOf(String.class, Object.class),
-                new GroupValues(BindHandler.DEFAULT))
+                new PropertyGroupValueFilter(BindHandler.DEFAULT))
             .isBound();
     if (needsCluster && !ClassUtils.isPresent(ClusterConfiguration.CLUSTER, null)) {
       throw new IllegalStateException(

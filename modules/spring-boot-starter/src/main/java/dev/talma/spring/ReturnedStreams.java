@@ -106,7 +106,7 @@ final class ReturnedStreams implements BeanPostProcessor {
       // stream.
       Flow.Publisher<?> events = isHead(request) ? new NoEvents() : stream;
       if (!isEventStream(entity, type, request)) {
-        Object held = AfterFilters.of(events, FilterExit.of(request));
+        Object held = FilterExitPublisher.of(events, FilterExit.of(request));
         spring.handleReturnValue(withBody(entity, held), type, view, request);
         return;
       }

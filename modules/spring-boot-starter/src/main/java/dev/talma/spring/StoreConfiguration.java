@@ -41,8 +41,8 @@ class StoreConfiguration {
   }
 
   @Bean
-  StoreTurn talmaStoreTurn(ApplicationContext context) {
-    return new StoreTurn(context);
+  TestStoreSharing talmaStoreTurn(ApplicationContext context) {
+    return new TestStoreSharing(context);
   }
 
   /// Customizers of the application run earlier, so they can set another store.
@@ -65,7 +65,7 @@ class StoreConfiguration {
     // The nodes of a cluster on one machine share the file.
     Function<Path, Store> shared =
         properties.flush() ? Stores::sharedSqlite : Stores::sharedSqliteWithoutFlush;
-    StoreTurn turn = beans.getBean(StoreTurn.class);
+    TestStoreSharing turn = beans.getBean(TestStoreSharing.class);
     Function<Path, Store> sqlite =
         file -> {
           turn.take(file.toAbsolutePath().normalize());
@@ -84,7 +84,10 @@ class StoreConfiguration {
   }
 
   private static Store open(
-      DataSource source, StoreProperties properties, Function<Path, Store> sqlite, StoreTurn turn) {
+      DataSource source,
+      StoreProperties properties,
+      Function<Path, Store> sqlite,
+      TestStoreSharing turn) {
     String product;
     try (Connection connection = source.getConnection()) {
       product = connection.getMetaData().getDatabaseProductName();

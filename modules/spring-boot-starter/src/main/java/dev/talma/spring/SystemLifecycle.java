@@ -151,7 +151,7 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   }
 
   /// {@return false} Spring's tests pause an application context that no test uses at the moment. A
-  /// pause would end the actors, but beans may keep references to them. See [StoreTurn].
+  /// pause would end the actors, but beans may keep references to them. See [TestStoreSharing].
   @Override
   public boolean isPauseable() {
     return false;

@@ -25,7 +25,7 @@ public final class TalmaAutoConfiguration {
 
   @Bean
   static ConfigurationPropertiesBindHandlerAdvisor talmaGroupValues() {
-    return GroupValues::new;
+    return PropertyGroupValueFilter::new;
   }
 
   @Bean

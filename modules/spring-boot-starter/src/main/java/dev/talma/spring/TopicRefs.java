@@ -11,10 +11,10 @@ import org.springframework.beans.factory.BeanFactory;
 ///
 /// @param <E> the type of the messages
 public final class TopicRefs<E> {
-  private final LateBeans<TopicType<E>> beans;
+  private final LazyTypeLookup<TopicType<E>> beans;
 
   TopicRefs(String type, BeanFactory beans) {
-    this.beans = new LateBeans<>(type, beans);
+    this.beans = new LazyTypeLookup<>(type, beans);
   }
 
   /// {@return a topic} Nothing starts.

@@ -57,7 +57,7 @@ class TransactionConfiguration {
               .store()
               .flatMap(it -> StoreFeatures.of(it, MemoryStore.class))
               .isPresent()
-          ? SendingConnections.inMemory()
+          ? FallbackConnections.inMemory()
           : bound(source.get(), phases, beans);
     };
   }
@@ -68,7 +68,7 @@ class TransactionConfiguration {
         instanceof ConnectionHolder holder) {
       return switch (phases.of(holder)) {
         case OPEN -> holder.getConnection();
-        case ENDED -> SendingConnections.committing(holder.getConnection());
+        case ENDED -> FallbackConnections.committing(holder.getConnection());
         case FOREIGN -> throw foreign();
         case UNKNOWN ->
             throw new IllegalStateException(

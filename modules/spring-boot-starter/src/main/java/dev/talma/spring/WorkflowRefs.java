@@ -23,10 +23,10 @@ import org.springframework.beans.factory.BeanFactory;
 /// @param <I> the type of the input
 /// @param <R> the type of the result
 public final class WorkflowRefs<I, R> {
-  private final LateBeans<WorkflowType<I, R>> beans;
+  private final LazyTypeLookup<WorkflowType<I, R>> beans;
 
   WorkflowRefs(String type, BeanFactory beans) {
-    this.beans = new LateBeans<>(type, beans);
+    this.beans = new LazyTypeLookup<>(type, beans);
   }
 
   /// {@return the handle of a workflow} Nothing starts.

@@ -28,7 +28,8 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
-import dev.talma.store.internal.memory.MemoryActions;
+import dev.talma.store.internal.memory.MemoryActionLog;
+import dev.talma.store.internal.memory.MemoryActorData;
 import dev.talma.store.internal.memory.MemoryAdmin;
 import dev.talma.store.internal.memory.MemoryCrashMarks;
 import dev.talma.store.internal.memory.MemoryErasure;
@@ -36,10 +37,9 @@ import dev.talma.store.internal.memory.MemoryEvents;
 import dev.talma.store.internal.memory.MemoryInbox;
 import dev.talma.store.internal.memory.MemoryIndexes;
 import dev.talma.store.internal.memory.MemoryRowStore;
-import dev.talma.store.internal.memory.MemoryRows;
-import dev.talma.store.internal.sql.tables.ActionOwners;
-import dev.talma.store.internal.sql.tables.Schemas;
+import dev.talma.store.internal.sql.tables.ActionOwnerCheck;
 import dev.talma.store.internal.sql.tables.SizeLimits;
+import dev.talma.store.internal.sql.tables.TypeSchemaRows;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +72,7 @@ public final class MemoryStore implements Store {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition released = lock.newCondition();
-  private final Map<ActorId, MemoryRows> entries = new HashMap<>();
+  private final Map<ActorId, MemoryActorData> entries = new HashMap<>();
   private final Map<String, List<String>> schemas = new HashMap<>();
   private final Set<ActorId> rejected = new HashSet<>();
   private final Map<String, StoredFailure> failures = new HashMap<>();
@@ -83,8 +83,8 @@ public final class MemoryStore implements Store {
   private final MemoryInbox inbox = new MemoryInbox(this::call);
   private final MemoryRowStore maps = new MemoryRowStore(this::call, entries, this::compared);
   private final MemoryErasure erasure =
-      new MemoryErasure(entries, failures, events, inbox, new MemoryActions(this::call));
-  private final ActionOwners actionOwners = new ActionOwners();
+      new MemoryErasure(entries, failures, events, inbox, new MemoryActionLog(this::call));
+  private final ActionOwnerCheck actionOwnerCheck = new ActionOwnerCheck();
   private long epoch;
   private int commits;
   private int waiting;
@@ -183,14 +183,14 @@ public final class MemoryStore implements Store {
   @Override
   public Translator translator(ActorType<?> type, References references) {
     maps.learn(type);
-    actionOwners.learn(type);
+    actionOwnerCheck.learn(type);
     return compared(type, type.name(), JsonTranslator.of(type, references));
   }
 
   @Override
   public <T> ValueCodec<T> codec(
       ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
-    String key = Schemas.keyOfValues(owner.name(), storedAs);
+    String key = TypeSchemaRows.keyOfValues(owner.name(), storedAs);
     return compared(owner, key, JsonTranslator.ofValues(owner, type, references)).values();
   }
 
@@ -221,7 +221,7 @@ public final class MemoryStore implements Store {
         || entries.entrySet().stream()
             .anyMatch(
                 each -> {
-                  MemoryRows entry = each.getValue();
+                  MemoryActorData entry = each.getValue();
                   boolean own =
                       entry.state != null
                           || !entry.timers.isEmpty()
@@ -237,8 +237,8 @@ public final class MemoryStore implements Store {
   public Optional<Loaded> read(ActorId actor) {
     return call(
         () -> {
-          Optional<MemoryRows> known =
-              Optional.ofNullable(entries.get(actor)).filter(MemoryRows::exists);
+          Optional<MemoryActorData> known =
+              Optional.ofNullable(entries.get(actor)).filter(MemoryActorData::exists);
           return known.map(entry -> entry.read(Instant.now()));
         });
   }
@@ -255,7 +255,7 @@ public final class MemoryStore implements Store {
           actors.forEach(maps::requireDeclared);
           List<Loaded> loaded = new ArrayList<>();
           for (ActorId actor : actors) {
-            MemoryRows entry = entry(actor);
+            MemoryActorData entry = entry(actor);
             entry.epoch = ++epoch;
             entry.keep(now);
             boolean _ = entry.state == null && entry.maps.expire();
@@ -287,8 +287,8 @@ public final class MemoryStore implements Store {
   }
 
   /// {@return the rows of an actor, for reading}
-  private MemoryRows rowsOf(ActorId actor) {
-    return Objects.requireNonNullElseGet(entries.get(actor), MemoryRows::new);
+  private MemoryActorData rowsOf(ActorId actor) {
+    return Objects.requireNonNullElseGet(entries.get(actor), MemoryActorData::new);
   }
 
   @Override
@@ -327,8 +327,8 @@ public final class MemoryStore implements Store {
     return call(() -> erasure.erase(actor, ++epoch, now));
   }
 
-  private MemoryRows entry(ActorId actor) {
-    return entries.computeIfAbsent(actor, _ -> new MemoryRows());
+  private MemoryActorData entry(ActorId actor) {
+    return entries.computeIfAbsent(actor, _ -> new MemoryActorData());
   }
 
   @Override
@@ -372,7 +372,7 @@ public final class MemoryStore implements Store {
     } catch (IllegalArgumentException e) {
       return new Outcome.Rejected(e);
     }
-    MemoryRows entry = entries.get(change.actor());
+    MemoryActorData entry = entries.get(change.actor());
     if (entry == null || entry.epoch != change.epoch()) {
       return new Outcome.NotOwner();
     }
@@ -403,7 +403,7 @@ public final class MemoryStore implements Store {
             owned.stream()
                 .map(
                     each -> {
-                      MemoryRows entry = entries.get(each.actor());
+                      MemoryActorData entry = entries.get(each.actor());
                       return entry != null && entry.epoch == each.epoch();
                     })
                 .toList());
@@ -416,7 +416,7 @@ public final class MemoryStore implements Store {
             IntStream.range(0, owned.size())
                 .mapToObj(
                     i -> {
-                      MemoryRows entry = entries.get(owned.get(i).actor());
+                      MemoryActorData entry = entries.get(owned.get(i).actor());
                       return entry != null
                           && entry.epoch == owned.get(i).epoch()
                           && entry.revision == revisions.get(i);
@@ -468,8 +468,8 @@ public final class MemoryStore implements Store {
   public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
     return call(
         () -> {
-          erasure.actions().clean(entries, actionOwners, now);
-          for (MemoryRows entry : entries.values()) {
+          erasure.actions().clean(entries, actionOwnerCheck, now);
+          for (MemoryActorData entry : entries.values()) {
             entry.expire(now);
             entry
                 .replies
@@ -488,7 +488,7 @@ public final class MemoryStore implements Store {
 
   /// Returns whether the sender has deleted a message for good, so that it cannot arrive again.
   private boolean isConfirmed(MessageId message) {
-    MemoryRows sender = entries.get(message.sender());
+    MemoryActorData sender = entries.get(message.sender());
     return (sender == null || !sender.outbox.containsKey(message.number()))
         && failures.values().stream()
             .noneMatch(

@@ -9,11 +9,11 @@ import dev.talma.Context;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.StoreException;
-import dev.talma.store.internal.projection.Bookmark;
 import dev.talma.store.internal.projection.EventFeed;
 import dev.talma.store.internal.projection.ProjectionActors;
 import dev.talma.store.internal.projection.ProjectionCommand;
-import dev.talma.store.internal.projection.ProjectionHistory;
+import dev.talma.store.internal.projection.ProjectionPosition;
+import dev.talma.store.internal.projection.ProjectionRewindCheck;
 import dev.talma.store.internal.projection.ProjectionTarget;
 import dev.talma.store.internal.projection.SendingTarget;
 import dev.talma.store.internal.projection.SqlTarget;
@@ -217,7 +217,7 @@ public final class Projection {
   }
 
   private boolean hasReached(ActorSystem system, long head) {
-    Bookmark at = bookmark(system);
+    ProjectionPosition at = bookmark(system);
     return at.position() >= head && feed.history(system).conflict(at).isEmpty();
   }
 
@@ -227,9 +227,9 @@ public final class Projection {
   /// @throws StoreException if a database cannot be reached
   public Status status(ActorSystem system) {
     Optional<Failure> failure = driver(system).ask(new ProjectionCommand.ShowFailure()).failure();
-    Bookmark at = bookmark(system);
+    ProjectionPosition at = bookmark(system);
     long position = at.position();
-    ProjectionHistory.Conflict conflict = feed.history(system).conflict(at).orElse(null);
+    ProjectionRewindCheck.Conflict conflict = feed.history(system).conflict(at).orElse(null);
     if (conflict != null) {
       return new Status(
           position,
@@ -249,7 +249,7 @@ public final class Projection {
   /// @return false if the next event has another position; nothing has changed then
   /// @throws StoreException if a database cannot be reached
   public boolean skip(ActorSystem system, long position) {
-    Bookmark at = bookmark(system);
+    ProjectionPosition at = bookmark(system);
     long from = at.position();
     Optional<String> event =
         feed.next(system, from).filter(next -> next.getKey() == position).map(feed::describe);
@@ -280,7 +280,7 @@ public final class Projection {
           "The %s cannot go on after position %d: the store has the positions 0 to %d"
               .formatted(this, position, head));
     }
-    Bookmark at = bookmark(system);
+    ProjectionPosition at = bookmark(system);
     if (feed.history(system).conflict(at).isEmpty() || !move(system, at.position(), position)) {
       return false;
     }
@@ -320,7 +320,7 @@ public final class Projection {
     return system.actor(actors, ProjectionActors.DRIVER);
   }
 
-  private Bookmark bookmark(ActorSystem system) {
+  private ProjectionPosition bookmark(ActorSystem system) {
     return withDatabase(() -> target.bookmark(system));
   }
 

@@ -8,10 +8,10 @@ import dev.talma.store.internal.rehearsal.RehearsalChecks;
 import dev.talma.store.internal.rehearsal.RehearsalRows;
 import dev.talma.store.internal.rehearsal.RehearsalRows.Table;
 import dev.talma.store.internal.rehearsal.RehearsalStore;
-import dev.talma.store.internal.sql.jdbc.Database;
 import dev.talma.store.internal.sql.jdbc.Sessions;
-import dev.talma.store.internal.sql.postgres.Postgres;
-import dev.talma.store.internal.sql.sqlite.Sqlite;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import dev.talma.store.internal.sql.postgres.PostgresDialect;
+import dev.talma.store.internal.sql.sqlite.SqliteDialect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -55,14 +55,14 @@ public final class Rehearsal {
   /// Bound within [#prepare].
   static final ScopedValue<Boolean> PREPARING = ScopedValue.newInstance();
 
-  private final Supplier<Database> database;
+  private final Supplier<SqlDialect> dialect;
   private final SystemSettings settings;
   private final Set<String> ignored;
   private final double sample;
 
   private Rehearsal(
-      Supplier<Database> database, SystemSettings settings, Set<String> ignored, double sample) {
-    this.database = database;
+      Supplier<SqlDialect> dialect, SystemSettings settings, Set<String> ignored, double sample) {
+    this.dialect = dialect;
     this.settings = settings;
     this.ignored = ignored;
     this.sample = sample;
@@ -74,7 +74,7 @@ public final class Rehearsal {
   /// @param types all types of the new code, as for [SystemSettings#withTypes]
   public static Rehearsal of(DataSource source, ActorType<?>... types) {
     Objects.requireNonNull(source, "source");
-    return on(() -> new Postgres(source), types);
+    return on(() -> new PostgresDialect(source), types);
   }
 
   /// {@return a rehearsal on a file of SQLite}
@@ -88,7 +88,7 @@ public final class Rehearsal {
           if (!Files.isRegularFile(file)) {
             throw new StoreException("There is no file " + file + ", so nothing was rehearsed");
           }
-          return new Sqlite(file, SQLiteOpenMode.READONLY);
+          return new SqliteDialect(file, SQLiteOpenMode.READONLY);
         },
         types);
   }
@@ -102,9 +102,9 @@ public final class Rehearsal {
     ScopedValue.where(PREPARING, true).run(Objects.requireNonNull(setup, "setup"));
   }
 
-  private static Rehearsal on(Supplier<Database> database, ActorType<?>... types) {
+  private static Rehearsal on(Supplier<SqlDialect> dialect, ActorType<?>... types) {
     return new Rehearsal(
-        database, SystemSettings.defaults().withTypes(types).withAskTimeout(TIMEOUT), Set.of(), 1);
+        dialect, SystemSettings.defaults().withTypes(types).withAskTimeout(TIMEOUT), Set.of(), 1);
   }
 
   /// {@return a copy that reads only a share of the rows} It reads runs of up to 100 rows, at even
@@ -118,14 +118,14 @@ public final class Rehearsal {
       throw new IllegalArgumentException(
           "A sample is a share from 0.001 to 1, such as 0.1 for a tenth, and not " + share);
     }
-    return new Rehearsal(database, settings, ignored, share);
+    return new Rehearsal(dialect, settings, ignored, share);
   }
 
   /// {@return a copy that skips the rows of some types, and the messages to them}
   ///
   /// @param types the names of retired types, and of the types of other services in these tables
   public Rehearsal withIgnored(String... types) {
-    return new Rehearsal(database, settings, Set.copyOf(List.of(types)), sample);
+    return new Rehearsal(dialect, settings, Set.copyOf(List.of(types)), sample);
   }
 
   /// {@return a new system that gives references, but has no actors and no database} Give it to
@@ -161,7 +161,7 @@ public final class Rehearsal {
   /// @return the report
   public RehearsalReport run(Consumer<? super RehearsalReport> progress) {
     Objects.requireNonNull(progress, "progress");
-    Database opened = database.get();
+    SqlDialect opened = dialect.get();
     try (var sessions = new Sessions(opened)) {
       var rows =
           new RehearsalRows(
@@ -194,10 +194,10 @@ public final class Rehearsal {
   }
 
   /// The usual advice of the store names the rights to write, too.
-  private static StoreException lacksGrant(Database database, SQLException cause) {
+  private static StoreException lacksGrant(SqlDialect dialect, SQLException cause) {
     return new StoreException(
         "The rehearsal may not read %s: %s. Grant its role select on all tables of Talma"
-            .formatted(database.name(), cause.getMessage()),
+            .formatted(dialect.name(), cause.getMessage()),
         cause);
   }
 

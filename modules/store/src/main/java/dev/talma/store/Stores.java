@@ -6,8 +6,8 @@ import dev.talma.durable.StoreException;
 import dev.talma.store.internal.rehearsal.RehearsalStore;
 import dev.talma.store.internal.sql.JdbcAdmin;
 import dev.talma.store.internal.sql.JdbcStore;
-import dev.talma.store.internal.sql.postgres.Postgres;
-import dev.talma.store.internal.sql.sqlite.Sqlite;
+import dev.talma.store.internal.sql.postgres.PostgresDialect;
+import dev.talma.store.internal.sql.sqlite.SqliteDialect;
 import dev.talma.store.internal.sql.tables.Migrations;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ public final class Stores {
     if (Rehearsal.PREPARING.isBound()) {
       return RehearsalStore.empty();
     }
-    JdbcStore store = new JdbcStore(new Sqlite(file, shared, flushes));
+    JdbcStore store = new JdbcStore(new SqliteDialect(file, shared, flushes));
     try {
       store.open();
       return store;
@@ -112,7 +112,7 @@ public final class Stores {
   ///   PostgreSQL
   /// @return the store
   public static Store postgres(DataSource source) {
-    return postgres(source, Postgres.MIN_CONNECTIONS);
+    return postgres(source, PostgresDialect.MIN_CONNECTIONS);
   }
 
   /// As [#postgres(DataSource)], with more connections for a large or distant database.
@@ -135,7 +135,7 @@ public final class Stores {
 
   private static Store postgres(DataSource source, boolean poolerPrepares, int connections) {
     Objects.requireNonNull(source, "source");
-    return new JdbcStore(new Postgres(source, false, poolerPrepares, connections));
+    return new JdbcStore(new PostgresDialect(source, false, poolerPrepares, connections));
   }
 
   /// As [#postgres(DataSource)], for a pooler that supports prepared statements, such as PgBouncer
@@ -145,7 +145,7 @@ public final class Stores {
   /// @param source gives the connections
   /// @return the store
   public static Store postgresWithPreparedStatements(DataSource source) {
-    return postgresWithPreparedStatements(source, Postgres.MIN_CONNECTIONS);
+    return postgresWithPreparedStatements(source, PostgresDialect.MIN_CONNECTIONS);
   }
 
   /// As [#postgresWithPreparedStatements(DataSource)], with the number of connections of
@@ -171,7 +171,8 @@ public final class Stores {
       throw new StoreException("There is no file " + file);
     }
     return JdbcAdmin.ofTool(
-        new Sqlite(file, SQLiteOpenMode.READONLY), new Sqlite(file, SQLiteOpenMode.READWRITE));
+        new SqliteDialect(file, SQLiteOpenMode.READONLY),
+        new SqliteDialect(file, SQLiteOpenMode.READWRITE));
   }
 
   /// Opens the store in a database of PostgreSQL for a tool. Unlike [#postgres(DataSource)], this
@@ -183,7 +184,7 @@ public final class Stores {
   /// @throws StoreException if the database cannot be reached, or has no tables of this version of
   ///   Talma
   public static StoreAdmin admin(DataSource source) {
-    Postgres database = new Postgres(Objects.requireNonNull(source, "source"), true);
+    PostgresDialect database = new PostgresDialect(Objects.requireNonNull(source, "source"), true);
     return JdbcAdmin.ofTool(database, database);
   }
 
@@ -192,6 +193,6 @@ public final class Stores {
   /// upgrade of Talma. The script is one transaction, and can run more than once. It includes the tables
   /// of `flow.transaction` and of projections.
   public static String postgresSql() {
-    return Migrations.script(Postgres::sqlOf);
+    return Migrations.script(PostgresDialect::sqlOf);
   }
 }

@@ -60,7 +60,7 @@ public final class Await {
   /// @param condition the condition
   /// @throws ExpectationError if the condition does not hold within 3 s
   public static void until(String description, Condition condition) {
-    until(description, Deadline.DEFAULT, condition);
+    until(description, WaitDeadline.DEFAULT, condition);
   }
 
   /// Waits until a condition holds.
@@ -83,7 +83,7 @@ public final class Await {
   /// @throws ExpectationError if no value matches within 3 s; the message shows the last value
   public static <T> T value(
       String description, Callable<? extends T> source, Predicate<? super T> fits) {
-    return value(description, Deadline.DEFAULT, source, fits);
+    return value(description, WaitDeadline.DEFAULT, source, fits);
   }
 
   /// Waits for a value that matches a condition.
@@ -115,7 +115,7 @@ public final class Await {
   /// @param assertion the assertions
   /// @throws ExpectationError if an assertion still fails after 3 s; the last error is the cause
   public static void untilPasses(Assertion assertion) {
-    untilPasses(Deadline.DEFAULT, assertion);
+    untilPasses(WaitDeadline.DEFAULT, assertion);
   }
 
   /// Waits until an assertion passes. If the code contains several assertions, all of them must
@@ -126,7 +126,7 @@ public final class Await {
   /// @throws ExpectationError if an assertion still fails after this time; the last error is the
   ///   cause
   public static void untilPasses(Duration patience, Assertion assertion) {
-    Deadline deadline = Deadline.atMost(Deadline.check(patience));
+    WaitDeadline deadline = WaitDeadline.atMost(WaitDeadline.check(patience));
     for (int looks = 1; ; looks++) {
       try {
         assertion.check();
@@ -136,7 +136,7 @@ public final class Await {
           throw new ExpectationError(
               "Timed out after %s waiting for an assertion to pass (checked %d times): %s"
                       .formatted(deadline.soFar(), looks, e.getMessage())
-                  + Deadline.ADVICE,
+                  + WaitDeadline.ADVICE,
               e);
         }
         pause(looks, "an assertion to pass", deadline);
@@ -154,7 +154,7 @@ public final class Await {
       Duration patience,
       Condition condition,
       Function<String, ExpectationError> failure) {
-    Deadline deadline = Deadline.atMost(Deadline.check(patience));
+    WaitDeadline deadline = WaitDeadline.atMost(WaitDeadline.check(patience));
     for (int looks = 1; ; looks++) {
       if (holds(description, condition)) {
         return;
@@ -163,7 +163,7 @@ public final class Await {
         throw failure.apply(
             "Timed out after %s waiting until %s (checked %d times)"
                     .formatted(deadline.soFar(), description, looks)
-                + Deadline.ADVICE);
+                + WaitDeadline.ADVICE);
       }
       pause(looks, "until " + description, deadline);
     }
@@ -184,7 +184,7 @@ public final class Await {
     return new ExpectationError("Checking " + what + " threw an exception: " + cause, cause);
   }
 
-  private static void pause(int looks, String forWhat, Deadline deadline) {
+  private static void pause(int looks, String forWhat, WaitDeadline deadline) {
     if (looks <= LOOKS_WITHOUT_PAUSE) {
       Thread.onSpinWait();
     } else {

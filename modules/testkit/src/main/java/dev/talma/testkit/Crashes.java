@@ -96,7 +96,7 @@ public final class Crashes {
   ///
   /// @param cause the type of the exception, or of an exception in its chain of causes
   public void tolerate(Class<? extends Throwable> cause) {
-    tolerated.add(crash -> Causes.of(crash.cause()).anyMatch(cause::isInstance));
+    tolerated.add(crash -> CauseChain.of(crash.cause()).anyMatch(cause::isInstance));
   }
 
   /// Tolerates all earlier and later crashes of an actor.
@@ -154,7 +154,7 @@ public final class Crashes {
     return ScriptedCrash.isBehind(crash.cause())
         || tolerated.stream().anyMatch(fits -> fits.test(crash))
         || (crash.cause() instanceof EscalatedException
-            && Causes.of(crash.cause()).anyMatch(claimed::contains));
+            && CauseChain.of(crash.cause()).anyMatch(claimed::contains));
   }
 
   private static String text(Crashed crash) {
@@ -164,6 +164,6 @@ public final class Crashes {
             crash.messageType().equals("none")
                 ? "outside of any message"
                 : "handling " + crash.messageType(),
-            Texts.of(crash.cause()));
+            ValueFormatter.of(crash.cause()));
   }
 }

@@ -31,7 +31,7 @@ public final class DeadLetters {
   /// @return the dead letter
   /// @throws ExpectationError if the message does not become a dead letter in time
   public DeadLetter expect(Object message) {
-    return expectMatching(Texts.of(message), letter -> letter.message().equals(message));
+    return expectMatching(ValueFormatter.of(message), letter -> letter.message().equals(message));
   }
 
   /// Waits until a message has become a dead letter for the given reason.
@@ -42,7 +42,7 @@ public final class DeadLetters {
   /// @throws ExpectationError if the message does not become a dead letter in time
   public DeadLetter expect(Object message, DeadLetter.Reason reason) {
     return expectMatching(
-        Texts.of(message) + ", " + reason,
+        ValueFormatter.of(message) + ", " + reason,
         letter -> letter.message().equals(message) && letter.reason() == reason);
   }
 
@@ -92,7 +92,7 @@ public final class DeadLetters {
   private static String text(DeadLetter letter) {
     return "%s to %s%s (%s)"
         .formatted(
-            Texts.of(letter.message()),
+            ValueFormatter.of(letter.message()),
             letter.target().path(),
             letter.sender().map(from -> " from " + from.path()).orElse(""),
             letter.reason());

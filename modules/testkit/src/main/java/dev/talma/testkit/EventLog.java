@@ -33,7 +33,7 @@ public final class EventLog<E extends SystemEvent> {
   private final Class<E> type;
   private final String what;
   private final Function<? super E, String> text;
-  private final Inbox<E> unclaimed = new Inbox<>();
+  private final ProbeQueue<E> unclaimed = new ProbeQueue<>();
 
   /// Guarded by itself.
   private final List<E> all = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class EventLog<E extends SystemEvent> {
   /// @return the first event that matches and was not claimed before
   /// @throws ExpectationError if no event matches in time
   public E expect(String description, Predicate<? super E> fits) {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     try {
       return unclaimed
           .take(fits, deadline)
@@ -84,8 +84,8 @@ public final class EventLog<E extends SystemEvent> {
                                   what,
                                   description,
                                   deadline.soFar(),
-                                  Texts.line("others", texts(unclaimed.items())))
-                          + Deadline.ADVICE));
+                                  ValueFormatter.line("others", texts(unclaimed.items())))
+                          + WaitDeadline.ADVICE));
     } catch (InterruptedException e) {
       throw context.interrupted("waiting for a " + what, e);
     }
@@ -105,7 +105,7 @@ public final class EventLog<E extends SystemEvent> {
                   what,
                   left.size() == 1 ? "is" : "are",
                   left.size(),
-                  Texts.line("namely", texts(left))));
+                  ValueFormatter.line("namely", texts(left))));
     }
   }
 
@@ -133,7 +133,7 @@ public final class EventLog<E extends SystemEvent> {
     long seen =
         Math.max(
             count(), all().size()); // add() may have stored an event that it has not counted yet
-    return seen + " × " + what + Texts.line("unclaimed", texts(unclaimed.items()));
+    return seen + " × " + what + ValueFormatter.line("unclaimed", texts(unclaimed.items()));
   }
 
   private List<String> texts(List<E> events) {

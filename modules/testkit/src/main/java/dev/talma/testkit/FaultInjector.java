@@ -104,10 +104,10 @@ final class FaultInjector {
     }
   }
 
-  private OpenWork openWork(ActorSystem system) {
+  private PendingStoreWork openWork(ActorSystem system) {
     Store real = FaultyStore.of(system).real;
     References references = Storage.of(system).references();
-    return new OpenWork(
+    return new PendingStoreWork(
         real,
         system.settings().types(),
         type -> translators.computeIfAbsent(type, _ -> real.translator(type, references)),
@@ -115,7 +115,7 @@ final class FaultInjector {
   }
 
   /// {@return the stored work; empty while a fault keeps the trial from reading it}
-  Optional<OpenWork> openWork() {
+  Optional<PendingStoreWork> pendingStoreWork() {
     try {
       return first().map(this::openWork);
     } catch (StoreException _) {
@@ -125,7 +125,7 @@ final class FaultInjector {
 
   /// {@return the stored work and the actors, for an error}
   String describe() {
-    return openWork().map(OpenWork::toString).orElse("")
+    return pendingStoreWork().map(PendingStoreWork::toString).orElse("")
         + first().map(system -> "\n" + ActorTree.of(system)).orElse("");
   }
 

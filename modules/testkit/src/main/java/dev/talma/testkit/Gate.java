@@ -64,7 +64,7 @@ public final class Gate {
   /// @param failure makes the error from its text
   Gate(String name, Duration patience, Function<String, ExpectationError> failure) {
     this.name = name;
-    this.patience = Deadline.check(patience);
+    this.patience = WaitDeadline.check(patience);
     this.failure = failure;
   }
 
@@ -72,7 +72,7 @@ public final class Gate {
   ///
   /// @param name appears in error messages
   public static Gate closed(String name) {
-    return closed(name, Deadline.DEFAULT);
+    return closed(name, WaitDeadline.DEFAULT);
   }
 
   /// {@return a closed gate}
@@ -110,13 +110,17 @@ public final class Gate {
     WaitingCaller caller = new WaitingCaller();
     callers.add(caller);
     changed.signalAll();
-    Deadline deadline = Deadline.atMost(patience.multipliedBy(PATIENCE_FACTOR));
+    WaitDeadline deadline = WaitDeadline.atMost(patience.multipliedBy(PATIENCE_FACTOR));
     try {
       while (!caller.released) {
         if (deadline.isOver()) {
           callers.remove(caller);
           throw new IllegalStateException(
-              "The gate \"" + name + "\" was not opened for " + deadline.limit() + Deadline.ADVICE);
+              "The gate \""
+                  + name
+                  + "\" was not opened for "
+                  + deadline.limit()
+                  + WaitDeadline.ADVICE);
         }
         changed.awaitNanos(deadline.nanosLeft());
       }
@@ -243,14 +247,14 @@ public final class Gate {
   }
 
   private void await(BooleanSupplier condition, String forWhat) {
-    Deadline deadline = Deadline.atMost(patience);
+    WaitDeadline deadline = WaitDeadline.atMost(patience);
     lock.lock();
     try {
       while (!condition.getAsBoolean()) {
         if (deadline.isOver()) {
           throw failure.apply(
               "Timed out after %s waiting for %s the %s".formatted(deadline.soFar(), forWhat, this)
-                  + Deadline.ADVICE);
+                  + WaitDeadline.ADVICE);
         }
         changed.awaitNanos(deadline.nanosLeft());
       }

@@ -74,7 +74,7 @@ public final class Probe<M> {
   public static <M> Probe<M> in(ActorSystem system, String name) {
     return system instanceof TestSystem testSystem
         ? testSystem.probe(name)
-        : start(new TestContext(system, Deadline.DEFAULT), name);
+        : start(new TestContext(system, WaitDeadline.DEFAULT), name);
   }
 
   /// {@return a new probe that gets the events of a stream} See [TestSystem#probe(Flow.Publisher)].
@@ -112,13 +112,13 @@ public final class Probe<M> {
   /// @return the message that arrived
   @SuppressWarnings("unchecked") // a message that equals a T is used as a T
   public <T extends M> T expect(T message) {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     Optional<ReceivedMessage> next = reader.next(deadline);
     if (next.isPresent() && next.get().message().equals(message)) {
       return (T) next.get().message();
     }
-    String hint = next.map(got -> Texts.sameTextHint(message, got.message())).orElse("");
-    throw reader.notAsExpected(Texts.of(message), next, deadline, hint);
+    String hint = next.map(got -> ValueFormatter.sameTextHint(message, got.message())).orElse("");
+    throw reader.notAsExpected(ValueFormatter.of(message), next, deadline, hint);
   }
 
   /// Expects that the next message is of the given type.
@@ -127,7 +127,7 @@ public final class Probe<M> {
   /// @param <T> the type
   /// @return the message
   public <T extends M> T expectType(Class<T> type) {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     Optional<ReceivedMessage> next = reader.next(deadline);
     if (next.isPresent() && type.isInstance(next.get().message())) {
       return type.cast(next.get().message());
@@ -141,7 +141,7 @@ public final class Probe<M> {
   /// @param fits whether a message matches
   /// @return the message
   public M expectMatching(String description, Predicate<? super M> fits) {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     Optional<ReceivedMessage> next = reader.next(deadline);
     if (next.isPresent() && fits.test(message(next.get()))) {
       return message(next.get());
@@ -156,7 +156,7 @@ public final class Probe<M> {
   ///   twice
   /// @return the messages, in the order of their arrival
   public List<M> expectInAnyOrder(Collection<? extends M> messages) {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     List<M> missing = new ArrayList<>(messages);
     List<M> came = new ArrayList<>();
     while (!missing.isEmpty()) {
@@ -164,7 +164,7 @@ public final class Probe<M> {
       if (next.isEmpty() || !missing.remove(message(next.get()))) {
         String expected = missing.size() == 1 ? "" : "one of ";
         throw reader.notAsExpected(
-            expected + missing, next, deadline, Texts.line("came before", came));
+            expected + missing, next, deadline, ValueFormatter.line("came before", came));
       }
       came.add(message(next.get()));
     }
@@ -173,7 +173,7 @@ public final class Probe<M> {
 
   /// {@return the next message, whatever it is}
   public M receive() {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     return message(
         reader
             .next(deadline)
@@ -185,7 +185,7 @@ public final class Probe<M> {
   ///
   /// @param count the number of messages
   public List<M> receiveAll(int count) {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     List<M> came = new ArrayList<>();
     while (came.size() < count) {
       Optional<ReceivedMessage> next = reader.next(deadline);
@@ -194,7 +194,7 @@ public final class Probe<M> {
             count + " messages, but got only " + came.size(),
             next,
             deadline,
-            Texts.line("came", came));
+            ValueFormatter.line("came", came));
       }
       came.add(message(next.get()));
     }
@@ -216,12 +216,13 @@ public final class Probe<M> {
   /// @param fits whether a message matches
   /// @return the first message that matches
   public M fishFor(String description, Predicate<? super M> fits) {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     List<ReceivedMessage> skipped = new ArrayList<>();
     while (true) {
       Optional<ReceivedMessage> next = reader.next(deadline);
       if (next.isEmpty()) {
-        throw reader.notAsExpected(description, next, deadline, Texts.line("skipped", skipped));
+        throw reader.notAsExpected(
+            description, next, deadline, ValueFormatter.line("skipped", skipped));
       }
       if (fits.test(message(next.get()))) {
         return message(next.get());
@@ -251,7 +252,7 @@ public final class Probe<M> {
   ///
   /// @param duration how long to wait
   public void expectNothingFor(Duration duration) {
-    Deadline deadline = Deadline.atMost(duration);
+    WaitDeadline deadline = WaitDeadline.atMost(duration);
     reader
         .next(deadline)
         .ifPresent(
@@ -265,7 +266,10 @@ public final class Probe<M> {
     List<ReceivedMessage> waiting = actor.received.items();
     if (!waiting.isEmpty()) {
       throw reader.failure(
-          "expected nothing, but " + when + " it had got" + Texts.line("messages", waiting));
+          "expected nothing, but "
+              + when
+              + " it had got"
+              + ValueFormatter.line("messages", waiting));
     }
   }
 
@@ -320,7 +324,7 @@ public final class Probe<M> {
                 () ->
                     new IllegalStateException(
                         "Probe \"%s\" has no unanswered request %s"
-                            .formatted(self.name(), Texts.of(request))));
+                            .formatted(self.name(), ValueFormatter.of(request))));
   }
 
   /// From now on, the probe answers each request of a type as soon as the request arrives. The test

@@ -27,8 +27,8 @@ import java.util.function.Predicate;
 /// The message type is `Object`, because the actor gets both the messages of the probe's protocol
 /// and the commands of the test.
 final class ProbeActor {
-  final Inbox<ReceivedMessage> received = new Inbox<>();
-  final Inbox<Signal> signals = new Inbox<>();
+  final ProbeQueue<ReceivedMessage> received = new ProbeQueue<>();
+  final ProbeQueue<Signal> signals = new ProbeQueue<>();
   private final List<Answer> answers = new CopyOnWriteArrayList<>();
 
   /// The requests without a reply, in the order of their arrival. Guarded by itself.
@@ -75,7 +75,8 @@ final class ProbeActor {
   /// exception, this method throws the same exception.
   ///
   /// @return whether the action ended in time
-  static boolean call(ActorRef<Object> self, Consumer<Context<Object>> action, Deadline deadline)
+  static boolean call(
+      ActorRef<Object> self, Consumer<Context<Object>> action, WaitDeadline deadline)
       throws InterruptedException {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     self.send(new Command(action, done));

@@ -24,7 +24,7 @@ final class ProbeReader {
   /// Takes the next message.
   ///
   /// @return the message; empty if no message arrived in time
-  Optional<ReceivedMessage> next(Deadline deadline) {
+  Optional<ReceivedMessage> next(WaitDeadline deadline) {
     try {
       Optional<ReceivedMessage> next = actor.received.take(deadline);
       last = next.or(() -> last);
@@ -40,7 +40,7 @@ final class ProbeReader {
   }
 
   <S extends Signal> S signal(Class<S> type, ActorRef<?> target, String how) {
-    Deadline deadline = context.deadline();
+    WaitDeadline deadline = context.deadline();
     try {
       return actor
           .signals
@@ -53,7 +53,7 @@ final class ProbeReader {
   }
 
   private ExpectationError noSignal(
-      String type, ActorRef<?> target, String how, Deadline deadline) {
+      String type, ActorRef<?> target, String how, WaitDeadline deadline) {
     return failure(
         "expected: %s of %s\n  but none came for %s (the actor %s; did the probe %s it?)%s"
                 .formatted(
@@ -62,8 +62,8 @@ final class ProbeReader {
                     deadline.soFar(),
                     target.isAlive() ? "is alive" : "has ended",
                     how,
-                    Texts.line("other signals", actor.signals.items()))
-            + Deadline.ADVICE);
+                    ValueFormatter.line("other signals", actor.signals.items()))
+            + WaitDeadline.ADVICE);
   }
 
   /// Runs an action in the probe's actor, and waits until the action has ended.
@@ -90,7 +90,7 @@ final class ProbeReader {
   /// @param got the message that arrived instead
   /// @param more further lines, beginning with a line break; may be empty
   ExpectationError notAsExpected(
-      String expected, Optional<ReceivedMessage> got, Deadline deadline, String more) {
+      String expected, Optional<ReceivedMessage> got, WaitDeadline deadline, String more) {
     String came =
         got.map(it -> "but got:  " + it + " (after " + deadline.soFar() + ")")
             .orElseGet(() -> "but nothing came for " + deadline.soFar());
@@ -100,9 +100,9 @@ final class ProbeReader {
             + "\n  "
             + came
             + more
-            + Texts.line("still waiting", actor.received.items())
-            + Texts.line("signals", actor.signals.items())
-            + (got.isEmpty() ? Deadline.ADVICE : ""));
+            + ValueFormatter.line("still waiting", actor.received.items())
+            + ValueFormatter.line("signals", actor.signals.items())
+            + (got.isEmpty() ? WaitDeadline.ADVICE : ""));
   }
 
   ExpectationError failure(String text) {

@@ -12,6 +12,6 @@ record ReceivedMessage(
 
   @Override
   public String toString() {
-    return Texts.of(message) + sender.map(from -> " from " + from.path()).orElse("");
+    return ValueFormatter.of(message) + sender.map(from -> " from " + from.path()).orElse("");
   }
 }

@@ -55,7 +55,7 @@ final class ReplyWaits {
         tests.stream()
             .filter(known -> known.system() == system)
             .findFirst()
-            .orElseGet(() -> new TestContext(system, Deadline.DEFAULT));
+            .orElseGet(() -> new TestContext(system, WaitDeadline.DEFAULT));
     Watch watch = new Watch(test, endWait);
     watch.start();
     return watch;

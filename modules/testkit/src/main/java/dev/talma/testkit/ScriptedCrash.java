@@ -26,6 +26,6 @@ public final class ScriptedCrash extends RuntimeException {
   ///
   /// @param crash the exception
   public static boolean isBehind(Throwable crash) {
-    return Causes.of(crash).anyMatch(ScriptedCrash.class::isInstance);
+    return CauseChain.of(crash).anyMatch(ScriptedCrash.class::isInstance);
   }
 }

@@ -123,7 +123,7 @@ public final class Simulation {
   /// @param value the real time that one trial may take; 30 s by default. Pauses of the JVM do not
   ///   count
   public Simulation withPatience(Duration value) {
-    return new Simulation(firstSeed, seeds, kinds, most, spacing, Deadline.check(value));
+    return new Simulation(firstSeed, seeds, kinds, most, spacing, WaitDeadline.check(value));
   }
 
   static int positive(int value, String what) {
@@ -141,7 +141,7 @@ public final class Simulation {
     Objects.requireNonNull(scenario, "scenario");
     for (int i = 0; i < seeds; i++) {
       long seed = firstSeed + i;
-      Deadline deadline = Deadline.atMost(SHRINKING);
+      WaitDeadline deadline = WaitDeadline.atMost(SHRINKING);
       Function<FaultPlan, Optional<Failure>> run =
           plan -> {
             try (TrialLog log = TrialLog.hold()) {
@@ -160,7 +160,7 @@ public final class Simulation {
   }
 
   private static Failure shrink(
-      Failure failure, Function<FaultPlan, Optional<Failure>> run, Deadline deadline) {
+      Failure failure, Function<FaultPlan, Optional<Failure>> run, WaitDeadline deadline) {
     for (int round = 0; round < 2; round++) { // a failure may also need a schedule of threads
       for (List<FaultPlan.Hit> fewer : shorter(failure.hits())) {
         Optional<Failure> again =

@@ -24,7 +24,7 @@ final class TestContext {
 
   TestContext(ActorSystem system, Duration patience) {
     this.system = system;
-    this.patience = Deadline.check(patience);
+    this.patience = WaitDeadline.check(patience);
     this.gates = new CopyOnWriteArrayList<>();
     this.listeners = new CopyOnWriteArrayList<>();
     this.idleDetector =
@@ -33,7 +33,7 @@ final class TestContext {
 
   private TestContext(TestContext other, Duration patience) {
     this.system = other.system;
-    this.patience = Deadline.check(patience);
+    this.patience = WaitDeadline.check(patience);
     this.gates = other.gates;
     this.listeners = other.listeners;
     this.idleDetector = other.idleDetector;
@@ -64,8 +64,8 @@ final class TestContext {
     return idleDetector.allIdle(busy.toArray(ActorRef<?>[]::new));
   }
 
-  Deadline deadline() {
-    return Deadline.atMost(patience);
+  WaitDeadline deadline() {
+    return WaitDeadline.atMost(patience);
   }
 
   Gate gate(String name) {
@@ -106,12 +106,12 @@ final class TestContext {
   }
 
   void awaitEnd(ActorRef<?> ref) {
-    Deadline deadline = deadline();
+    WaitDeadline deadline = deadline();
     try {
       if (!ref.awaitTermination(patience)) {
         throw failure(
             "Timed out after %s waiting until %s has ended".formatted(deadline.soFar(), ref.path())
-                + Deadline.ADVICE);
+                + WaitDeadline.ADVICE);
       }
     } catch (InterruptedException e) {
       throw interrupted("waiting for the end of " + ref.path(), e);
@@ -156,6 +156,6 @@ final class TestContext {
         "all actors are idle",
         patience,
         () -> idleDetector.allIdle(busy),
-        text -> failure(text + Texts.line("not idle", idleDetector.active(busy))));
+        text -> failure(text + ValueFormatter.line("not idle", idleDetector.active(busy))));
   }
 }

@@ -28,14 +28,17 @@ public record TestSettings(
   /// Rejects null, and a patience that is not positive.
   public TestSettings {
     Objects.requireNonNull(time, "time");
-    Deadline.check(patience);
+    WaitDeadline.check(patience);
     Objects.requireNonNull(system, "system");
   }
 
   /// {@return the default settings}
   public static TestSettings defaults() {
     return new TestSettings(
-        Optional.empty(), Deadline.DEFAULT, /* toleratesCrashes= */ false, settings -> settings);
+        Optional.empty(),
+        WaitDeadline.DEFAULT,
+        /* toleratesCrashes= */ false,
+        settings -> settings);
   }
 
   /// {@return these settings with a new virtual clock}

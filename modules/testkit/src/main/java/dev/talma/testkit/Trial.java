@@ -197,7 +197,7 @@ public final class Trial {
                 failure);
           }
           if (services.haveFailed()) { // the request may wait for a workflow that waits for help
-            injector.openWork().ifPresent(work -> work.retry(system));
+            injector.pendingStoreWork().ifPresent(work -> work.retry(system));
           }
         }
       }
@@ -241,7 +241,7 @@ public final class Trial {
   public void sleep(Duration time) {
     if (time.isNegative()) {
       throw new IllegalArgumentException(
-          "The time must not be negative, but is " + Deadline.text(time));
+          "The time must not be negative, but is " + WaitDeadline.text(time));
     }
     if (clock.isLoad()) {
       plan.pause(false);
@@ -273,7 +273,7 @@ public final class Trial {
       ActorSystem system = system();
       clock.sleep(Duration.ZERO); // until the actors wait
       long changes = injector.changes();
-      OpenWork work = injector.openWork().orElse(null);
+      PendingStoreWork work = injector.pendingStoreWork().orElse(null);
       if (work == null || work.isOpen() || !injector.pauseIfAtRest(system, changes)) {
         clock.sleep(work == null ? SECOND : work.untilNextLook());
       } else if (!work.needsHelp()) {

@@ -57,7 +57,7 @@ final class TrialDriver {
         clock.fail(
             hang(
                 "The trial has not ended after %s of real time, at %s on its clock. End endless work before settle(), or call withPatience."
-                    .formatted(Deadline.text(patience), clock.now())));
+                    .formatted(WaitDeadline.text(patience), clock.now())));
       }
     }
   }
@@ -86,7 +86,7 @@ final class TrialDriver {
       quietSince = time.timersSet();
     } else if (injector.isCalm()) {
       injector
-          .openWork()
+          .pendingStoreWork()
           .ifPresent(work -> time.skipPolls(quietSince, time.elapsed().plus(work.withoutSearch())));
     }
     beforePolls = time.arePollsNext() ? counters : Optional.empty();

@@ -251,7 +251,7 @@ public final class VirtualTime implements TimeSource {
     if (by.isNegative()) {
       throw new IllegalArgumentException(
           "The clock cannot go back; the duration must not be negative, but is "
-              + Deadline.text(by));
+              + WaitDeadline.text(by));
     }
     move(() -> after(elapsed, by));
   }
@@ -284,7 +284,7 @@ public final class VirtualTime implements TimeSource {
   /// @param atLeast the number of pending timers to wait for
   /// @throws ExpectationError if fewer timers are pending after 3 s
   public void awaitTimers(int atLeast) {
-    Deadline deadline = Deadline.atMost(Deadline.DEFAULT);
+    WaitDeadline deadline = WaitDeadline.atMost(WaitDeadline.DEFAULT);
     lock.lock();
     try {
       while (timers.size() < atLeast) {
@@ -292,7 +292,7 @@ public final class VirtualTime implements TimeSource {
           throw new ExpectationError(
               "Timed out after %s waiting until %d timers are set: there are %d"
                       .formatted(deadline.soFar(), atLeast, timers.size())
-                  + Deadline.ADVICE);
+                  + WaitDeadline.ADVICE);
         }
         added.awaitNanos(deadline.nanosLeft());
       }
@@ -307,7 +307,7 @@ public final class VirtualTime implements TimeSource {
   /// {@return the elapsed time and the number of pending timers}
   @Override
   public String toString() {
-    return "virtual time +" + Deadline.text(elapsed()) + ", " + pending() + " timers set";
+    return "virtual time +" + WaitDeadline.text(elapsed()) + ", " + pending() + " timers set";
   }
 
   /// Moves the clock to an instant, unless the clock is already past this instant. Runs the timers
@@ -455,7 +455,7 @@ public final class VirtualTime implements TimeSource {
       if (inThisInstant > MAX_TIMERS_AT_ONE_INSTANT) {
         throw new IllegalStateException(
             "More than 1,000,000 timers ran at one instant ("
-                + Deadline.text(elapsed())
+                + WaitDeadline.text(elapsed())
                 + " after the start). Does a timer set itself again without a delay?");
       }
       due.get().task.run();

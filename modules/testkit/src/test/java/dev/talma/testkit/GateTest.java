@@ -111,7 +111,8 @@ class GateTest {
 
     var e = assertThrows(IllegalStateException.class, impatient::pass);
 
-    assertEquals("The gate \"yard\" was not opened for 50 ms" + Deadline.ADVICE, e.getMessage());
+    assertEquals(
+        "The gate \"yard\" was not opened for 50 ms" + WaitDeadline.ADVICE, e.getMessage());
     assertEquals(0, impatient.waiting());
   }
 

@@ -5,12 +5,12 @@ import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.StepRules;
 import dev.talma.workflow.internal.run.ApiAccess;
 import dev.talma.workflow.internal.run.RunningAttempt;
-import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
 
 /// Gives the engine the members of this package that are no API.
 final class PackageAccess extends ApiAccess {
   @Override
-  protected <I, R> Definition<I, R> definition(WorkflowType<I, R> type) {
+  protected <I, R> WorkflowDefinition<I, R> definition(WorkflowType<I, R> type) {
     return type.definition();
   }
 

@@ -1,8 +1,8 @@
 package dev.talma.workflow;
 
-import dev.talma.workflow.internal.model.Durations;
-import dev.talma.workflow.internal.model.ServiceRules;
+import dev.talma.workflow.internal.model.ExternalServiceRules;
 import dev.talma.workflow.internal.model.StepRules;
+import dev.talma.workflow.internal.model.StorableDurations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +28,7 @@ public final class StepOptions<T> {
   /// Empty if the type of the workflow decides.
   private final Optional<Boolean> waitsForHelp;
 
-  private final ServiceRules service;
+  private final ExternalServiceRules service;
   private final boolean isInterruptible;
 
   /// Empty if the program has not said which undos take the step back.
@@ -40,7 +40,7 @@ public final class StepOptions<T> {
       Retry retry,
       Optional<Workflow.Undo<T>> undo,
       Optional<Boolean> waitsForHelp,
-      ServiceRules service,
+      ExternalServiceRules service,
       boolean isInterruptible,
       Optional<Set<String>> undoneBy,
       StepRules.Role role) {
@@ -58,7 +58,7 @@ public final class StepOptions<T> {
         retry,
         Optional.empty(),
         waitsForHelp,
-        ServiceRules.NONE,
+        ExternalServiceRules.NONE,
         false,
         Optional.empty(),
         StepRules.Role.TIED);
@@ -114,7 +114,7 @@ public final class StepOptions<T> {
       throw new IllegalArgumentException("The timeout of an undo must be positive, not " + value);
     }
     return with(
-        new ServiceRules(
+        new ExternalServiceRules(
             service.limit(), service.keyLife(), service.retryAfter(), Optional.of(value)));
   }
 
@@ -147,9 +147,9 @@ public final class StepOptions<T> {
       throw new IllegalArgumentException("The life of a key must be positive, not " + value);
     }
     return with(
-        new ServiceRules(
+        new ExternalServiceRules(
             service.limit(),
-            Optional.of(Durations.bounded(value)),
+            Optional.of(StorableDurations.bounded(value)),
             service.retryAfter(),
             service.undoTimeout()));
   }
@@ -160,14 +160,14 @@ public final class StepOptions<T> {
   /// @param wait returns the wait for the exception of an attempt; empty for the usual delay
   public StepOptions<T> withRetryAfter(Function<? super Exception, Optional<Duration>> wait) {
     return with(
-        new ServiceRules(
+        new ExternalServiceRules(
             service.limit(),
             service.keyLife(),
             Objects.requireNonNull(wait, "wait"),
             service.undoTimeout()));
   }
 
-  private StepOptions<T> with(ServiceRules value) {
+  private StepOptions<T> with(ExternalServiceRules value) {
     return new StepOptions<>(retry, undo, waitsForHelp, value, isInterruptible, undoneBy, role);
   }
 
@@ -240,7 +240,7 @@ public final class StepOptions<T> {
         Retry.standard(),
         Optional.empty(),
         Optional.empty(),
-        ServiceRules.NONE,
+        ExternalServiceRules.NONE,
         false,
         Optional.of(Set.of()),
         role);

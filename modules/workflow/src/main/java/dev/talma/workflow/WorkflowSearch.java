@@ -18,9 +18,9 @@ import dev.talma.workflow.inspect.NewestFirst;
 import dev.talma.workflow.inspect.NewestFirst.Place;
 import dev.talma.workflow.inspect.WorkflowFilter;
 import dev.talma.workflow.internal.model.Entry;
-import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.PhaseLabels;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class WorkflowSearch<I, R> {
   /// Bounds the time of one call to the store.
   private static final int MAX_CHUNK = 1_000;
 
-  private final Definition<I, R> type;
+  private final WorkflowDefinition<I, R> type;
   private final ActorSystem system;
   private final WorkflowQuery.Conditions query;
   private final Storage storage;
@@ -47,7 +47,7 @@ final class WorkflowSearch<I, R> {
   /// @param next empty at the end of the list
   private record Chunk(List<Listed> workflows, Optional<Place> next) {}
 
-  WorkflowSearch(Definition<I, R> type, ActorSystem system, WorkflowQuery query) {
+  WorkflowSearch(WorkflowDefinition<I, R> type, ActorSystem system, WorkflowQuery query) {
     this.type = type;
     this.system = system;
     this.query = query.conditions;
@@ -68,7 +68,7 @@ final class WorkflowSearch<I, R> {
   }
 
   WorkflowPage<I, R> page() {
-    var cursors = new Cursors(type.name(), hasKeys ? "started" : "changed");
+    var cursors = new PageCursors(type.name(), hasKeys ? "started" : "changed");
     Optional<Place> next = cursors.read(query.cursor);
     prepare();
     List<WorkflowPage.Entry<I, R>> entries = new ArrayList<>();
@@ -132,7 +132,7 @@ final class WorkflowSearch<I, R> {
 
   private Chunk byChange(Optional<Place> after, int count) {
     List<StoreAdmin.Group> groups =
-        Phases.STORED.stream()
+        PhaseLabels.STORED.stream()
             .filter(this::selects)
             .map(Phase::name)
             .sorted()

@@ -13,20 +13,20 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
 import dev.talma.spi.ClassCheck;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.actor.ActorSignals;
+import dev.talma.workflow.internal.actor.DurableActorSignals;
 import dev.talma.workflow.internal.actor.WorkflowActor;
 import dev.talma.workflow.internal.actor.WorkflowCompanion;
-import dev.talma.workflow.internal.actor.WorkflowOperations;
+import dev.talma.workflow.internal.actor.WorkflowInterventions;
 import dev.talma.workflow.internal.model.Command;
-import dev.talma.workflow.internal.model.Durations;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.LimitUse;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.StorableDurations;
 import dev.talma.workflow.internal.run.ApiAccess;
-import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.OperatorMessages;
-import dev.talma.workflow.internal.type.Outcomes;
+import dev.talma.workflow.internal.type.OutcomeMessages;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ public final class WorkflowType<I, R> {
   private final ValueType<R> result;
   private final Workflow.Body<I, R> body;
   private final Options<I> options;
-  private final Definition<I, R> definition;
+  private final WorkflowDefinition<I, R> definition;
 
   private WorkflowType(
       String name,
@@ -79,7 +79,7 @@ public final class WorkflowType<I, R> {
     this.options = options;
     ActorType<Command> anywhere =
         ActorType.<Command>of(
-                name, Command.class, new WorkflowOperations(name, this::actor, this::definition))
+                name, Command.class, new WorkflowInterventions(name, this::actor, this::definition))
             .withState(Progress.class)
             .withConstantInitialState()
             .withIdleTimeout(IDLE)
@@ -95,7 +95,7 @@ public final class WorkflowType<I, R> {
             .orElse(anywhere);
     anywhere = options.maxRunning.map(anywhere::withMaxRunning).orElse(anywhere); // for operators
     this.definition =
-        new Definition<>(
+        new WorkflowDefinition<>(
             options.role.map(anywhere::withRole).orElse(anywhere),
             input,
             result,
@@ -342,7 +342,7 @@ public final class WorkflowType<I, R> {
   ///   [StepOptions#withKeyLife] for a service that forgets its keys
   public WorkflowType<I, R> withKeepTrying(Duration time) {
     requirePositive(time.isPositive(), "time to keep trying", time);
-    return with(copy -> copy.keepTrying = Optional.of(Durations.bounded(time)));
+    return with(copy -> copy.keepTrying = Optional.of(StorableDurations.bounded(time)));
   }
 
   /// {@return a copy of this type with other retry lanes} They bound how many failed steps and undos
@@ -369,7 +369,7 @@ public final class WorkflowType<I, R> {
   /// @param value a positive duration
   public WorkflowType<I, R> withDeadline(Duration value) {
     requirePositive(value.isPositive(), "deadline", value);
-    return with(copy -> copy.deadline = Optional.of(Durations.bounded(value)));
+    return with(copy -> copy.deadline = Optional.of(StorableDurations.bounded(value)));
   }
 
   /// {@return a copy of this type whose workflows each need a permit} A workflow holds its permit
@@ -409,7 +409,7 @@ public final class WorkflowType<I, R> {
   /// @param value a positive duration
   public WorkflowType<I, R> withRetention(Duration value) {
     requirePositive(value.isPositive(), "retention", value);
-    return with(copy -> copy.retention = Durations.bounded(value));
+    return with(copy -> copy.retention = StorableDurations.bounded(value));
   }
 
   /// {@return a copy of this type in which a shutdown waits this long for a running step} Then the
@@ -424,7 +424,7 @@ public final class WorkflowType<I, R> {
   /// @param value a positive duration
   public WorkflowType<I, R> withStopTimeout(Duration value) {
     requirePositive(value.isPositive(), "stop timeout", value);
-    return with(copy -> copy.stopTimeout = Durations.bounded(value));
+    return with(copy -> copy.stopTimeout = StorableDurations.bounded(value));
   }
 
   /// {@return a copy of this type whose workflows run only on nodes with this role}
@@ -525,7 +525,7 @@ public final class WorkflowType<I, R> {
     WorkflowRef<I, R> handle = startedBy(ctx, workflow);
     Encoded encoded = handle.encodedInput(value);
     ActorId actor = handle.codecs().storage().references().identify(ctx.self());
-    Recipient starter = new Outcomes<>(handle).starter(actor, toMessage);
+    Recipient starter = new OutcomeMessages<>(handle).starter(actor, toMessage);
     handle.actor().send(new Command.Launch(encoded, Optional.of(starter)));
   }
 
@@ -543,7 +543,7 @@ public final class WorkflowType<I, R> {
   /// @throws IllegalArgumentException if the message has another class, or cannot be stored
   /// @throws IllegalStateException if the actor is not durable
   public void deliver(Context<?> ctx, String workflow, String id, Object message) {
-    ActorSignals.deliver(ctx, definition.on(ctx.system(), workflow), id, message);
+    DurableActorSignals.deliver(ctx, definition.on(ctx.system(), workflow), id, message);
   }
 
   /// [Cancels][WorkflowHandle#cancel()] a workflow as a part of a durable actor's commit, in the same
@@ -554,7 +554,7 @@ public final class WorkflowType<I, R> {
   /// @param workflow the name of the workflow
   /// @throws IllegalStateException if the actor is not durable
   public void cancel(Context<?> ctx, String workflow) {
-    ActorSignals.cancel(ctx, definition.on(ctx.system(), workflow));
+    DurableActorSignals.cancel(ctx, definition.on(ctx.system(), workflow));
   }
 
   private WorkflowRef<I, R> startedBy(Context<?> ctx, String workflow) {
@@ -601,7 +601,7 @@ public final class WorkflowType<I, R> {
     return "WorkflowType " + name + " from " + input + " to " + result;
   }
 
-  Definition<I, R> definition() {
+  WorkflowDefinition<I, R> definition() {
     return definition;
   }
 

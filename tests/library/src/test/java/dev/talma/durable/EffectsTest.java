@@ -22,7 +22,7 @@ import dev.talma.observation.SystemEvent;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
 import dev.talma.remote.Gateway;
-import dev.talma.remote.Parcel;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.Cast;
 import dev.talma.spi.SystemMessages;
@@ -400,7 +400,7 @@ class EffectsTest {
     public void idle(ActorRef<?> ref) {}
 
     @Override
-    public void left(ActorRef<?> ref, List<Parcel> messages) {
+    public void left(ActorRef<?> ref, List<RoutableEnvelope> messages) {
       messages.forEach(
           each ->
               each.undeliverable(ref, DeadLetter.Reason.STOPPED, new AskFailure.NotAnswered(ref)));

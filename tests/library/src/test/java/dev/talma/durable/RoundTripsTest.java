@@ -38,10 +38,10 @@ class RoundTripsTest {
   /// The calls that an actor waits for. Heartbeats and searches do not count.
   private static final Set<String> OF_ACTORS =
       Set.of(
-          "StoreCalls.load",
-          "StoreCalls.save",
-          "StoreCalls.find",
-          "StoreCalls.check",
+          "StoreBatchExecutor.load",
+          "StoreBatchExecutor.save",
+          "StoreBatchExecutor.find",
+          "StoreBatchExecutor.check",
           "JdbcStore.entries");
 
   record Add(boolean withParts) implements Request<Add, Integer> {}
@@ -167,7 +167,8 @@ class RoundTripsTest {
   private List<List<String>> statements() {
     return trips.stream()
         .filter(it -> it.stream().anyMatch(frame -> frame.startsWith("PostgresSession.")))
-        .filter(it -> !it.contains("Connections.take") && !it.contains("PostgresSession.close"))
+        .filter(
+            it -> !it.contains("StoreConnectionPool.take") && !it.contains("PostgresSession.close"))
         .toList();
   }
 

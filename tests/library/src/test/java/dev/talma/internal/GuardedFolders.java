@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /// and lets it outlive the folder. Without this check, such a test fails only by chance, when the system
 /// writes a file during the deletion.
 public final class GuardedFolders implements TempDirFactory {
-  private final List<LocalSystem> older = OpenSystems.all();
+  private final List<LocalSystem> older = SystemRegistry.all();
 
   @Override
   public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test)
@@ -26,7 +26,9 @@ public final class GuardedFolders implements TempDirFactory {
   public void close() {
     assertEquals(
         List.of(),
-        OpenSystems.all().stream().filter(it -> !older.contains(it) && !it.isTerminated()).toList(),
+        SystemRegistry.all().stream()
+            .filter(it -> !older.contains(it) && !it.isTerminated())
+            .toList(),
         "the systems that still run while JUnit deletes the test's folder");
   }
 }

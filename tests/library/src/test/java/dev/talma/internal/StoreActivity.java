@@ -12,7 +12,7 @@ public final class StoreActivity {
   /// {@return the idle stamp of each open system with a given clock} A store that is down is left out,
   /// because its calls wait for the test.
   public static List<OptionalLong> stamps(TimeSource clock) {
-    return OpenSystems.all().stream()
+    return SystemRegistry.all().stream()
         .filter(system -> system.time().equals(clock))
         .map(LocalSystem::storageIfAny)
         .filter(Objects::nonNull)

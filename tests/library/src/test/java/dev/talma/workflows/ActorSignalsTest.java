@@ -11,7 +11,6 @@ import dev.talma.AskException;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
-import dev.talma.cluster.internal.link.Note;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Retry;

@@ -22,7 +22,7 @@ import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.internal.model.Command;
-import dev.talma.workflow.internal.type.OpenChildren;
+import dev.talma.workflow.internal.type.ChildPivotCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -195,7 +195,7 @@ class CancelManyChildrenTest {
   private CompletableFuture<Optional<String>> check(List<String> children) {
     return CompletableFuture.supplyAsync(
         () ->
-            OpenChildren.refusal(
+            ChildPivotCheck.refusal(
                 "parent", standing(false, children), () -> phase, this::fakeChild, time),
         Thread::startVirtualThread);
   }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
-import dev.talma.cluster.internal.link.Note;
 import dev.talma.durable.Index;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.TestWorkflows;

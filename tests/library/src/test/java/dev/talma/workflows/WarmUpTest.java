@@ -72,7 +72,7 @@ class WarmUpTest {
             .anyMatch(
                 it ->
                     it.contains(
-                        "Initializing 'dev/talma/workflow/internal/model/Report$Finished'")));
+                        "Initializing 'dev/talma/workflow/internal/model/RunReport$Finished'")));
     assertEquals(
         List.of(),
         lines.stream()

@@ -129,17 +129,17 @@ class ArchitectureTest {
             .collect(Collectors.toSet()));
   }
 
-  /// All other classes of the runtime reach a durable actor through `EffectGate` and `Steps`.
+  /// All other classes of the runtime reach a durable actor through `EffectGate` and `CommitHooks`.
   @Test
   void onlyTheListedClassesOfRuntimeKnowDurability() {
     assertEquals(
         Set.of(
             "ActorContext",
-            "DurableCell",
-            "DurableGate",
-            "SavedState",
-            "StoreHost",
-            "StoredWork",
+            "DurableActorHost",
+            "DurableEffectGate",
+            "ActorSavedState",
+            "DurableSystemHost",
+            "DurableWorkDispatcher",
             "SystemStorage"),
         topLevelNames(
             MAIN.stream()
@@ -154,12 +154,13 @@ class ArchitectureTest {
 
   @Test
   void oneClassOfCoreAsksForTheLease() {
-    assertEquals(Set.of("LeaseGate"), callersInCore("dev.talma.remote.Extension", "hasLease"));
+    assertEquals(
+        Set.of("ClusterLeaseGate"), callersInCore("dev.talma.remote.Extension", "hasLease"));
   }
 
   @Test
   void oneClassOfCoreAsksForTheFormatOfStores() {
-    assertEquals(Set.of("StoreAdapter"), callersInCore("dev.talma.durable.Store", "format"));
+    assertEquals(Set.of("StoreCapabilities"), callersInCore("dev.talma.durable.Store", "format"));
   }
 
   private static Set<String> callersInCore(String type, String method) {
@@ -196,7 +197,7 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackage("dev.talma.codec.format.kotlin")
         .and()
-        .doNotHaveSimpleName("TypeWalk")
+        .doNotHaveSimpleName("TypeGraphWalker")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("dev.talma.codec.format.kotlin")
@@ -286,10 +287,16 @@ class ArchitectureTest {
   @Test
   void dispatchAndMailboxShowOnlyTheirInterfaces() {
     assertEquals(
-        Set.of("Dispatcher", "LoopSpin", "RetryQueue", "Task", "TimeSlice", "Worker"),
+        Set.of(
+            "Dispatcher",
+            "LoopSpinWait",
+            "OutOfMemoryRetryQueue",
+            "SchedulableActor",
+            "TimeSlice",
+            "Worker"),
         publicTypes("dev.talma.internal.dispatch"));
     assertEquals(
-        Set.of("BoundedInbox", "Entry", "Inbox"), publicTypes("dev.talma.internal.mailbox"));
+        Set.of("BoundedInbox", "MailboxNode", "Inbox"), publicTypes("dev.talma.internal.mailbox"));
   }
 
   @Test

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.talma.codec.format.types.Access;
-import dev.talma.codec.format.types.Input;
-import dev.talma.codec.format.types.Output;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
+import dev.talma.codec.format.types.ModuleAccess;
+import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.WireSchema;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.attribute.ModuleAttribute;
@@ -88,19 +88,19 @@ class AccessTest {
   }
 
   private static void goesThrough(Class<?> item) {
-    Schema schema = Schema.of(List.of(item));
-    Peer peer = schema.peer(schema.table(), "node-2");
+    WireSchema schema = WireSchema.of(List.of(item));
+    PeerCodec peer = schema.peer(schema.table(), "node-2");
     int number = schema.byName().get("shop.Item").number;
     NamedRefs refs = new NamedRefs();
-    Object read = peer.read(Input.of(new byte[] {(byte) number, 14}), refs);
+    Object read = peer.read(ByteInput.of(new byte[] {(byte) number, 14}), refs);
     assertSame(item, read.getClass());
-    Output out = new Output(10);
+    ByteOutput out = new ByteOutput(10);
     peer.write(read, out, refs);
     assertEquals(14, out.toBytes()[1]);
   }
 
   private static String self() {
-    Module self = Access.class.getModule();
+    Module self = ModuleAccess.class.getModule();
     assumeTrue(self.isNamed(), "the tests run on the class path");
     return self.getName();
   }
@@ -123,7 +123,7 @@ class AccessTest {
     Class<?> item = item(ClassFile.ACC_PUBLIC, _ -> {});
     String self = self();
     IllegalArgumentException e =
-        assertThrows(IllegalArgumentException.class, () -> Schema.of(List.of(item)));
+        assertThrows(IllegalArgumentException.class, () -> WireSchema.of(List.of(item)));
     assertEquals(
         "shop.Item is not visible to the codec. Write `opens shop to "
             + self

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Output;
 import dev.talma.codec.format.types.UnwritableException;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.WireSchema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,20 +26,20 @@ class EvolutionTest {
   private static final String SHOP = "dev.talma.codec.format.V$Shop$";
 
   private final NamedRefs refs = new NamedRefs();
-  private final Schema first = schema(V1.Shop.class);
-  private final Schema second = schema(V2.Shop.class);
-  private final Peer atFirst = first.peer(second.table(), "node-2");
-  private final Peer atSecond = second.peer(first.table(), "node-1");
+  private final WireSchema first = schema(V1.Shop.class);
+  private final WireSchema second = schema(V2.Shop.class);
+  private final PeerCodec atFirst = first.peer(second.table(), "node-2");
+  private final PeerCodec atSecond = second.peer(first.table(), "node-1");
 
-  static Schema schema(Class<?> root) {
-    return Schema.of(List.of(root), name -> name.replaceAll("\\.V[12]\\$", ".V\\$"));
+  static WireSchema schema(Class<?> root) {
+    return WireSchema.of(List.of(root), name -> name.replaceAll("\\.V[12]\\$", ".V\\$"));
   }
 
-  private Object send(Peer from, Peer to, Object value) {
-    Output out = new Output(10_000);
+  private Object send(PeerCodec from, PeerCodec to, Object value) {
+    ByteOutput out = new ByteOutput(10_000);
     from.write(value, out, refs);
     out.u8(77);
-    Input in = Input.of(out.toBytes());
+    ByteInput in = ByteInput.of(out.toBytes());
     Object read = to.read(in, refs);
     assertEquals(77, in.u8());
     return read;
@@ -53,8 +53,8 @@ class EvolutionTest {
     return send(atSecond, atFirst, value);
   }
 
-  private void refused(Peer from, Object value, String sentence) {
-    Output out = new Output(10_000);
+  private void refused(PeerCodec from, Object value, String sentence) {
+    ByteOutput out = new ByteOutput(10_000);
     UnwritableException e =
         assertThrows(UnwritableException.class, () -> from.write(value, out, refs));
     assertEquals(sentence, e.getMessage());
@@ -188,14 +188,14 @@ class EvolutionTest {
 
   @Test
   void replyMustHaveTypeThatRequestDeclares() {
-    Output out = new Output(100);
+    ByteOutput out = new ByteOutput(100);
     refused(
         atFirst,
         new V1.Shop.Ask(),
         "The reply to " + SHOP + "Ask is of type int on this node and long on node-2");
     assertEquals(new V1.Shop.Ask(), down(new V2.Shop.Ask()));
     atFirst.writeReply(V1.Shop.Ask.class, 5, out, refs);
-    assertEquals(5L, atSecond.readReply(V2.Shop.Ask.class, Input.of(out.toBytes()), refs));
+    assertEquals(5L, atSecond.readReply(V2.Shop.Ask.class, ByteInput.of(out.toBytes()), refs));
     refused(
         atFirst,
         new V1.Shop.AskMore(),

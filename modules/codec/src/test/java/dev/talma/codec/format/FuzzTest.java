@@ -3,11 +3,11 @@ package dev.talma.codec.format;
 import dev.talma.ExitReason;
 import dev.talma.codec.format.Samples.All;
 import dev.talma.codec.format.Samples.Counter;
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Output;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.WireSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -28,8 +28,8 @@ class FuzzTest {
   private final long seed = Long.getLong("talma.seed", System.nanoTime());
   private final Random random = new Random(seed);
   private final NamedRefs refs = new NamedRefs();
-  private final Schema schema = Schema.of(Samples.ROOTS);
-  private final Peer peer = schema.peer(schema.table(), "node-2");
+  private final WireSchema schema = WireSchema.of(Samples.ROOTS);
+  private final PeerCodec peer = schema.peer(schema.table(), "node-2");
 
   private List<byte[]> corpus(int count) {
     RandomValues values = new RandomValues(random, schema.byName(), refs);
@@ -38,13 +38,13 @@ class FuzzTest {
       Class<?> root =
           List.of(All.class, Samples.Arrays.class, Samples.Failure.class, Counter.class)
               .get(random.nextInt(4));
-      Output out = new Output(1 << 20);
+      ByteOutput out = new ByteOutput(1 << 20);
       peer.write(values.of(root), out, refs);
       if (out.size() < 4_000) {
         corpus.add(out.toBytes());
       }
     }
-    Output out = new Output(1 << 20);
+    ByteOutput out = new ByteOutput(1 << 20);
     ExitReason crashed = ExitReason.crashed(new IllegalStateException("broken"));
     peer.write(crashed, ExitReason.class, out, refs);
     corpus.add(out.toBytes());
@@ -89,7 +89,7 @@ class FuzzTest {
     for (int i = 0; i < COUNT; i++) {
       byte[] bytes = mutated(corpus.get(i % corpus.size()), corpus);
       try {
-        Object value = peer.read(Input.of(bytes), refs);
+        Object value = peer.read(ByteInput.of(bytes), refs);
         if (!schema.knows(
             value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass())) {
           checkPlain(value, bytes);
@@ -115,15 +115,15 @@ class FuzzTest {
 
   @Test
   void brokenValuesOfOtherVersionGiveOnlyMalformedException() {
-    Schema old = EvolutionTest.schema(V1.Shop.class);
-    Schema current = EvolutionTest.schema(V2.Shop.class);
-    Peer writer = old.peer(current.table(), "node-2");
-    Peer reader = current.peer(old.table(), "node-1");
+    WireSchema old = EvolutionTest.schema(V1.Shop.class);
+    WireSchema current = EvolutionTest.schema(V2.Shop.class);
+    PeerCodec writer = old.peer(current.table(), "node-2");
+    PeerCodec reader = current.peer(old.table(), "node-1");
     RandomValues values = new RandomValues(random, old.byName(), refs);
     List<byte[]> corpus = new ArrayList<>();
     while (corpus.size() < 300) {
       Object value = values.of("dev.talma.codec.format.V$Shop");
-      Output out = new Output(1 << 20);
+      ByteOutput out = new ByteOutput(1 << 20);
       if (writer.problem(value.getClass()).isEmpty()) {
         writer.write(value, out, refs);
         corpus.add(out.toBytes());
@@ -134,7 +134,7 @@ class FuzzTest {
       byte[] original = corpus.get(i % corpus.size());
       byte[] bytes = i < corpus.size() ? original : mutated(original, corpus);
       try {
-        Object value = reader.read(Input.of(bytes), refs);
+        Object value = reader.read(ByteInput.of(bytes), refs);
         if (!(value instanceof V2.Shop) && i < corpus.size()) {
           throw new AssertionError(value + " with -Dtalma.seed=" + seed);
         }
@@ -154,12 +154,13 @@ class FuzzTest {
   void brokenTablesGiveOnlyMalformedException() {
     byte[] table = schema.table();
     List<byte[]> tables =
-        List.of(table, Schema.of(List.of(Counter.class)).table(), Schema.of(List.of()).table());
+        List.of(
+            table, WireSchema.of(List.of(Counter.class)).table(), WireSchema.of(List.of()).table());
     List<byte[]> corpus = corpus(50);
     for (int i = 0; i < COUNT / 50; i++) {
       byte[] bytes = mutated(tables.get(i % tables.size()), tables);
       try {
-        Peer other = schema.peer(bytes, "node-2");
+        PeerCodec other = schema.peer(bytes, "node-2");
         for (byte[] each : corpus) {
           read(other, each);
         }
@@ -171,9 +172,9 @@ class FuzzTest {
     }
   }
 
-  private void read(Peer other, byte[] bytes) {
+  private void read(PeerCodec other, byte[] bytes) {
     try {
-      other.read(Input.of(bytes), refs);
+      other.read(ByteInput.of(bytes), refs);
     } catch (MalformedException e) {
       // this exception is allowed
     }

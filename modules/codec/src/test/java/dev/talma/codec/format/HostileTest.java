@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Output;
 import dev.talma.codec.format.types.Scalar;
-import dev.talma.codec.format.types.Shape;
+import dev.talma.codec.format.types.TypeDescriptor;
 import dev.talma.codec.format.types.TypeTable;
 import dev.talma.codec.format.types.WireType;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.PeerCodec;
 import dev.talma.codec.format.wire.TableFormat;
+import dev.talma.codec.format.wire.WireSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +33,10 @@ class HostileTest {
   record Sets(Set<String> set, Map<String, Integer> map, int[] ints, String text) {}
 
   private final NamedRefs refs = new NamedRefs();
-  private final Schema schema = Schema.of(List.of(Open.class, Sets.class));
+  private final WireSchema schema = WireSchema.of(List.of(Open.class, Sets.class));
 
-  private String refused(Peer peer, byte[] bytes) {
-    return assertThrows(MalformedException.class, () -> peer.read(Input.of(bytes), refs))
+  private String refused(PeerCodec peer, byte[] bytes) {
+    return assertThrows(MalformedException.class, () -> peer.read(ByteInput.of(bytes), refs))
         .getMessage();
   }
 
@@ -46,8 +46,8 @@ class HostileTest {
 
   @Test
   void countOfEmptyRecordsIsBoundedByBytes() {
-    Peer peer = schema.peer(schema.table(), "node-2");
-    Output out = new Output(100);
+    PeerCodec peer = schema.peer(schema.table(), "node-2");
+    ByteOutput out = new ByteOutput(100);
     out.varint(number(Open.class));
     out.u8(1); // the field is not null
     out.varint(Integer.MAX_VALUE);
@@ -57,9 +57,9 @@ class HostileTest {
   @Test
   @Tag("C-28")
   void lengthsAreBoundedByBytes() {
-    Peer peer = schema.peer(schema.table(), "node-2");
+    PeerCodec peer = schema.peer(schema.table(), "node-2");
     for (int before = 0; before < 4; before++) {
-      Output out = new Output(100);
+      ByteOutput out = new ByteOutput(100);
       out.varint(number(Sets.class));
       for (int i = 0; i < before; i++) {
         out.u8(1);
@@ -73,69 +73,69 @@ class HostileTest {
 
   /// {@return a peer whose table contains a known record with additional fields, which this node
   /// does not have}
-  private Peer peer(List<Shape> others, WireType... strange) {
-    List<Shape> shapes = new ArrayList<>(others);
-    List<Shape.Field> fields = new ArrayList<>();
+  private PeerCodec peer(List<TypeDescriptor> others, WireType... strange) {
+    List<TypeDescriptor> descriptors = new ArrayList<>(others);
+    List<TypeDescriptor.Field> fields = new ArrayList<>();
     for (WireType each : strange) {
-      fields.add(new Shape.Field("strange" + fields.size(), each, false, false));
+      fields.add(new TypeDescriptor.Field("strange" + fields.size(), each, false, false));
     }
-    shapes.addFirst(
-        new Shape.OfRecord(
+    descriptors.addFirst(
+        new TypeDescriptor.OfRecord(
             Nothing.class.getName(), fields, List.of(), List.of(), List.of(), Optional.empty()));
-    return schema.peer(TableFormat.write(new TypeTable(shapes, VERSION), VERSION), "node-2");
+    return schema.peer(TableFormat.write(new TypeTable(descriptors, VERSION), VERSION), "node-2");
   }
 
   @Test
   void typeThatContainsItselfIsRefusedAtDepthLimit() {
-    Shape.OfRecord endless =
-        new Shape.OfRecord(
+    TypeDescriptor.OfRecord endless =
+        new TypeDescriptor.OfRecord(
             "Endless",
-            List.of(new Shape.Field("it", new WireType.Named(1), false, false)),
+            List.of(new TypeDescriptor.Field("it", new WireType.Named(1), false, false)),
             List.of(),
             List.of(),
             List.of(),
             Optional.empty());
-    Peer peer = peer(List.of(endless), new WireType.Named(1));
+    PeerCodec peer = peer(List.of(endless), new WireType.Named(1));
     assertEquals("A value is nested more than 64 deep", refused(peer, new byte[10]));
   }
 
   @Test
   void typeThatGrowsExponentiallyIsRefused() {
-    List<Shape> shapes = new ArrayList<>();
+    List<TypeDescriptor> descriptors = new ArrayList<>();
     for (int i = 1; i <= 60; i++) {
       WireType next = i == 60 ? new WireType.Plain(Scalar.BYTE) : new WireType.Named(i + 1);
-      shapes.add(
-          new Shape.OfRecord(
+      descriptors.add(
+          new TypeDescriptor.OfRecord(
               "Twice" + i,
               List.of(
-                  new Shape.Field("a", next, false, false),
-                  new Shape.Field("b", next, false, false)),
+                  new TypeDescriptor.Field("a", next, false, false),
+                  new TypeDescriptor.Field("b", next, false, false)),
               List.of(),
               List.of(),
               List.of(),
               Optional.empty()));
     }
-    Peer peer = peer(shapes, new WireType.Named(1));
+    PeerCodec peer = peer(descriptors, new WireType.Named(1));
     refused(peer, new byte[1_000]);
-    Output out = new Output(100);
+    ByteOutput out = new ByteOutput(100);
     out.u8(0);
     refused(peer(List.of(), new WireType.Sequence(new WireType.Named(0))), out.toBytes());
   }
 
   @Test
   void unknownFieldsAreSkipped() {
-    Peer peer =
+    PeerCodec peer =
         peer(
             List.of(),
             new WireType.Plain(Scalar.STRING),
             new WireType.Maybe(new WireType.Plain(Scalar.EXIT_REASON)),
             new WireType.Reference("shop.Cart"));
-    Output out = new Output(100);
+    ByteOutput out = new ByteOutput(100);
     out.varint(0);
     out.text("text");
     out.u8(0);
     out.sized(() -> out.text("/shop"));
-    Input in = Input.of(out.toBytes());
+    ByteInput in = ByteInput.of(out.toBytes());
     assertEquals(new Nothing(), peer.read(in, refs));
     assertEquals(0, in.remaining());
   }
@@ -144,22 +144,23 @@ class HostileTest {
   void invalidTablesAreRefused() {
     assertThrows(MalformedException.class, () -> schema.peer(new byte[0], "node-2"));
     assertThrows(MalformedException.class, () -> schema.peer(new byte[3 << 20], "node-2"));
-    Shape itself = new Shape.OfUnion("Itself", List.of(0));
+    TypeDescriptor itself = new TypeDescriptor.OfUnion("Itself", List.of(0));
     assertThrows(MalformedException.class, () -> new TypeTable(List.of(itself), VERSION));
-    Shape value = new Shape.OfValue("Value", new WireType.Maybe(new WireType.Named(0)));
+    TypeDescriptor value =
+        new TypeDescriptor.OfValue("Value", new WireType.Maybe(new WireType.Named(0)));
     assertThrows(MalformedException.class, () -> new TypeTable(List.of(value), VERSION));
-    Shape twice = new Shape.OfEnum("Color", List.of());
+    TypeDescriptor twice = new TypeDescriptor.OfEnum("Color", List.of());
     assertThrows(MalformedException.class, () -> new TypeTable(List.of(twice, twice), VERSION));
   }
 
   @Test
   void tableWithManyUnknownTypesIsAccepted() {
-    List<Shape> strangers = new ArrayList<>();
+    List<TypeDescriptor> strangers = new ArrayList<>();
     for (int i = 0; i < 50_000; i++) {
-      strangers.add(new Shape.OfEnum("stranger.E" + i, List.of("A")));
+      strangers.add(new TypeDescriptor.OfEnum("stranger.E" + i, List.of("A")));
     }
-    Peer peer = peer(strangers);
-    assertEquals(new Nothing(), peer.read(Input.of(new byte[2]), refs));
+    PeerCodec peer = peer(strangers);
+    assertEquals(new Nothing(), peer.read(ByteInput.of(new byte[2]), refs));
     assertTrue(
         refused(peer, new byte[] {9, 0})
             .startsWith(

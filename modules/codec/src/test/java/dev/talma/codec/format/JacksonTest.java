@@ -17,8 +17,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
+import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.json.CodecCheck;
-import dev.talma.codec.format.json.Json;
 import dev.talma.codec.format.types.JacksonSwitch;
 import dev.talma.codec.format.types.MalformedException;
 import java.math.BigDecimal;
@@ -311,7 +311,7 @@ class JacksonTest {
   @Test
   void beanOfAnotherProgramLosesNothingInSilence() {
     var owner = ActorType.of("till", String.class, () -> (_, _) -> {});
-    var tills = new Json(owner, Till.class, null).states().orElseThrow();
+    var tills = new ActorJsonCodec(owner, Till.class, null).states().orElseThrow();
     assertEquals(100, ((Till) tills.readStrictly("{\"cents\": 100.0, \"euros\": 1}")).cents);
     for (String json : List.of("{\"cent\": 1}", "{\"cents\": 1.5}", "{\"cents\": null}")) {
       String refusal =

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.codec.KnownAs;
-import dev.talma.codec.format.types.Input;
-import dev.talma.codec.format.types.Output;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
+import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.WireSchema;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,31 +47,31 @@ class KnownAsTest {
 
   @Test
   void nodesWithOldAndNewNamesUnderstandEachOther() {
-    Schema before = Schema.of(List.of(Old.Bank.class));
-    Schema now = Schema.of(List.of(New.Account.class));
-    Peer older = before.peer(now.table(), "node-2");
-    Peer newer = now.peer(before.table(), "node-1");
+    WireSchema before = WireSchema.of(List.of(Old.Bank.class));
+    WireSchema now = WireSchema.of(List.of(New.Account.class));
+    PeerCodec older = before.peer(now.table(), "node-2");
+    PeerCodec newer = now.peer(before.table(), "node-1");
     Object old = new Old.Bank.Deposit(5, Old.Status.CLOSED);
     Object current = new New.Account.PayIn(New.State.ENDED, 5);
     assertEquals(current, send(older, old, newer));
     assertEquals(old, send(newer, current, older));
   }
 
-  private Object send(Peer from, Object value, Peer to) {
-    Output out = new Output(100);
+  private Object send(PeerCodec from, Object value, PeerCodec to) {
+    ByteOutput out = new ByteOutput(100);
     from.write(value, out, refs);
-    return to.read(Input.of(out.toBytes()), refs);
+    return to.read(ByteInput.of(out.toBytes()), refs);
   }
 
   @Test
   void nameOfClassBeginsWithThatOfOuterClass() {
     assertEquals(
         "dev.talma.codec.format.KnownAsTest$Old$Bank$Deposit",
-        Schema.nameOf(New.Account.PayIn.class));
+        WireSchema.nameOf(New.Account.PayIn.class));
   }
 
   @Test
   void twoComponentsOfOneNameAreRefused() {
-    assertThrows(IllegalArgumentException.class, () -> Schema.of(List.of(Twice.class)));
+    assertThrows(IllegalArgumentException.class, () -> WireSchema.of(List.of(Twice.class)));
   }
 }

@@ -1,8 +1,8 @@
 package dev.talma.codec.format;
 
 import dev.talma.ActorRef;
-import dev.talma.codec.format.types.Input;
-import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.RefCodec;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,12 +36,12 @@ final class NamedRefs implements RefCodec {
   }
 
   @Override
-  public void write(ActorRef<?> ref, Class<?> protocol, Output out) {
+  public void write(ActorRef<?> ref, Class<?> protocol, ByteOutput out) {
     out.text(ref.path());
   }
 
   @Override
-  public ActorRef<?> read(Input in, Class<?> protocol) {
+  public ActorRef<?> read(ByteInput in, Class<?> protocol) {
     String name = in.text();
     return refs.size() > 10_000 ? made(name) : ref(name);
   }

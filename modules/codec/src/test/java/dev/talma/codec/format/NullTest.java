@@ -8,11 +8,11 @@ import static dev.talma.codec.format.Versions.upgraded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.codec.JsonTranslator;
-import dev.talma.codec.format.types.Input;
-import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.UnwritableException;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.WireSchema;
 import dev.talma.durable.UnreadableStateException;
 import java.util.Collections;
 import java.util.Currency;
@@ -122,11 +122,11 @@ class NullTest {
                     + "657874090a636f756e74050a6e616d657365690301030001020001084e616d650108746578740901010000");
     byte[] value = HexFormat.of().parseHex("0202610a010262");
     Note note = new Note("a", 5, List.of(new Name("b")));
-    Schema schema = schema(Note.class);
+    WireSchema schema = schema(Note.class);
     assertEquals(HexFormat.of().formatHex(table), HexFormat.of().formatHex(schema.table(2)));
-    Peer peer = schema.peer(table, "node-2", 2);
-    assertEquals(note, peer.read(Input.of(value), new NamedRefs()));
-    Output out = new Output(100);
+    PeerCodec peer = schema.peer(table, "node-2", 2);
+    assertEquals(note, peer.read(ByteInput.of(value), new NamedRefs()));
+    ByteOutput out = new ByteOutput(100);
     peer.write(note, out, new NamedRefs());
     assertEquals(HexFormat.of().formatHex(value), HexFormat.of().formatHex(out.toBytes()));
   }

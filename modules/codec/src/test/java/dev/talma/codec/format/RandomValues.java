@@ -11,11 +11,11 @@ import dev.talma.codec.format.types.JavaType.RefType;
 import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.LocalShape;
+import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
 import dev.talma.codec.format.types.LocalValue;
 import dev.talma.codec.format.types.Scalar;
-import dev.talma.codec.format.types.Shape;
+import dev.talma.codec.format.types.TypeDescriptor;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -49,10 +49,10 @@ final class RandomValues {
       List.of("Europe/Berlin", "UTC", "+02:00", "America/New_York", "Z", "UTC+01:00");
 
   private final Random random;
-  private final Map<String, LocalShape> shapes;
+  private final Map<String, LocalTypeDescriptor> shapes;
   private final NamedRefs refs;
 
-  RandomValues(Random random, Map<String, LocalShape> shapes, NamedRefs refs) {
+  RandomValues(Random random, Map<String, LocalTypeDescriptor> shapes, NamedRefs refs) {
     this.random = random;
     this.shapes = shapes;
     this.refs = refs;
@@ -89,11 +89,11 @@ final class RandomValues {
       case JavaType.ConvertedType _ ->
           throw new IllegalArgumentException(type + " has no generator");
       case RefType _ -> refs.ref("/shop/cart-" + random.nextInt(5));
-      case ShapeType(LocalShape shape) -> ofShape(shape, depth);
+      case ShapeType(LocalTypeDescriptor shape) -> ofShape(shape, depth);
     };
   }
 
-  private Object ofShape(LocalShape shape, int depth) {
+  private Object ofShape(LocalTypeDescriptor shape, int depth) {
     return switch (shape) {
       case LocalRecord record -> {
         Object[] parts =
@@ -110,8 +110,8 @@ final class RandomValues {
       case LocalEnum constants ->
           constants.constants().get(random.nextInt(constants.constants().size()));
       case LocalUnion union -> {
-        List<Integer> members = ((Shape.OfUnion) union.shape()).members();
-        List<LocalShape> choice =
+        List<Integer> members = ((TypeDescriptor.OfUnion) union.descriptor()).members();
+        List<LocalTypeDescriptor> choice =
             shapes.values().stream()
                 .filter(each -> members.contains(each.number))
                 .filter(each -> depth > 0 || isLeaf(each))
@@ -122,12 +122,12 @@ final class RandomValues {
     };
   }
 
-  private static boolean isLeaf(LocalShape shape) {
+  private static boolean isLeaf(LocalTypeDescriptor shape) {
     return !(shape instanceof LocalRecord record)
         || record.components().stream()
             .noneMatch(
                 each ->
-                    each.type() instanceof ShapeType(LocalShape part)
+                    each.type() instanceof ShapeType(LocalTypeDescriptor part)
                         && part instanceof LocalUnion);
   }
 

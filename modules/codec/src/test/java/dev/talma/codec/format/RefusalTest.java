@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorRef;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Output;
 import dev.talma.codec.format.types.UnwritableException;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.WireSchema;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,7 +113,7 @@ class RefusalTest {
     String here = RefusalTest.class.getName() + "$";
     Class<?> type = Class.forName(here + "Bad$" + name);
     IllegalArgumentException e =
-        assertThrows(IllegalArgumentException.class, () -> Schema.of(List.of(type)));
+        assertThrows(IllegalArgumentException.class, () -> WireSchema.of(List.of(type)));
     String start = sentence.replace("@", here + "Bad$").replace("#", here);
     assertTrue(e.getMessage().startsWith(start), e::getMessage);
   }
@@ -156,8 +156,8 @@ class RefusalTest {
 
   record Big(byte[] bytes) {}
 
-  private final Schema schema =
-      Schema.of(
+  private final WireSchema schema =
+      WireSchema.of(
           List.of(
               Text.class,
               Sorted.class,
@@ -167,10 +167,10 @@ class RefusalTest {
               Asserting.class,
               Picky.class,
               Big.class));
-  private final Peer peer = schema.peer(schema.table(), "node-2");
+  private final PeerCodec peer = schema.peer(schema.table(), "node-2");
 
   private String refused(Object value) {
-    Output out = new Output(1_000);
+    ByteOutput out = new ByteOutput(1_000);
     out.u8(1);
     UnwritableException e =
         assertThrows(UnwritableException.class, () -> peer.write(value, out, new NamedRefs()));
@@ -230,12 +230,12 @@ class RefusalTest {
   @Tag("C-9")
   void errorThrownByRecordIsRefusal() {
     assertTrue(refused(new Asserting("")).endsWith("java.lang.AssertionError: not so"));
-    Output out = new Output(1_000);
+    ByteOutput out = new ByteOutput(1_000);
     peer.write(new Picky("x"), out, new NamedRefs());
     Picky.refuses = true;
     try {
       assertThrows(
-          MalformedException.class, () -> peer.read(Input.of(out.toBytes()), new NamedRefs()));
+          MalformedException.class, () -> peer.read(ByteInput.of(out.toBytes()), new NamedRefs()));
     } finally {
       Picky.refuses = false;
     }

@@ -14,12 +14,12 @@ import dev.talma.codec.format.Samples.Color;
 import dev.talma.codec.format.Samples.Counter;
 import dev.talma.codec.format.Samples.Pair;
 import dev.talma.codec.format.Samples.Tree;
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Output;
 import dev.talma.codec.format.types.TypeTable;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.WireSchema;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -34,17 +34,17 @@ class RoundTripTest {
 
   private final long seed = Long.getLong("talma.seed", System.nanoTime());
   private final NamedRefs refs = new NamedRefs();
-  private final Schema schema = Schema.of(Samples.ROOTS);
-  private final Peer peer = schema.peer(schema.table(), "node-2");
+  private final WireSchema schema = WireSchema.of(Samples.ROOTS);
+  private final PeerCodec peer = schema.peer(schema.table(), "node-2");
 
   private byte[] bytes(Object value) {
-    Output out = new Output(LIMIT);
+    ByteOutput out = new ByteOutput(LIMIT);
     peer.write(value, out, refs);
     return out.toBytes();
   }
 
   private Object roundTrip(Object value) {
-    Input in = Input.of(bytes(value));
+    ByteInput in = ByteInput.of(bytes(value));
     Object read = peer.read(in, refs);
     assertEquals(0, in.remaining());
     return read;
@@ -85,11 +85,11 @@ class RoundTripTest {
 
   @Test
   void repliesComeBackEqual() {
-    Output out = new Output(LIMIT);
+    ByteOutput out = new ByteOutput(LIMIT);
     List<Pair<String, Color>> answer = List.of(new Pair<>("leaf", Color.GREEN));
     peer.writeReply(Counter.Names.class, answer, out, refs);
     peer.writeReply(Counter.Get.class, 7, out, refs);
-    Input in = Input.of(out.toBytes());
+    ByteInput in = ByteInput.of(out.toBytes());
     assertEquals(answer, peer.readReply(Counter.Names.class, in, refs));
     assertEquals(7, peer.readReply(Counter.Get.class, in, refs));
   }
@@ -97,18 +97,19 @@ class RoundTripTest {
   @Test
   void genericRootTypesWork() throws NoSuchFieldException {
     Type root = Fields.class.getDeclaredField("trees").getGenericType();
-    Schema generic = Schema.of(List.of(root, Counter.class));
-    Peer other = generic.peer(generic.table(), "node-2");
+    WireSchema generic = WireSchema.of(List.of(root, Counter.class));
+    PeerCodec other = generic.peer(generic.table(), "node-2");
     List<Tree<Integer>> value =
         List.of(new Tree.Leaf<>(1), new Tree.Node<>(new Tree.Leaf<>(2), new Tree.Leaf<>(-1 << 31)));
-    Output out = new Output(LIMIT);
+    ByteOutput out = new ByteOutput(LIMIT);
     other.write(value, root, out, refs);
     other.write(new Counter.Increment(3), Counter.class, out, refs);
-    Input in = Input.of(out.toBytes());
+    ByteInput in = ByteInput.of(out.toBytes());
     assertEquals(value, other.read(in, root, refs));
     assertEquals(new Counter.Increment(3), other.read(in, Counter.class, refs));
     assertThrows(
-        MalformedException.class, () -> other.read(Input.of(out.toBytes()), Counter.class, refs));
+        MalformedException.class,
+        () -> other.read(ByteInput.of(out.toBytes()), Counter.class, refs));
   }
 
   private static final class Fields {
@@ -194,17 +195,17 @@ class RoundTripTest {
             throw new IllegalStateException("no text");
           }
         };
-    Output out = new Output(LIMIT);
+    ByteOutput out = new ByteOutput(LIMIT);
     peer.write(ExitReason.shutdown(mute), ExitReason.class, out, refs);
-    ExitReason read = (ExitReason) peer.read(Input.of(out.toBytes()), ExitReason.class, refs);
+    ExitReason read = (ExitReason) peer.read(ByteInput.of(out.toBytes()), ExitReason.class, refs);
     assertTrue(read.toString().contains("whose own text cannot be read"), read::toString);
   }
 
   @Test
   void exitReasonComesBackWithItsCause() {
-    Output out = new Output(LIMIT);
+    ByteOutput out = new ByteOutput(LIMIT);
     peer.write(ExitReason.crashed(new IOException("disk")), ExitReason.class, out, refs);
-    ExitReason read = (ExitReason) peer.read(Input.of(out.toBytes()), ExitReason.class, refs);
+    ExitReason read = (ExitReason) peer.read(ByteInput.of(out.toBytes()), ExitReason.class, refs);
     assertEquals("java.io.IOException: disk", read.failure().orElseThrow().toString());
   }
 
@@ -213,17 +214,17 @@ class RoundTripTest {
     byte[] bytes = bytes(new Counter.Increment(1000));
     byte[] around = new byte[bytes.length + 5];
     System.arraycopy(bytes, 0, around, 3, bytes.length);
-    Input in = Input.of(around, 3, bytes.length);
+    ByteInput in = ByteInput.of(around, 3, bytes.length);
     assertEquals(new Counter.Increment(1000), peer.read(in, refs));
     assertEquals(0, in.remaining());
   }
 
   @Test
   void moreRootTypesKeepNumbersOfEarlierTypes() {
-    Schema first = Schema.of(List.of(Counter.class));
+    WireSchema first = WireSchema.of(List.of(Counter.class));
     List<Type> roots = new ArrayList<>(List.of(Counter.class));
     roots.addAll(List.of(All.class, Samples.Arrays.class));
-    Schema second = Schema.of(roots);
+    WireSchema second = WireSchema.of(roots);
     for (int i = 0; i < first.shapes(TypeTable.VERSION_WITH_NULLS).size(); i++) {
       assertEquals(
           first.shapes(TypeTable.VERSION_WITH_NULLS).shape(i),

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.codec.JsonTranslator;
-import dev.talma.codec.format.types.Input;
-import dev.talma.codec.format.types.Output;
-import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
+import dev.talma.codec.format.types.TypeNormalizer;
 import dev.talma.codec.format.types.TypeTable;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.WireSchema;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,20 +50,20 @@ final class Versions {
 
   /// {@return a value as a node with another class reads it}
   static Object sent(Object value, Class<?> other, int version) {
-    Schema from = schema(value.getClass());
-    Schema to = schema(other);
-    Output out = new Output(100_000);
+    WireSchema from = schema(value.getClass());
+    WireSchema to = schema(other);
+    ByteOutput out = new ByteOutput(100_000);
     from.peer(to.table(version), "node-2", version).write(value, out, new NamedRefs());
-    Input in = Input.of(out.toBytes());
+    ByteInput in = ByteInput.of(out.toBytes());
     Object read = to.peer(from.table(version), "node-1", version).read(in, new NamedRefs());
     assertEquals(0, in.remaining());
     return read;
   }
 
   /// The root is `Root`, and each other class has its simple name, so that versions have one name.
-  static Schema schema(Class<?> root) {
-    return Schema.of(
-        List.of(root), name -> name.equals(root.getName()) ? "Root" : TypeNames.simple(name));
+  static WireSchema schema(Class<?> root) {
+    return WireSchema.of(
+        List.of(root), name -> name.equals(root.getName()) ? "Root" : TypeNormalizer.simple(name));
   }
 
   static void assertSays(String part, @Nullable String text) {

@@ -1,18 +1,18 @@
 /// Runs handler actors on shared virtual threads; not exported. The runtime calls [Dispatcher]
-/// to queue an actor and before it blocks a thread, and [RetryQueue] if memory is short. This
-/// package knows an actor only as a [Task], and gives it the [Worker] that runs it.
+/// to queue an actor and before it blocks a thread, and [OutOfMemoryRetryQueue] if memory is short. This
+/// package knows an actor only as a [SchedulableActor], and gives it the [Worker] that runs it.
 ///
 /// ## Design
 ///
-/// A [Lane] is the right to run actors on one core. A [Worker] is a virtual thread that runs actors
+/// A [CpuSlot] is the right to run actors on one core. A [Worker] is a virtual thread that runs actors
 /// while it has a lane. An actor may block its worker; another worker then gets the lane.
 ///
 /// A ready actor waits in one of three places:
 ///
 /// | place | for an actor that | taken by |
 /// |---|---|---|
-/// | [Lane#runNext] | the lane's worker has woken last | that worker, while the message is in its cache |
-/// | [Lane#runQueue] | that worker has woken before, or whose sender [lingers][Linger] | that worker; other workers steal from it |
+/// | [CpuSlot#runNext] | the lane's worker has woken last | that worker, while the message is in its cache |
+/// | [CpuSlot#runQueue] | that worker has woken before, or whose sender [lingers][BusySenderDetector] | that worker; other workers steal from it |
 /// | [Dispatcher#globalQueue] | a thread without a lane has woken | any worker |
 ///
 /// ## Rules
@@ -21,9 +21,9 @@
 /// - If an actor waits in a queue and a lane is idle, a worker is searching: see
 ///   [Dispatcher#signal()].
 /// - After a [TimeSlice], the waiting virtual threads run, and the worker turns to another actor. Beside
-///   threads that compute, the [FairShare] makes them wait for longer.
-/// - A loop actor has no worker. It uses a [TimeSlice], too, and may [spin][LoopSpin] before it waits.
-/// - The [LaneMonitor] watches each lane that has a worker. It also repairs what a stack overflow
+///   threads that compute, the [CarrierFairShare] makes them wait for longer.
+/// - A loop actor has no worker. It uses a [TimeSlice], too, and may [spin][LoopSpinWait] before it waits.
+/// - The [BlockedWorkerMonitor] watches each lane that has a worker. It also repairs what a stack overflow
 ///   or a full heap has left undone.
 ///
 /// Source: lane, worker and monitor correspond to P, M and sysmon of the Go scheduler (D. Vyukov,

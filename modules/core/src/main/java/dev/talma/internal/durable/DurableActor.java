@@ -8,20 +8,20 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.actor.ActorData;
-import dev.talma.internal.durable.actor.ReminderCalls;
-import dev.talma.internal.durable.admission.TypeGate;
-import dev.talma.internal.durable.commit.Step;
-import dev.talma.internal.durable.delivery.Failures;
+import dev.talma.internal.durable.actor.ReminderOperations;
+import dev.talma.internal.durable.admission.TypeAdmission;
+import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.delivery.OutputBuffer;
+import dev.talma.internal.durable.delivery.StoredFailureFactory;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.Committer;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.StackReserve;
-import dev.talma.internal.work.Afterwards;
+import dev.talma.internal.work.AfterCommit;
+import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.CommitHooks;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.FinalRefusal;
-import dev.talma.internal.work.Need;
-import dev.talma.internal.work.Steps;
-import dev.talma.internal.work.Work;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,20 +32,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Leads the data of one durable actor through its runs and [Steps].
+/// Leads the data of one durable actor through its runs and [CommitHooks].
 ///
 /// During a step, the outputs are only collected. At its end, [Committer] stores them with the new
 /// state, and then sends them. If a step crashes, its outputs are dropped, and the state does not
 /// change.
 ///
 /// *Threading*: only the actor, unless a comment says otherwise.
-public final class DurableActor implements Steps {
+public final class DurableActor implements CommitHooks {
 
   private final ActorHost actor;
   private final ActorType<?> type;
   private final ActorId id;
   private final DurableSystem system;
-  private volatile Ownership ownership;
+  private volatile LoadedActorComponents components;
 
   private volatile long lastUse = System.nanoTime();
   private volatile boolean stays;
@@ -54,7 +54,7 @@ public final class DurableActor implements Steps {
   private @Nullable ActorData data;
 
   /// Null unless this is the actor of a cron job, and has read its data.
-  private @Nullable JobControl job;
+  private @Nullable CronJobControl job;
 
   /// Whether the run has not begun to take messages.
   private boolean isStarting;
@@ -74,7 +74,7 @@ public final class DurableActor implements Steps {
     this.type = type;
     this.id = new ActorId(type.name(), name);
     this.system = system;
-    this.ownership = new Ownership(actor, type, id, system);
+    this.components = new LoadedActorComponents(actor, type, id, system);
   }
 
   public ActorId id() {
@@ -90,29 +90,29 @@ public final class DurableActor implements Steps {
     return Objects.requireNonNull(data);
   }
 
-  public ReminderCalls reminders() {
+  public ReminderOperations reminders() {
     return data().reminderCalls(isStarting);
   }
 
   public OutputBuffer outputs() {
-    return ownership.outputs;
+    return components.outputs;
   }
 
   /// Any thread may call this.
   public Committer committer() {
-    return ownership.committer;
+    return components.committer;
   }
 
   // --- waiting for the store; any thread may call these methods
 
   @Override
-  public boolean has(Need need) {
-    return committer().has(need);
+  public boolean has(CommitCondition condition) {
+    return committer().has(condition);
   }
 
   @Override
-  public void await(Need need, Runnable callback) {
-    committer().await(need, callback);
+  public void await(CommitCondition condition, Runnable callback) {
+    committer().await(condition, callback);
   }
 
   @Override
@@ -127,7 +127,7 @@ public final class DurableActor implements Steps {
 
   @Override
   public boolean isBusy() {
-    return committer().isBusy() || ownership.outbox.isSending();
+    return committer().isBusy() || components.outbox.isSending();
   }
 
   @Override
@@ -159,12 +159,12 @@ public final class DurableActor implements Steps {
     committer().requireStored();
     isStarting = true;
     if (data == null) {
-      data = ownership.read();
+      data = components.read();
       gate().loaded(committer().loaded().size());
       gate().started(id.name());
       committer().forgetLoaded();
       if (JobType.isJob(type)) {
-        job = new JobControl(system, type, ownership, data.reminders);
+        job = new CronJobControl(system, type, components, data.reminders);
         job.update();
       }
     }
@@ -175,7 +175,7 @@ public final class DurableActor implements Steps {
     stateSource = source;
     stateRestorer = restorer;
     Object state = Objects.requireNonNull(presentState());
-    data().state.beginsWith(state, system.initialStates);
+    data().state.beginsWith(state, system.initialStateCheck);
   }
 
   @Override
@@ -230,9 +230,9 @@ public final class DurableActor implements Steps {
       }
       data = null;
       committer().tellDropped(ExitReason.shutdown());
-      Step unsent = outputs().take(); // the end of the run may have stopped other actors
-      ownership = new Ownership(actor, type, id, system);
-      outputs().step().append(unsent);
+      UnitOfWork unsent = outputs().take(); // the end of the run may have stopped other actors
+      components = new LoadedActorComponents(actor, type, id, system);
+      outputs().unit().append(unsent);
     } else if (data != null) {
       data.state.endRun();
       data.requests.endRun();
@@ -255,7 +255,7 @@ public final class DurableActor implements Steps {
     if (data != null) {
       data.end();
     }
-    ownership.outbox.release(committer());
+    components.outbox.release(committer());
     gate().started(id.name());
     gate().inbox.fail(id.name());
     if (hasHandled) {
@@ -277,7 +277,7 @@ public final class DurableActor implements Steps {
 
   @Override
   public boolean isAtRest() {
-    return !ownership.outbox.hasStored() && !data().hasWork() && !isDueWithin(WakeUpTimes.PERIOD);
+    return !components.outbox.hasStored() && !data().hasWork() && !isDueWithin(WakeUpTimes.PERIOD);
   }
 
   @Override
@@ -321,31 +321,31 @@ public final class DurableActor implements Steps {
   /// it writes its own wake-up time. The store refuses that change if it was restored meanwhile.
   public void woken() {
     gate().started(id.name());
-    ownership.outbox.readMore(); // other senders may have made room
+    components.outbox.readMore(); // other senders may have made room
     data().reminders.followClock();
     if (job != null) {
       job.update();
     }
     if (!lanes().ringInvited()
-        && !ownership.outbox.hasStored()
+        && !components.outbox.hasStored()
         && !isDueWithin(WakeUpTimes.AFTER_CRASH)
         && !committer().isBusy()) {
-      Step internal = new Step();
+      UnitOfWork internal = new UnitOfWork();
       internal.isForced = true;
       committer().addInternal(internal);
     }
   }
 
-  private TypeGate gate() {
+  private TypeAdmission gate() {
     return system.admission.gate(id.type());
   }
 
-  private ReminderLanes lanes() {
-    return new ReminderLanes(system, type, id, data().reminders);
+  private ReminderRetryLanes lanes() {
+    return new ReminderRetryLanes(system, type, id, data().reminders);
   }
 
-  /// See [ReminderLanes#enter]. The reminder of a paused job has to wait, too.
-  public Optional<RetryGate.Running> enterLane(Work.Reminder work, boolean isNested) {
+  /// See [ReminderRetryLanes#enter]. The reminder of a paused job has to wait, too.
+  public Optional<RetryGate.Running> enterLane(DurableWork.Reminder work, boolean isNested) {
     if (job != null && !job.admit(work)) {
       return Optional.empty();
     }
@@ -354,7 +354,7 @@ public final class DurableActor implements Steps {
 
   /// Runs a task when the present step is stored, or is lost.
   public void afterCommit(Runnable task) {
-    outputs().step().outputs.add(new Afterwards(task));
+    outputs().unit().outputs.add(new AfterCommit(task));
   }
 
   /// Called when transactions have left messages for this actor. More may follow soon.
@@ -364,8 +364,8 @@ public final class DurableActor implements Steps {
   }
 
   /// Parks a due reminder without an attempt.
-  public void park(Work.Reminder work, FinalRefusal why) {
-    Step internal = new Step();
+  public void park(DurableWork.Reminder work, FinalRefusal why) {
+    UnitOfWork internal = new UnitOfWork();
     data().reminders.park(work, why, internal);
     committer().addInternal(internal);
   }
@@ -378,7 +378,7 @@ public final class DurableActor implements Steps {
   // --- work
 
   @Override
-  public void handled(@Nullable Work work) {
+  public void handled(@Nullable DurableWork work) {
     hasHandled = true;
     if (work != null) {
       data().incoming.finish(work);
@@ -389,12 +389,12 @@ public final class DurableActor implements Steps {
   ///
   /// @throws UnreadableStateException if the present classes cannot read the reminder
   public boolean retry(String work) {
-    Optional<StoredFailure> parked = ownership.reader.afterCommits(store -> store.parked(work));
+    Optional<StoredFailure> parked = components.reader.afterCommits(store -> store.parked(work));
     if (parked.isEmpty()) {
       return false;
     }
-    StoredFailure again = Failures.retried(parked.get(), system.host.time().now());
-    Step internal = new Step();
+    StoredFailure again = StoredFailureFactory.retried(parked.get(), system.host.time().now());
+    UnitOfWork internal = new UnitOfWork();
     internal.put(again);
     if (again.reminder().isPresent()) {
       data().reminders.release(again);
@@ -415,8 +415,8 @@ public final class DurableActor implements Steps {
     store(presentState(), actor.inHand(), !actor.isHandling());
   }
 
-  private void store(@Nullable Object present, List<Work> inHand, boolean isComplete) {
-    boolean hasContent = data().endStep(outputs().step(), present, inHand, isComplete);
+  private void store(@Nullable Object present, List<DurableWork> inHand, boolean isComplete) {
+    boolean hasContent = data().endStep(outputs().unit(), present, inHand, isComplete);
     if (isComplete && !isStarting) {
       data().endMessage();
     }
@@ -452,7 +452,7 @@ public final class DurableActor implements Steps {
       return;
     }
     committer().drop(outputs().take().outputs);
-    Step attempts = data.abort(thrown, isInterrupted || committer().isOver());
+    UnitOfWork attempts = data.abort(thrown, isInterrupted || committer().isOver());
     if (attempts.hasChange()) {
       committer().addInternal(attempts);
     }

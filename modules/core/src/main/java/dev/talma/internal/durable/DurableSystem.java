@@ -4,19 +4,19 @@ import dev.talma.ActorType;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
-import dev.talma.internal.durable.actor.InitialStates;
 import dev.talma.internal.durable.actor.ReminderProblems;
-import dev.talma.internal.durable.actor.UnsavedTypes;
-import dev.talma.internal.durable.admission.Admission;
-import dev.talma.internal.durable.delivery.FailedWork;
+import dev.talma.internal.durable.actor.SharedInitialStateCheck;
+import dev.talma.internal.durable.actor.UnsavedStateCheck;
+import dev.talma.internal.durable.admission.AdmissionControl;
+import dev.talma.internal.durable.delivery.FailedWorkHandler;
 import dev.talma.internal.durable.delivery.Outboxes;
 import dev.talma.internal.durable.delivery.StoredParkedWork;
-import dev.talma.internal.durable.io.DurableLog;
-import dev.talma.internal.durable.io.StoreAdapter;
+import dev.talma.internal.durable.io.DurabilityLogging;
+import dev.talma.internal.durable.io.StoreCapabilities;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
-import dev.talma.internal.durable.jobs.JobScheduler;
-import dev.talma.internal.support.StateCheck;
+import dev.talma.internal.durable.jobs.MaintenanceScheduler;
+import dev.talma.internal.support.AlteredStateCheck;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Set;
@@ -30,17 +30,17 @@ import java.util.function.Function;
 public final class DurableSystem {
 
   public final StoreWriter writer;
-  public final JobScheduler jobs;
-  public final Admission admission;
-  public final SqlPublisher sql;
+  public final MaintenanceScheduler jobs;
+  public final AdmissionControl admission;
+  public final SqlCatalogPublisher sql;
   final SystemHost host;
-  final DurableLog log;
-  final FailedWork failedWork;
+  final DurabilityLogging log;
+  final FailedWorkHandler failedWork;
   final Outboxes outboxes;
-  final UnsavedTypes unsaved;
+  final UnsavedStateCheck unsaved;
   final ReminderProblems reminderProblems;
   private final Map<String, Consumer<Object>> checks = new ConcurrentHashMap<>();
-  final InitialStates initialStates = new InitialStates();
+  final SharedInitialStateCheck initialStateCheck = new SharedInitialStateCheck();
   private final Store store;
   private final Set<String> served = ConcurrentHashMap.newKeySet();
 
@@ -49,15 +49,16 @@ public final class DurableSystem {
     this.host = host;
     this.store = store;
 
-    this.log = new DurableLog(host);
-    this.unsaved = new UnsavedTypes(log);
-    this.writer = new StoreWriter(new StoreAdapter(store), host, log);
-    this.failedWork = new FailedWork(writer.adapter, host, log);
-    this.admission = new Admission(host, writer);
+    this.log = new DurabilityLogging(host);
+    this.unsaved = new UnsavedStateCheck(log);
+    this.writer = new StoreWriter(new StoreCapabilities(store), host, log);
+    this.failedWork = new FailedWorkHandler(writer.adapter, host, log);
+    this.admission = new AdmissionControl(host, writer);
     this.outboxes = new Outboxes(writer, host, log, failedWork, admission);
-    this.sql = new SqlPublisher(writer, host, log);
+    this.sql = new SqlCatalogPublisher(writer, host, log);
     this.reminderProblems = new ReminderProblems(host);
-    this.jobs = new JobScheduler(writer, host, log, outboxes, admission, reminderProblems, served);
+    this.jobs =
+        new MaintenanceScheduler(writer, host, log, outboxes, admission, reminderProblems, served);
   }
 
   /// Tells the store of a type. Refuses a type with settings that the store cannot keep.
@@ -126,7 +127,7 @@ public final class DurableSystem {
     return checks.computeIfAbsent(
         map.isEmpty() ? type.name() : type.name() + ", rows " + map,
         subject -> {
-          var check = new StateCheck(subject, declared);
+          var check = new AlteredStateCheck(subject, declared);
           return value -> {
             if (check.isDue()) {
               check.check(value);

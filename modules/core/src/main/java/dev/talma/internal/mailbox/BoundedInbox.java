@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// messages of the list are overdue, the sender drops the oldest message of the queue.
 ///
 /// @param <E> the class of the entries
-public final class BoundedInbox<E extends Entry<E>> extends Inbox<E> {
+public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition room = lock.newCondition();
 

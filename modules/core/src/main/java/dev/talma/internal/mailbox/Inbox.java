@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The receiver moves messages from the inbox to its own list.
 ///
 /// @param <E> the class of the entries
-public abstract sealed class Inbox<E extends Entry<E>>
+public abstract sealed class Inbox<E extends MailboxNode<E>>
     permits UnboundedInbox, BoundedInbox, MeteredInbox {
 
   /// The result of a push.
@@ -34,7 +34,7 @@ public abstract sealed class Inbox<E extends Entry<E>>
   /// {@return an inbox without a limit}
   ///
   /// @param parks whether a sleeping receiver is a parked thread, which the sender has to unpark
-  public static <E extends Entry<E>> Inbox<E> unbounded(boolean parks) {
+  public static <E extends MailboxNode<E>> Inbox<E> unbounded(boolean parks) {
     return new UnboundedInbox<>(parks);
   }
 

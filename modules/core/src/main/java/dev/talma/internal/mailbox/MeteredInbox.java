@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The sender counts a message after the push, so the receiver may have taken the message before.
 /// Then the count is negative for a moment.
-final class MeteredInbox<E extends Entry<E>> extends Inbox<E> {
+final class MeteredInbox<E extends MailboxNode<E>> extends Inbox<E> {
   /// The value of [#own] after the inbox has been closed.
   private static final int CLOSED = Integer.MIN_VALUE;
 

@@ -25,21 +25,21 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source: R. K. Treiber, Systems Programming: Coping with Parallelism, 1986. The original
 /// algorithm has no value for a sleeping receiver.
-final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
-  private static final Entry<?> ASLEEP = new State();
-  private static final Entry<?> CLOSED = new State();
+final class UnboundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
+  private static final MailboxNode<?> ASLEEP = new State();
+  private static final MailboxNode<?> CLOSED = new State();
   private static final VarHandle TOP;
 
   static {
     try {
-      TOP = MethodHandles.lookup().findVarHandle(UnboundedInbox.class, "top", Entry.class);
+      TOP = MethodHandles.lookup().findVarHandle(UnboundedInbox.class, "top", MailboxNode.class);
     } catch (ReflectiveOperationException e) {
       throw new ExceptionInInitializerError(e);
     }
   }
 
   private final boolean parks;
-  private volatile @Nullable Entry<?> top;
+  private volatile @Nullable MailboxNode<?> top;
 
   /// Whether [#removeIf] may be changing the links of a stack. That method sets this field, and then
   /// reads `top`. The receiver replaces `top`, and then reads this field. So either the remover does
@@ -54,7 +54,7 @@ final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
   @Override
   public Push push(E entry) {
     while (true) {
-      Entry<?> seen = top;
+      MailboxNode<?> seen = top;
       if (seen == CLOSED) {
         entry.next = null;
         return Push.CLOSED;
@@ -73,7 +73,7 @@ final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
   @Override
   public @Nullable E take() {
     while (true) {
-      Entry<?> seen = top;
+      MailboxNode<?> seen = top;
       if (seen == null || seen == CLOSED) {
         return null;
       }
@@ -113,7 +113,7 @@ final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
 
   @Override
   public @Nullable E close() {
-    return reversed(waiting((Entry<?>) TOP.getAndSet(this, CLOSED)));
+    return reversed(waiting((MailboxNode<?>) TOP.getAndSet(this, CLOSED)));
   }
 
   @Override
@@ -171,17 +171,17 @@ final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
   }
 
   /// {@return the newest message for any value of [#top]; null if there is none}
-  private @Nullable E waiting(@Nullable Entry<?> seen) {
+  private @Nullable E waiting(@Nullable MailboxNode<?> seen) {
     return seen == ASLEEP || seen == CLOSED ? null : messages(seen);
   }
 
   @SuppressWarnings("unchecked") // each entry that is no State has come from a push
-  private @Nullable E messages(@Nullable Entry<?> seen) {
+  private @Nullable E messages(@Nullable MailboxNode<?> seen) {
     return (E) seen;
   }
 
   /// A value of [#top] that is no message.
-  private static final class State extends Entry<State> {}
+  private static final class State extends MailboxNode<State> {}
 
   private @Nullable E reversed(@Nullable E last) {
     while (isRemoving) {

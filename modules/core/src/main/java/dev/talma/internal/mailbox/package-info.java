@@ -1,5 +1,5 @@
 /// The queues between the senders of messages and an actor; not exported. The runtime uses [Inbox],
-/// and [BoundedInbox] to wait for room. This package knows a message only as an [Entry], and never
+/// and [BoundedInbox] to wait for room. This package knows a message only as an [MailboxNode], and never
 /// wakes an actor itself.
 ///
 /// ## Design

@@ -1,8 +1,8 @@
-/// Finds, starts and evicts the named actors of a system. Begin at [TypedActors].
+/// Finds, starts and evicts the named actors of a system. Begin at [NamedActorRegistry].
 ///
 /// This package and the runtime, [dev.talma.internal], use each other. It may also use the other packages
 /// below `internal`, but no mutable field of an actor. So the classes that passivate or move a running actor,
-/// such as `Passivation` and `Handoff`, are in the runtime.
+/// such as `NamedActorPassivation` and `Handoff`, are in the runtime.
 @NullMarked
 package dev.talma.internal.named;
 

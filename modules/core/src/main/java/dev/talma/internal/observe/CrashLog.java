@@ -6,7 +6,7 @@ import dev.talma.ActorRef;
 import dev.talma.EscalatedException;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.ActorCell;
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.SafeToString;
 import dev.talma.observation.ActorSnapshot;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +43,7 @@ public final class CrashLog {
             if (last == null) {
               LOG.error("{} crashed {}", cell, when, cause);
             } else {
-              String text = Texts.of(cause);
+              String text = SafeToString.of(cause);
               LOG.error("{} crashed {}: {}. The last of many causes:", cell, when, text, last);
             }
           } catch (Throwable unsayable) {

@@ -7,21 +7,21 @@ import dev.talma.Overflow;
 import dev.talma.internal.AbstractActorRef;
 import dev.talma.internal.ActorCell;
 import dev.talma.internal.ActorResources;
-import dev.talma.internal.Runner;
+import dev.talma.internal.ActorThreadLookup;
 import dev.talma.observation.SystemEvent;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/// Subscribes the program's actors and functions to the [Events] of a system.
+/// Subscribes the program's actors and functions to the [EventBus] of a system.
 public final class Listeners {
   private static final int CAPACITY = 100_000;
 
   private Listeners() {}
 
   public static <E extends SystemEvent> Cancellable subscribe(
-      Events events, Class<E> type, ActorRef<? super E> subscriber) {
+      EventBus events, Class<E> type, ActorRef<? super E> subscriber) {
     Objects.requireNonNull(type, "type");
-    Events.Subscription subscription = events.subscribe(type, subscriber(subscriber));
+    EventBus.Subscription subscription = events.subscribe(type, subscriber(subscriber));
     return ActorResources.ofRun(subscription, subscription::endWithRun);
   }
 
@@ -29,7 +29,7 @@ public final class Listeners {
   /// in a cluster leads to its name. While such an actor starts, only its own thread finds it.
   private static ActorCell<?> subscriber(ActorRef<?> ref) {
     AbstractActorRef<?> known = AbstractActorRef.of(ref);
-    ActorCell<?> self = Runner.currentCell();
+    ActorCell<?> self = ActorThreadLookup.currentCell();
     if (self != null && self.publicRef() == known) {
       return self;
     }
@@ -46,7 +46,7 @@ public final class Listeners {
         Actor.<E>handler(() -> (event, ctx) -> tell(listener, event))
             .bounded(CAPACITY, Overflow.DROP_NEWEST);
     ActorRef<E> ref = owner.system().start(owner, null, listening, child -> {});
-    Events.Subscription subscription =
+    EventBus.Subscription subscription =
         owner.system().events().subscribe(type, AbstractActorRef.local(ref));
     return Cancellable.endingWithRun(
         () -> {

@@ -1,8 +1,8 @@
 package dev.talma.internal.observe;
 
 import dev.talma.internal.ActorCell;
-import dev.talma.internal.Instruments;
 import dev.talma.internal.PendingAsk;
+import dev.talma.internal.Telemetry;
 import dev.talma.observation.LoadRecording.Load;
 import dev.talma.remote.AskFailure;
 import java.util.HashMap;
@@ -36,12 +36,12 @@ public final class LoadByType {
 
   public void handled(ActorCell<?> actor, int messages) {
     if (!actor.system().isInternal(actor)) {
-      of(Instruments.typeOf(actor)).handled.add(messages);
+      of(Telemetry.typeOf(actor)).handled.add(messages);
     }
   }
 
   public void asked(PendingAsk ask, Object outcome) {
-    Totals totals = of(Instruments.typeOf(ask.asked));
+    Totals totals = of(Telemetry.typeOf(ask.asked));
     double micros = Math.max(1, (double) ask.nanosSinceBegin() / 1_000);
     int bucket = (int) Math.ceil(4 * Math.log(micros) / Math.log(2));
     totals.times.incrementAndGet(Math.min(BUCKETS - 1, bucket));

@@ -2,8 +2,8 @@ package dev.talma.internal.observe;
 
 import dev.talma.ActorRef;
 import dev.talma.internal.ActorRuntime;
+import dev.talma.internal.ActorThreadLookup;
 import dev.talma.internal.Envelope;
-import dev.talma.internal.Runner;
 import dev.talma.observation.HandledMessage;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing.Span;
@@ -63,7 +63,7 @@ public final class MessageHistory implements Trace {
   ///
   /// @param traced the trace of the message
   public static Trace onward(Trace traced) {
-    if (!(Runner.currentCell() instanceof ActorRuntime<?> cell)) {
+    if (!(ActorThreadLookup.currentCell() instanceof ActorRuntime<?> cell)) {
       return traced;
     }
     Envelope cause = cell.latest();

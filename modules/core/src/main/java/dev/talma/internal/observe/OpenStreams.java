@@ -40,9 +40,9 @@ public final class OpenStreams {
   /// Counts a stream. {@return what to call at its end}
   public static Runnable add(ActorRef<?> follower, String type, BooleanSupplier isSlow) {
     LocalSystem local = AbstractActorRef.of(follower).system();
-    var board = (ProblemBoard) local.problems();
+    var board = (ProblemRegistry) local.problems();
     Set<BooleanSupplier> streams =
-        local.observations.streams.byType.computeIfAbsent(type, _ -> ConcurrentHashMap.newKeySet());
+        local.diagnostics.streams.byType.computeIfAbsent(type, _ -> ConcurrentHashMap.newKeySet());
     board.publishOnDemand(OPEN, type, streams::size);
     board.publishOnDemand(SLOW, type, () -> slow(streams));
     streams.add(isSlow);

@@ -4,9 +4,9 @@ import dev.talma.admin.Bound;
 import dev.talma.internal.ActorCell;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.stored.SystemStorage;
-import dev.talma.internal.support.HybridClock;
+import dev.talma.internal.support.BackgroundWorkClock;
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.SafeToString;
 import dev.talma.internal.support.Ticker;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
@@ -48,7 +48,8 @@ public final class OverloadReport {
 
   public OverloadReport(LocalSystem system) {
     this.system = system;
-    this.ticker = new Ticker(Duration.ofSeconds(1), new HybridClock(system.time()), this::clear);
+    this.ticker =
+        new Ticker(Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::clear);
   }
 
   /// Called for each request or message of a type that was late.
@@ -99,7 +100,7 @@ public final class OverloadReport {
     return last == null || now - last.end > QUIET_NANOS
         ? ""
         : "; %s has crashed, and its messages have had to wait for a restart back-off of %s"
-            .formatted(last.actor, Texts.of(last.length));
+            .formatted(last.actor, SafeToString.of(last.length));
   }
 
   /// {@return the bounds for which work of a type waits, as the end of a sentence} If no work is

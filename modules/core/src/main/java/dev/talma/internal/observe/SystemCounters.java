@@ -1,6 +1,6 @@
 package dev.talma.internal.observe;
 
-import dev.talma.internal.support.FullHeap;
+import dev.talma.internal.support.OutOfMemoryRetry;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
 import java.util.EnumMap;
@@ -54,7 +54,7 @@ public final class SystemCounters {
         started.increment();
         return;
       } catch (OutOfMemoryError full) {
-        if (!FullHeap.pause(pauses)) {
+        if (!OutOfMemoryRetry.pause(pauses)) {
           throw full;
         }
       }
@@ -65,7 +65,7 @@ public final class SystemCounters {
     stopped.increment();
   }
 
-  /// Called when an actor begins its last steps, see `Ending`.
+  /// Called when an actor begins its last steps, see `LifecycleTermination`.
   public void dying() {
     dying.increment();
   }

@@ -11,12 +11,12 @@ import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.Companion;
 import dev.talma.internal.AbstractActorRef;
 import dev.talma.internal.ActorCell;
+import dev.talma.internal.ActorThreadLookup;
 import dev.talma.internal.LocalSystem;
-import dev.talma.internal.Runner;
 import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.support.Names;
+import dev.talma.internal.support.ActorNames;
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.Threads;
+import dev.talma.internal.support.VirtualThreads;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,11 +56,11 @@ public final class Erasure {
     this.system = system;
     this.storage = system.storage(type);
     this.type = type;
-    this.actor = new ActorId(type.name(), Names.checkNamed(type.name(), name));
+    this.actor = new ActorId(type.name(), ActorNames.checkNamed(type.name(), name));
   }
 
   static boolean erase(ActorSystem any, ActorId actor) {
-    return erase(any, local(any).typedActors().known(actor), actor.name());
+    return erase(any, local(any).registry().known(actor), actor.name());
   }
 
   /// See [ActorSystem#erase].
@@ -82,16 +82,16 @@ public final class Erasure {
       throw new SystemClosedException("The system has closed, so " + this + " was not erased");
     }
     storage.requireData("Erasing an actor");
-    system.typedActors().require(type);
-    ActorCell<?> caller = Runner.currentCell();
+    system.registry().require(type);
+    ActorCell<?> caller = ActorThreadLookup.currentCell();
     if (caller != null
-        && caller == system.typedActors().holder(Names.step(actor.type(), actor.name()))) {
+        && caller == system.registry().holder(ActorNames.step(actor.type(), actor.name()))) {
       throw new IllegalStateException(
           this
               + " cannot erase itself, because the call waits for its end. Call erase from outside the actor");
     }
     var work = new FutureTask<>(this::run);
-    Threads.virtual("talma-erase", system.loader, work).start();
+    VirtualThreads.virtual("talma-erase", system.loader, work).start();
     Dispatcher.aboutToBlock();
     try {
       return work.get();
@@ -151,7 +151,7 @@ public final class Erasure {
   /// The wait begins before the kill. Afterwards, it could be a wait for the next actor of the
   /// name.
   private void kill() throws InterruptedException {
-    AbstractActorRef<?> running = AbstractActorRef.of(system.typedActors().refer(actor)).awaited();
+    AbstractActorRef<?> running = AbstractActorRef.of(system.registry().refer(actor)).awaited();
     var ended = new CountDownLatch(1);
     Consumer<ExitReason> callback = _ -> ended.countDown();
     if (!running.onEnd(callback)) {

@@ -15,7 +15,7 @@ import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
 import dev.talma.internal.LocalSystem;
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.SafeToString;
 import dev.talma.spi.PlainText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,7 +51,7 @@ public final class Interventions {
   public static Map<String, Operable> operables(ActorSystem system) {
     Map<String, Operable> all = new TreeMap<>();
     if (system.settings().store().isPresent()) {
-      for (ActorType<?> type : Erasure.local(system).typedActors().knownTypes()) {
+      for (ActorType<?> type : Erasure.local(system).registry().knownTypes()) {
         Operable.of(type).ifPresent(it -> all.put(type.name(), it));
       }
     }
@@ -82,7 +82,7 @@ public final class Interventions {
           "An operator ({}) has asked to {}, which has failed: {}",
           operator,
           what,
-          Texts.of(failure));
+          SafeToString.of(failure));
       throw failure;
     }
   }
@@ -105,7 +105,7 @@ public final class Interventions {
   }
 
   private Operable operable(Operation operation) {
-    return Operable.of(Erasure.local(system).typedActors().known(actor(operation)))
+    return Operable.of(Erasure.local(system).registry().known(actor(operation)))
         .filter(it -> it.has(operation.verb()))
         .orElseThrow(() -> operation.notFor(wanted.type()));
   }
@@ -138,7 +138,7 @@ public final class Interventions {
 
   private Optional<String> releaseRetries(ActorId all) {
     LocalSystem local = Erasure.local(system);
-    String type = local.typedActors().known(all).name();
+    String type = local.registry().known(all).name();
     Objects.requireNonNull(local.storageIfAny()).releaseRetries(type);
     return Optional.empty();
   }

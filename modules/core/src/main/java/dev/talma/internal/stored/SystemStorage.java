@@ -16,27 +16,27 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.internal.ActorCell;
+import dev.talma.internal.ActorLookupRef;
 import dev.talma.internal.ActorRuntime;
-import dev.talma.internal.DurableCell;
-import dev.talma.internal.DurableGate;
+import dev.talma.internal.ActorThreadLookup;
+import dev.talma.internal.ClusterLeaseGate;
+import dev.talma.internal.DurableActorHost;
+import dev.talma.internal.DurableEffectGate;
 import dev.talma.internal.EffectGate;
 import dev.talma.internal.Envelope;
-import dev.talma.internal.LeaseGate;
+import dev.talma.internal.InstanceWatcher;
 import dev.talma.internal.LocalSystem;
-import dev.talma.internal.Runner;
-import dev.talma.internal.Siblings;
-import dev.talma.internal.ViaRef;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.durable.DurableSystem;
-import dev.talma.internal.durable.actor.ScheduledMessages;
-import dev.talma.internal.durable.admission.BoundGauges;
+import dev.talma.internal.durable.actor.CalendarReminderCodec;
+import dev.talma.internal.durable.admission.ConcurrencyLimitGauges;
 import dev.talma.internal.durable.io.StoreWriter;
-import dev.talma.internal.named.Eviction;
-import dev.talma.internal.observe.RejectedCommits;
+import dev.talma.internal.named.HeapPressureEviction;
+import dev.talma.internal.observe.RejectedCommitReporter;
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.Texts;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.support.SafeToString;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.jdbc.Instances;
 import java.time.Instant;
@@ -62,10 +62,10 @@ public final class SystemStorage implements Storage {
   private final References references;
   private final Transactions transactions;
   private final Instant openedAt;
-  final Queries queries;
-  final Eviction eviction;
-  final RejectedCommits rejected;
-  public final Optional<Siblings> siblings;
+  final StoreQueries queries;
+  final HeapPressureEviction eviction;
+  final RejectedCommitReporter rejected;
+  public final Optional<InstanceWatcher> instanceWatcher;
   private final Optional<Instances> instances;
 
   /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
@@ -76,16 +76,16 @@ public final class SystemStorage implements Storage {
   public SystemStorage(LocalSystem system, Store store) {
     this.system = system;
     this.store = store;
-    var host = new StoreHost(system);
-    this.rejected = new RejectedCommits(system);
-    this.eviction = new Eviction(host);
+    var host = new DurableSystemHost(system);
+    this.rejected = new RejectedCommitReporter(system);
+    this.eviction = new HeapPressureEviction(host);
     this.durable = new DurableSystem(store, host);
     this.references = host;
     this.transactions = new SystemTransactions(system, store, this, references);
     this.openedAt = system.time().now();
-    this.queries = new Queries(system, store, this);
+    this.queries = new StoreQueries(system, store, this);
     this.instances = Instances.of(store);
-    this.siblings = instances.map(it -> new Siblings(system, this, it));
+    this.instanceWatcher = instances.map(it -> new InstanceWatcher(system, this, it));
   }
 
   /// {@return the instances of a system's store} Does not call the store, which may be down.
@@ -110,7 +110,7 @@ public final class SystemStorage implements Storage {
     if (any instanceof LocalSystem local) {
       return local.storage();
     }
-    if (any.via("storage", Optional::empty) instanceof ViaRef<?> reference) {
+    if (any.via("storage", Optional::empty) instanceof ActorLookupRef<?> reference) {
       return reference.system().storage();
     }
     throw new IllegalArgumentException(
@@ -159,12 +159,12 @@ public final class SystemStorage implements Storage {
 
   @Override
   public Translator translator(String type) {
-    return resultOf(durable.writer.translator(system.typedActors().known(new ActorId(type, "*"))));
+    return resultOf(durable.writer.translator(system.registry().known(new ActorId(type, "*"))));
   }
 
   @Override
   public Object readReminder(String type, String text) {
-    return ScheduledMessages.decode(text, translator(type));
+    return CalendarReminderCodec.decode(text, translator(type));
   }
 
   @Override
@@ -189,7 +189,7 @@ public final class SystemStorage implements Storage {
   public Companion companion(String type) {
     return system
         .companions
-        .of(system.typedActors().known(new ActorId(type, "*")))
+        .of(system.registry().known(new ActorId(type, "*")))
         .orElseThrow(() -> new IllegalStateException("The type \"" + type + "\" has no companion"));
   }
 
@@ -220,7 +220,7 @@ public final class SystemStorage implements Storage {
       if (call.isDone()) {
         return call.join();
       }
-      DurableActor caller = DurableGate.of(Runner.currentCell());
+      DurableActor caller = DurableEffectGate.of(ActorThreadLookup.currentCell());
       if (caller != null) {
         return caller.committer().answerTo(call);
       }
@@ -233,7 +233,7 @@ public final class SystemStorage implements Storage {
     } catch (TimeoutException late) {
       throw new StoreException(
           "The store %s has not answered within %s; nothing was changed. Try again when it works"
-              .formatted(store, Texts.of(system.settings().askTimeout())),
+              .formatted(store, SafeToString.of(system.settings().askTimeout())),
           late);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -246,18 +246,19 @@ public final class SystemStorage implements Storage {
 
   /// Begins to load the data of a durable actor that has not started yet. {@return its gate}
   public EffectGate load(
-      ActorRuntime<?> cell, ActorType<?> type, String name, @Nullable LeaseGate lease) {
+      ActorRuntime<?> cell, ActorType<?> type, String name, @Nullable ClusterLeaseGate lease) {
     eviction.look();
-    return new DurableGate(new DurableActor(new DurableCell(cell), type, name, durable), lease);
+    return new DurableEffectGate(
+        new DurableActor(new DurableActorHost(cell), type, name, durable), lease);
   }
 
   /// Whether a store keeps the messages of a sender until their named receivers have handled them.
   public static boolean keepsMessagesOf(@Nullable ActorCell<?> sender) {
-    return DurableGate.of(sender) != null;
+    return DurableEffectGate.of(sender) != null;
   }
 
   public void learn(ActorType<?> type) {
-    siblings.ifPresent(Siblings::begin);
+    instanceWatcher.ifPresent(InstanceWatcher::begin);
     durable.learn(type);
   }
 
@@ -283,7 +284,7 @@ public final class SystemStorage implements Storage {
 
   /// See [WorkGate#afterCommit].
   public static void afterCommit(Runnable task) {
-    Objects.requireNonNull(DurableGate.of(Runner.currentCell())).afterCommit(task);
+    Objects.requireNonNull(DurableEffectGate.of(ActorThreadLookup.currentCell())).afterCommit(task);
   }
 
   /// See [Bound#in].
@@ -304,23 +305,23 @@ public final class SystemStorage implements Storage {
   }
 
   public void publishBounds(String type) {
-    BoundGauges.publish(system.problems(), bounds(type));
+    ConcurrencyLimitGauges.publish(system.problems(), bounds(type));
   }
 
-  public boolean isOld(Work work) {
+  public boolean isOld(DurableWork work) {
     return durable.admission.isOld(work);
   }
 
   /// Whether the load of an actor was refused, because another instance holds it.
   public static boolean wasLeftToHolder(ActorCell<?> cell) {
-    DurableActor actor = DurableGate.of(cell);
+    DurableActor actor = DurableEffectGate.of(cell);
     return actor != null && actor.committer().isHeldElsewhere();
   }
 
   /// Passes the messages of an actor that [was left to its holder][#wasLeftToHolder] on to that holder.
   public static void relay(ActorCell<?> cell, @Nullable Envelope messages) {
     Objects.requireNonNull(cell.system().storageIfAny())
-        .siblings
+        .instanceWatcher
         .orElseThrow()
         .relay
         .add(Objects.requireNonNull(cell.id()), messages);
@@ -328,7 +329,7 @@ public final class SystemStorage implements Storage {
 
   /// Whether another instance holds an actor. May wait for the store.
   public boolean isHeldElsewhere(ActorId actor) {
-    return siblings.filter(Siblings::isInstance).isPresent()
+    return instanceWatcher.filter(InstanceWatcher::isInstance).isPresent()
         && durable
             .writer
             .insist(null, it -> instances.orElseThrow().holders(List.of(actor)))
@@ -361,7 +362,7 @@ public final class SystemStorage implements Storage {
   }
 
   public void close() {
-    siblings.ifPresent(Siblings::close);
+    instanceWatcher.ifPresent(InstanceWatcher::close);
     durable.close();
   }
 

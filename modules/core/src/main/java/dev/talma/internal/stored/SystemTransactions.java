@@ -12,7 +12,7 @@ import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.support.Names;
+import dev.talma.internal.support.ActorNames;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -52,7 +52,7 @@ final class SystemTransactions implements Transactions {
       throws SQLException {
     Objects.requireNonNull(connection, "connection");
     Objects.requireNonNull(message, "message");
-    var to = new ActorId(type.name(), Names.checkNamed(type.name(), name));
+    var to = new ActorId(type.name(), ActorNames.checkNamed(type.name(), name));
     if (!type.isDurable()) {
       throw refused(to, "its type is not durable. Call durable() on its ActorType");
     }
@@ -61,7 +61,7 @@ final class SystemTransactions implements Transactions {
           to,
           "the connection is in auto-commit, and so has no transaction. Call setAutoCommit(false) first");
     }
-    system.typedActors().require(type);
+    system.registry().require(type);
     InboxStore inbox = store.inbox();
     Translator writes =
         translators.computeIfAbsent(type.name(), _ -> inbox.uncheckedTranslator(type, references));

@@ -3,7 +3,7 @@
 ///
 /// This package and the runtime, [dev.talma.internal], use each other. It may also use the other packages
 /// below `internal`, but no mutable field of an actor. So the classes that pass stored work through a mailbox,
-/// such as `StoredWork` and `DurableGate`, are in the runtime.
+/// such as `DurableWorkDispatcher` and `DurableEffectGate`, are in the runtime.
 @NullMarked
 package dev.talma.internal.stored;
 

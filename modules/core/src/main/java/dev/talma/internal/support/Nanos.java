@@ -23,7 +23,8 @@ public final class Nanos {
   /// @throws IllegalArgumentException if the duration is not positive
   public static long positive(Duration duration, String what) {
     if (!Objects.requireNonNull(duration, what).isPositive()) {
-      throw new IllegalArgumentException(what + " must be positive, but is " + Texts.of(duration));
+      throw new IllegalArgumentException(
+          what + " must be positive, but is " + SafeToString.of(duration));
     }
     return of(duration);
   }
@@ -34,7 +35,7 @@ public final class Nanos {
   public static long notNegative(Duration duration, String what) {
     if (Objects.requireNonNull(duration, what).isNegative()) {
       throw new IllegalArgumentException(
-          what + " must not be negative, but is " + Texts.of(duration));
+          what + " must not be negative, but is " + SafeToString.of(duration));
     }
     return of(duration);
   }

@@ -23,6 +23,6 @@ public final class SystemTime implements TimeSource {
     Objects.requireNonNull(task, "task");
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     return RuntimeTimers.SHARED.schedule(
-        delay, () -> Threads.virtual("talma-timer", loader, task).start());
+        delay, () -> VirtualThreads.virtual("talma-timer", loader, task).start());
   }
 }

@@ -9,13 +9,13 @@ import java.util.function.BooleanSupplier;
 /// *Threading*: any thread. The task runs in one virtual thread at a time.
 public final class Ticker {
   private final Duration period;
-  private final HybridClock clock;
+  private final BackgroundWorkClock clock;
   private final BooleanSupplier task;
   private final AtomicBoolean isOn = new AtomicBoolean();
   private volatile boolean isWanted;
 
   /// @param task returns whether it has to run again
-  public Ticker(Duration period, HybridClock clock, BooleanSupplier task) {
+  public Ticker(Duration period, BackgroundWorkClock clock, BooleanSupplier task) {
     this.period = period;
     this.clock = clock;
     this.task = task;

@@ -3,10 +3,10 @@
 ///
 /// | concern | classes |
 /// |---|---|
-/// | time | [RuntimeTimers] for the runtime, [SystemTime] for users, [HybridClock], [Deadline], [Nanos] |
-/// | threads | [SharedThread], [Threads], [Spinner], [StackReserve], [FullHeap], [GuardedBy] |
+/// | time | [RuntimeTimers] for the runtime, [SystemTime] for users, [BackgroundWorkClock], [DeadlineParking], [Nanos] |
+/// | threads | [SharedThread], [VirtualThreads], [Spinner], [StackReserve], [OutOfMemoryRetry], [GuardedBy] |
 /// | the log | [SafeLog] |
-/// | texts and types | [Names], [Texts], [GenericType] |
+/// | texts and types | [ActorNames], [SafeToString], [GenericType] |
 ///
 /// ## Rules
 ///

@@ -49,7 +49,7 @@ class CarrierQueuesTest {
     for (int i = 0; i < count; i++) {
       pool.execute(
           () -> {
-            long end = System.nanoTime() + 10 * FairShare.LONG_TURN_NANOS;
+            long end = System.nanoTime() + 10 * CarrierFairShare.LONG_TURN_NANOS;
             await(() -> System.nanoTime() - end > 0);
             turns.add("login");
           });

@@ -33,7 +33,7 @@ class LostWorkerTest {
     assertRunsActors(
         new Dispatcher(1) {
           @Override
-          @Nullable Task find(Lane mine, boolean globalFirst) {
+          @Nullable SchedulableActor find(CpuSlot mine, boolean globalFirst) {
             boolean isLost = isFirst.getAndSet(false);
             while (isLost && !isOver) {
               Thread.onSpinWait();
@@ -61,9 +61,9 @@ class LostWorkerTest {
     }
   }
 
-  private static final class OneRun implements Task {
+  private static final class OneRun implements SchedulableActor {
     final CountDownLatch ran = new CountDownLatch(1);
-    private RetryQueue.@Nullable Retry nextRetry;
+    private OutOfMemoryRetryQueue.@Nullable Retry nextRetry;
 
     @Override
     public boolean activate(Worker worker) {
@@ -72,12 +72,12 @@ class LostWorkerTest {
     }
 
     @Override
-    public RetryQueue.@Nullable Retry nextRetry() {
+    public OutOfMemoryRetryQueue.@Nullable Retry nextRetry() {
       return nextRetry;
     }
 
     @Override
-    public void nextRetry(RetryQueue.@Nullable Retry following) {
+    public void nextRetry(OutOfMemoryRetryQueue.@Nullable Retry following) {
       nextRetry = following;
     }
   }

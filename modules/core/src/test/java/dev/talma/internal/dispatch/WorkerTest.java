@@ -36,8 +36,8 @@ class WorkerTest {
   }
 
   /// A task that goes back to the global queue after each run.
-  private final class AlwaysReady implements Task {
-    private RetryQueue.@Nullable Retry nextRetry;
+  private final class AlwaysReady implements SchedulableActor {
+    private OutOfMemoryRetryQueue.@Nullable Retry nextRetry;
 
     @Override
     public boolean activate(Worker worker) {
@@ -51,12 +51,12 @@ class WorkerTest {
     }
 
     @Override
-    public RetryQueue.@Nullable Retry nextRetry() {
+    public OutOfMemoryRetryQueue.@Nullable Retry nextRetry() {
       return nextRetry;
     }
 
     @Override
-    public void nextRetry(RetryQueue.@Nullable Retry following) {
+    public void nextRetry(OutOfMemoryRetryQueue.@Nullable Retry following) {
       nextRetry = following;
     }
   }

@@ -11,7 +11,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreAdmin.Row;
 import dev.talma.workflow.WorkflowStatus;
-import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.PhaseLabels;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,9 +122,9 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
     List<StoreAdmin.Group> possible = new ArrayList<>();
     phasesOfTypes.forEach(
         (type, phases) -> {
-          boolean hadOpen = phases.stream().anyMatch(Phases::isOpen);
+          boolean hadOpen = phases.stream().anyMatch(PhaseLabels::isOpen);
           WorkflowFilter.phases().stream()
-              .filter(it -> hadOpen || Phases.isOpen(it) || phases.contains(it))
+              .filter(it -> hadOpen || PhaseLabels.isOpen(it) || phases.contains(it))
               .sorted()
               .forEach(it -> possible.add(new StoreAdmin.Group(type, Optional.of(it), 1)));
         });

@@ -1,6 +1,6 @@
 package dev.talma.workflow.inspect;
 
-import dev.talma.workflow.internal.decide.Options;
+import dev.talma.workflow.internal.decide.AvailableOperatorActions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public record Offers(
   private static final Set<String> FORKABLE =
       Set.of("step", "ask", "async", "start", "sleep", "receive", "await");
 
-  static Offers of(Options options, boolean isOpen) {
+  static Offers of(AvailableOperatorActions options, boolean isOpen) {
     return of(
         action ->
             switch (action) {

@@ -7,16 +7,16 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
-import dev.talma.workflow.internal.model.ActivityReader;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
+import dev.talma.workflow.internal.model.ExecutionStateParser;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.JoinCondition;
 import dev.talma.workflow.internal.model.Pending;
-import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.PhaseLabels;
 import dev.talma.workflow.internal.model.Progress;
 import java.time.Instant;
 import java.util.Comparator;
@@ -63,7 +63,7 @@ public final class Positions {
   /// if its phase has changed since the list was read.
   public Map<ActorId, List<Position>> of(List<StoreAdmin.Row> rows) {
     List<StoreAdmin.Row> open =
-        rows.stream().filter(it -> it.label().filter(Phases::isOpen).isPresent()).toList();
+        rows.stream().filter(it -> it.label().filter(PhaseLabels::isOpen).isPresent()).toList();
     Map<ActorId, Head> heads = heads(store, open.stream().map(StoreAdmin.Row::actor).toList());
     Map<ActorId, List<Position>> found = new HashMap<>();
     for (StoreAdmin.Row row : open) {
@@ -122,17 +122,17 @@ public final class Positions {
     // call.
     Optional<Entry> last = head.last.filter(it -> it.next().isPresent() || !isArrival(it));
     Optional<Instant> afterLast = since.or(() -> last.flatMap(Entry::endTime));
-    return switch (ActivityReader.of(state)) {
-      case Activity.Queued _ -> new Position("limit withMaxRunning", "", why, afterLast);
-      case Activity.AwaitingPermit(String limit, _) ->
+    return switch (ExecutionStateParser.of(state)) {
+      case ExecutionState.Queued _ -> new Position("limit withMaxRunning", "", why, afterLast);
+      case ExecutionState.AwaitingPermit(String limit, _) ->
           new Position("limit " + limit, "", why, afterLast);
-      case Activity.AwaitingChild(String child, _) when !child.isEmpty() ->
+      case ExecutionState.AwaitingChild(String child, _) when !child.isEmpty() ->
           new Position(words(new Call(Call.Kind.CANCEL, child)), "", why, afterLast);
-      case Activity.BackingOff _ ->
+      case ExecutionState.BackingOff _ ->
           new Position(Position.FUNCTION, "", state.status().detail(), Optional.empty());
-      case Activity _ when state.pending().isPresent() ->
+      case ExecutionState _ when state.pending().isPresent() ->
           new Position(words(state.pending().orElseThrow()), "", why, since);
-      case Activity.Stuck _ -> new Position(Position.FUNCTION, "", why, Optional.empty());
+      case ExecutionState.Stuck _ -> new Position(Position.FUNCTION, "", why, Optional.empty());
       default -> new Position(firstAttempt(state, last), "", why, afterLast);
     };
   }

@@ -5,7 +5,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus;
-import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.PhaseLabels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ public record Remedy(String action, String step, String suffix) {
           phase.equals(WorkflowStatus.Phase.FAILED.name())
               || phase.equals(WorkflowStatus.Phase.CANCELLED.name());
       case "restart" -> !phase.equals(WorkflowStatus.Phase.DONE.name());
-      default -> Phases.isOpen(phase);
+      default -> PhaseLabels.isOpen(phase);
     };
   }
 

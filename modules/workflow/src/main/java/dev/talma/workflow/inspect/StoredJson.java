@@ -9,7 +9,7 @@ import dev.talma.durable.References;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
-import dev.talma.workflow.internal.decide.Rules;
+import dev.talma.workflow.internal.decide.WorkflowTypeRules;
 import dev.talma.workflow.internal.limit.Permits;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Failure;
@@ -17,7 +17,7 @@ import dev.talma.workflow.internal.model.Progress;
 import java.util.Optional;
 
 /// Reads the engine's records without a running system.
-final class StoredJson implements References, Rules.Values {
+final class StoredJson implements References, WorkflowTypeRules.Values {
   static final StoredJson VALUES = new StoredJson();
   static final ValueCodec<Progress> STATES = codec(Progress.class);
   static final ValueCodec<Permits.State> LIMITS = codec(Permits.State.class);

@@ -3,7 +3,7 @@ package dev.talma.workflow.inspect;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.limit.LimitActor;
 import dev.talma.workflow.internal.limit.Permits;
-import dev.talma.workflow.internal.model.ActivityReader;
+import dev.talma.workflow.internal.model.ExecutionStateParser;
 import dev.talma.workflow.internal.model.Progress;
 import java.util.Optional;
 
@@ -36,6 +36,6 @@ public final class StoredWork {
   ///
   /// @param status the status
   public static boolean awaitsPermit(WorkflowStatus status) {
-    return ActivityReader.awaitsPermit(status);
+    return ExecutionStateParser.awaitsPermit(status);
   }
 }

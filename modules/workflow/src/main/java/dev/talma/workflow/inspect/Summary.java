@@ -2,7 +2,7 @@ package dev.talma.workflow.inspect;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.PhaseLabels;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,7 +98,7 @@ public final class Summary {
     var positions = new Positions(store);
     List<Row> rows = new ArrayList<>();
     for (StoreAdmin.Group group : store.groups(1)) {
-      if (group.label().filter(Phases::isOpen).isPresent()
+      if (group.label().filter(PhaseLabels::isOpen).isPresent()
           && type.map(group.type()::equals).orElse(true)) {
         var summary = new Summary(group.type(), group.label().orElseThrow());
         summary.count(store, positions);

@@ -4,7 +4,7 @@ import dev.talma.admin.InputIndexes;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.PhaseLabels;
 import dev.talma.workflow.internal.model.Progress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,12 +99,12 @@ public record WorkflowFilter(
 
   /// {@return whether a label is that of a workflow}
   public static boolean isPhase(Optional<String> label) {
-    return label.flatMap(Phases::of).isPresent();
+    return label.flatMap(PhaseLabels::of).isPresent();
   }
 
   /// {@return the phases that a filter can select}
   public static List<String> phases() {
-    return Phases.STORED.stream().map(Enum::name).toList();
+    return PhaseLabels.STORED.stream().map(Enum::name).toList();
   }
 
   /// {@return the types that have stored workflows, sorted}
@@ -167,11 +167,11 @@ public record WorkflowFilter(
           .byName(KeyFilter.selection(store, this, type), after, CHUNK);
     }
     if (position.isPresent() && phase.isPresent()) {
-      return Phases.isOpen(phase.get()) ? store.actors(type, phase, after, CHUNK) : List.of();
+      return PhaseLabels.isOpen(phase.get()) ? store.actors(type, phase, after, CHUNK) : List.of();
     }
     if (position.isPresent()) { // the ended workflows may be a million
       return phases().stream()
-          .filter(Phases::isOpen)
+          .filter(PhaseLabels::isOpen)
           .flatMap(it -> store.actors(type, Optional.of(it), after, CHUNK).stream())
           .collect(
               Collectors.toMap(
@@ -235,7 +235,7 @@ public record WorkflowFilter(
   }
 
   private static boolean isOpen(StoreAdmin.Row row) {
-    return row.label().filter(Phases::isOpen).isPresent();
+    return row.label().filter(PhaseLabels::isOpen).isPresent();
   }
 
   private static Instant changed(StoreAdmin.Row row) {

@@ -5,8 +5,8 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
-import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.ExecutionState;
+import dev.talma.workflow.internal.model.PhaseLabels;
 import dev.talma.workflow.internal.model.Progress;
 import java.time.Instant;
 import java.util.Map;
@@ -46,16 +46,16 @@ public final class WorkflowJson {
 
   private Optional<Progress> outline() {
     return phase()
-        .flatMap(Phases::of)
+        .flatMap(PhaseLabels::of)
         .map(
             it ->
-                Progress.of(at("/id").orElseThrow(), Map.of(), new Activity.NotStarted())
+                Progress.of(at("/id").orElseThrow(), Map.of(), new ExecutionState.NotStarted())
                     .with(new WorkflowStatus(it, detail().orElse(""), until())));
   }
 
   /// {@return whether a workflow in this phase has not ended}
   public static boolean isOpen(String phase) {
-    return Phases.isOpen(phase);
+    return PhaseLabels.isOpen(phase);
   }
 
   /// {@return the phase; empty if this is not the state of a workflow}

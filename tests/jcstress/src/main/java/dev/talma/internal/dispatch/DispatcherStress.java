@@ -22,10 +22,10 @@ public final class DispatcherStress {
   private DispatcherStress() {}
 
   /// The actor that is ready to run in each test. No worker runs it.
-  private static final Task READY = new Ready();
+  private static final SchedulableActor READY = new Ready();
 
-  private static final class Ready implements Task {
-    private RetryQueue.@Nullable Retry nextRetry;
+  private static final class Ready implements SchedulableActor {
+    private OutOfMemoryRetryQueue.@Nullable Retry nextRetry;
 
     @Override
     public boolean activate(Worker worker) {
@@ -33,12 +33,12 @@ public final class DispatcherStress {
     }
 
     @Override
-    public RetryQueue.@Nullable Retry nextRetry() {
+    public OutOfMemoryRetryQueue.@Nullable Retry nextRetry() {
       return nextRetry;
     }
 
     @Override
-    public void nextRetry(RetryQueue.@Nullable Retry following) {
+    public void nextRetry(OutOfMemoryRetryQueue.@Nullable Retry following) {
       nextRetry = following;
     }
   }
@@ -52,7 +52,7 @@ public final class DispatcherStress {
     @Override
     void wake(Worker worker) {}
 
-    Lane lane() {
+    CpuSlot slot() {
       return lanes[0];
     }
 
@@ -67,7 +67,7 @@ public final class DispatcherStress {
 
     /// {@return whether a worker will run the actor that is ready}
     boolean isServed() {
-      return lane().owner.get() != null && (lane().runNext.get() != null || hasQueuedWork());
+      return slot().owner.get() != null && (slot().runNext.get() != null || hasQueuedWork());
     }
   }
 
@@ -142,7 +142,7 @@ public final class DispatcherStress {
 
     @Actor
     public void worker() {
-      dispatcher.retire(dispatcher.lane(), worker);
+      dispatcher.retire(dispatcher.slot(), worker);
     }
 
     @Actor
@@ -172,12 +172,12 @@ public final class DispatcherStress {
 
     @Actor
     public void monitor() {
-      boolean _ = dispatcher.takeOver(dispatcher.lane(), worker);
+      boolean _ = dispatcher.takeOver(dispatcher.slot(), worker);
     }
 
     @Arbiter
     public void rest(Z_Result r) {
-      r.r1 = dispatcher.isServed() && dispatcher.lane().owner.get() != worker;
+      r.r1 = dispatcher.isServed() && dispatcher.slot().owner.get() != worker;
     }
   }
 
@@ -189,7 +189,7 @@ public final class DispatcherStress {
   public static class DisplacingWorkerAndMonitor {
     private final Still dispatcher = new Still();
     private final Worker worker = dispatcher.owner();
-    private final Task second = new Ready();
+    private final SchedulableActor second = new Ready();
 
     @Actor
     public void worker() {
@@ -199,14 +199,14 @@ public final class DispatcherStress {
 
     @Actor
     public void monitor() {
-      boolean _ = dispatcher.takeOver(dispatcher.lane(), worker);
+      boolean _ = dispatcher.takeOver(dispatcher.slot(), worker);
     }
 
     @Arbiter
     public void rest(LI_Result r) {
-      r.r1 = dispatcher.isServed() && dispatcher.lane().owner.get() != worker;
+      r.r1 = dispatcher.isServed() && dispatcher.slot().owner.get() != worker;
       int found = 0;
-      while (dispatcher.find(dispatcher.lane(), false) != null) {
+      while (dispatcher.find(dispatcher.slot(), false) != null) {
         found++;
       }
       r.r2 = found;
@@ -224,17 +224,17 @@ public final class DispatcherStress {
 
     @Actor
     public void worker() {
-      worker.offerToAll(dispatcher.lane(), READY);
+      worker.offerToAll(dispatcher.slot(), READY);
     }
 
     @Actor
     public void monitor() {
-      boolean _ = dispatcher.takeOver(dispatcher.lane(), worker);
+      boolean _ = dispatcher.takeOver(dispatcher.slot(), worker);
     }
 
     @Arbiter
     public void rest(Z_Result r) {
-      r.r1 = dispatcher.isServed() && dispatcher.lane().owner.get() != worker;
+      r.r1 = dispatcher.isServed() && dispatcher.slot().owner.get() != worker;
     }
   }
 
@@ -249,7 +249,7 @@ public final class DispatcherStress {
 
     @Actor
     public void worker() {
-      dispatcher.handOver(dispatcher.lane(), worker);
+      dispatcher.handOver(dispatcher.slot(), worker);
     }
 
     @Actor
@@ -259,7 +259,7 @@ public final class DispatcherStress {
 
     @Arbiter
     public void rest(Z_Result r) {
-      r.r1 = dispatcher.isServed() && dispatcher.lane().owner.get() != worker;
+      r.r1 = dispatcher.isServed() && dispatcher.slot().owner.get() != worker;
     }
   }
 }

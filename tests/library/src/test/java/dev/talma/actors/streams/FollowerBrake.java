@@ -2,7 +2,7 @@ package dev.talma.actors.streams;
 
 import dev.talma.ActorRef;
 import dev.talma.Cancellable;
-import dev.talma.internal.Runner;
+import dev.talma.internal.ActorThreadLookup;
 import dev.talma.spi.TimeSource;
 import dev.talma.streams.ActorStream;
 import dev.talma.testkit.Gate;
@@ -33,7 +33,7 @@ public final class FollowerBrake implements TimeSource {
 
   @Override
   public long nanoTime() {
-    ActorRef<?> actor = Runner.currentCell();
+    ActorRef<?> actor = ActorThreadLookup.currentCell();
     Gate gate = actor == null ? null : held.get(actor);
     if (gate != null
         && STACK.getCallerClass().getPackage().equals(ActorStream.class.getPackage())) {

@@ -2,7 +2,7 @@ package dev.talma.actors.streams;
 
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
-import dev.talma.cluster.internal.coordination.MemoryViews;
+import dev.talma.cluster.internal.coordination.MemoryViewStore;
 import dev.talma.cluster.internal.node.ClusterNode;
 import dev.talma.postgres.FreePort;
 import dev.talma.postgres.TcpProxy;
@@ -22,7 +22,7 @@ public final class Nodes implements AutoCloseable {
   public static final String FRONT = "front";
   public static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final MemoryViews views = new MemoryViews();
+  private final MemoryViewStore views = new MemoryViewStore();
   private final Map<String, ClusterNode> byRole = new HashMap<>();
   private final List<ClusterNode> running = new ArrayList<>();
   private final List<TcpProxy> proxies = new ArrayList<>();

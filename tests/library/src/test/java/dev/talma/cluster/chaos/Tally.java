@@ -42,7 +42,7 @@ sealed interface Tally {
 
   private static boolean waitsForLease(StackTraceElement[] stack) {
     return Stream.of(stack).anyMatch(frame -> frame.getMethodName().equals("parkNanos"))
-        && Stream.of(stack).anyMatch(frame -> frame.getClassName().endsWith(".LeaseGate"));
+        && Stream.of(stack).anyMatch(frame -> frame.getClassName().endsWith(".ClusterLeaseGate"));
   }
 
   /// A request; the reply confirms that the actor has handled it.

@@ -154,7 +154,7 @@ class CallsDuringCloseTest {
     Thread closing = beginClose(start(job, isNode), job);
     Await.until(
         "the close waits",
-        () -> String.valueOf(LockSupport.getBlocker(closing)).contains("RunningJobs"));
+        () -> String.valueOf(LockSupport.getBlocker(closing)).contains("ShutdownJobDrain"));
     gate.open();
     assertTrue(closing.join(PATIENCE));
     assertEquals(List.of("kept", "new", "kept", "new", "billed"), results);

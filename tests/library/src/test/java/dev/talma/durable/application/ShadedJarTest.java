@@ -44,7 +44,7 @@ class ShadedJarTest {
   private static List<String> protocolsOfNode(ClassLoader loader) throws Exception {
     var services =
         loader
-            .loadClass("dev.talma.cluster.internal.link.SystemMessages")
+            .loadClass("dev.talma.cluster.internal.link.SystemMessageTypes")
             .getDeclaredMethod("services");
     services.setAccessible(true);
     return names((Iterable<?>) services.invoke(null));

@@ -10,7 +10,7 @@ import dev.talma.workflow.Limit;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
-import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.PhaseLabels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ class AllWorkflowsTest extends OnPostgres {
     assertEquals(
         List.of("checkout 1 DONE \"tea\""),
         sql("select concat_ws(' ', type, name, phase, result) from talma_all_workflows"));
-    for (Phase phase : Phases.STORED) {
+    for (Phase phase : PhaseLabels.STORED) {
       sql("update talma_state set label = '" + phase + "' where type = 'checkout'");
       assertEquals(List.of(phase.name()), sql("select phase from talma_all_workflows"));
     }

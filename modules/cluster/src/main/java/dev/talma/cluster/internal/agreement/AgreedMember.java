@@ -2,7 +2,7 @@ package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import java.util.Set;
 
 /// A member in a [View].
@@ -19,7 +19,7 @@ import java.util.Set;
 ///   the node may run them
 public record AgreedMember(
     NodeId id,
-    Versions versions,
+    ProtocolVersions versions,
     Address address,
     int weight,
     Set<String> roles,
@@ -35,17 +35,24 @@ public record AgreedMember(
   /// release knows.
   public AgreedMember(
       NodeId id, Address address, int weight, Set<String> roles, long since, boolean leaving) {
-    this(id, Versions.KNOWN, address, weight, roles, since, leaving, 0);
+    this(id, ProtocolVersions.KNOWN, address, weight, roles, since, leaving, 0);
   }
 
   /// {@return a node that joins with the view of the given number}
-  public static AgreedMember of(NodeId id, Offer offer, long since) {
+  public static AgreedMember of(NodeId id, NodeCapabilities capabilities, long since) {
     return new AgreedMember(
-        id, offer.versions(), offer.address(), offer.weight(), offer.roles(), since, false, 0);
+        id,
+        capabilities.versions(),
+        capabilities.address(),
+        capabilities.weight(),
+        capabilities.roles(),
+        since,
+        false,
+        0);
   }
 
   /// {@return whether this member and another node have a version of the protocol in common}
-  public boolean fits(Versions other) {
+  public boolean fits(ProtocolVersions other) {
     return versions.fits(other);
   }
 

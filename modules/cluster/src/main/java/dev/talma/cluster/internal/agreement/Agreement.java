@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 public interface Agreement {
 
   /// Changes what this node says about itself.
-  void say(UnaryOperator<Report> change, long now);
+  void say(UnaryOperator<NodeReport> change, long now);
 
   /// Called when there is a session with another node.
   ///
@@ -26,9 +26,9 @@ public interface Agreement {
   void disconnected(NodeId peer, long now);
 
   /// Called when a message has arrived.
-  void received(NodeId from, Message message, long now);
+  void received(NodeId from, AgreementMessage message, long now);
 
-  /// Called several times in each [period][Rules#period()].
+  /// Called several times in each [period][AgreementSettings#period()].
   void tick(long now);
 
   /// Returns whether the engine has lately stored a renewal of this node. If so, the engine can
@@ -43,7 +43,7 @@ public interface Agreement {
   /// Carries out the decisions of an agreement.
   interface Port {
     /// Sends a message to another node. The message may be lost.
-    void send(NodeId to, Message message);
+    void send(NodeId to, AgreementMessage message);
 
     /// Called when this node follows another view. If the view does not contain this node, the
     /// named actors of this node have to stop.
@@ -81,7 +81,7 @@ public interface Agreement {
     void waitsFor(List<String> absent);
 
     /// {@return the nodes at the addresses of the seeds}
-    Founders founders();
+    FoundingNodes founders();
 
     /// {@return the present time in milliseconds since 1970}
     long wallClock();

@@ -8,33 +8,40 @@ import java.util.Optional;
 /// message.
 public final class MessageFormat {
   /// The index of a state is its code, which must never change.
-  private static final List<Standing.State> STATES =
+  private static final List<FoundingStatus.State> STATES =
       List.of(
-          Standing.State.SETTLED,
-          Standing.State.ADRIFT,
-          Standing.State.LEAVING,
-          Standing.State.CLIENT);
+          FoundingStatus.State.SETTLED,
+          FoundingStatus.State.ADRIFT,
+          FoundingStatus.State.LEAVING,
+          FoundingStatus.State.CLIENT);
 
   private MessageFormat() {}
 
-  public static byte[] bytes(Message message) {
-    FormatWriter out = new FormatWriter();
+  public static byte[] bytes(AgreementMessage message) {
+    AgreementWriter out = new AgreementWriter();
     switch (message) {
-      case Message.Hello(long time, Standing standing) ->
-          standing(standing, out.kind(1).time(time));
-      case Message.Alive(long time, Origin origin, Optional<View> view) ->
-          out.kind(2).time(time).origin(origin).optional(view, out::view);
-      case Message.Renew(long time, Origin origin, Command.Renew renewal) ->
-          out.kind(3).time(time).origin(origin).renewal(renewal).extension(renewal.report());
-      case Message.Renewed renewed -> renewed(renewed, out.kind(4));
-      case Message.Return(NodeId to, Message.Renewed answer) ->
+      case AgreementMessage.Hello(long time, FoundingStatus foundingStatus) ->
+          standing(foundingStatus, out.kind(1).time(time));
+      case AgreementMessage.Alive(long time, ClusterIdentity identity, Optional<View> view) ->
+          out.kind(2).time(time).origin(identity).optional(view, out::view);
+      case AgreementMessage.Renew(
+              long time,
+              ClusterIdentity identity,
+              TableCommand.Renew renewal) ->
+          out.kind(3).time(time).origin(identity).renewal(renewal).extension(renewal.report());
+      case AgreementMessage.Renewed renewed -> renewed(renewed, out.kind(4));
+      case AgreementMessage.Return(NodeId to, AgreementMessage.Renewed answer) ->
           renewed(answer, out.kind(5).node(to));
-      case Message.Decided(View view) -> out.kind(6).view(view);
-      case Message.Changed() -> out.kind(7);
-      case Message.Found(Origin origin, List<Standing.Voter> voters, boolean isSuccessor) ->
-          voters(voters, out.kind(8).origin(origin)).flag(isSuccessor);
-      case Message.Raft(Origin origin, byte[] bytes) -> out.kind(9).origin(origin).bytes(bytes);
-      case Message.OtherEngine() -> out.kind(10);
+      case AgreementMessage.Decided(View view) -> out.kind(6).view(view);
+      case AgreementMessage.Changed() -> out.kind(7);
+      case AgreementMessage.Found(
+              ClusterIdentity identity,
+              List<FoundingStatus.Voter> voters,
+              boolean isSuccessor) ->
+          voters(voters, out.kind(8).origin(identity)).flag(isSuccessor);
+      case AgreementMessage.Raft(ClusterIdentity identity, byte[] bytes) ->
+          out.kind(9).origin(identity).bytes(bytes);
+      case AgreementMessage.OtherEngine() -> out.kind(10);
     }
     return out.toBytes();
   }
@@ -42,70 +49,71 @@ public final class MessageFormat {
   /// {@return the message that some bytes contain}
   ///
   /// @throws MalformedException if the bytes are malformed
-  public static Message read(byte[] bytes) {
-    return FormatReader.read(bytes, MessageFormat::message);
+  public static AgreementMessage read(byte[] bytes) {
+    return AgreementReader.read(bytes, MessageFormat::message);
   }
 
-  private static Message message(FormatReader in) {
+  private static AgreementMessage message(AgreementReader in) {
     int kind = in.kind();
     return switch (kind) {
-      case 1 -> new Message.Hello(in.time(), standing(in));
-      case 2 -> new Message.Alive(in.time(), in.origin(), in.optional(in::view));
-      case 3 -> new Message.Renew(in.time(), in.origin(), in.lastRenewal());
+      case 1 -> new AgreementMessage.Hello(in.time(), standing(in));
+      case 2 -> new AgreementMessage.Alive(in.time(), in.identity(), in.optional(in::view));
+      case 3 -> new AgreementMessage.Renew(in.time(), in.identity(), in.lastRenewal());
       case 4 -> renewed(in);
-      case 5 -> new Message.Return(in.node(), renewed(in));
-      case 6 -> new Message.Decided(in.view());
-      case 7 -> new Message.Changed();
-      case 8 -> new Message.Found(in.origin(), voters(in), in.flag());
-      case 9 -> new Message.Raft(in.origin(), in.bytes());
-      case 10 -> new Message.OtherEngine();
-      default -> throw FormatReader.unknown("message about views", kind);
+      case 5 -> new AgreementMessage.Return(in.node(), renewed(in));
+      case 6 -> new AgreementMessage.Decided(in.view());
+      case 7 -> new AgreementMessage.Changed();
+      case 8 -> new AgreementMessage.Found(in.identity(), voters(in), in.flag());
+      case 9 -> new AgreementMessage.Raft(in.identity(), in.bytes());
+      case 10 -> new AgreementMessage.OtherEngine();
+      default -> throw AgreementReader.unknown("message about views", kind);
     };
   }
 
-  private static void renewed(Message.Renewed answer, FormatWriter out) {
+  private static void renewed(AgreementMessage.Renewed answer, AgreementWriter out) {
     out.time(answer.time())
-        .origin(answer.origin())
+        .origin(answer.identity())
         .flag(answer.granted())
         .optional(answer.view(), out::view);
   }
 
-  private static Message.Renewed renewed(FormatReader in) {
-    return new Message.Renewed(in.time(), in.origin(), in.flag(), in.optional(in::view));
+  private static AgreementMessage.Renewed renewed(AgreementReader in) {
+    return new AgreementMessage.Renewed(in.time(), in.identity(), in.flag(), in.optional(in::view));
   }
 
-  private static void standing(Standing standing, FormatWriter out) {
-    voter(standing.self(), out)
-        .kind(STATES.indexOf(standing.state()))
-        .optional(standing.known(), known -> out.origin(known.origin()).number(known.number()))
-        .flag(standing.votes())
-        .all(standing.voters(), (List<Standing.Voter> each) -> voters(each, out))
-        .all(standing.attempts(), (List<Standing.Voter> each) -> voters(each, out));
+  private static void standing(FoundingStatus foundingStatus, AgreementWriter out) {
+    voter(foundingStatus.self(), out)
+        .kind(STATES.indexOf(foundingStatus.state()))
+        .optional(
+            foundingStatus.known(), known -> out.origin(known.identity()).number(known.number()))
+        .flag(foundingStatus.votes())
+        .all(foundingStatus.voters(), (List<FoundingStatus.Voter> each) -> voters(each, out))
+        .all(foundingStatus.attempts(), (List<FoundingStatus.Voter> each) -> voters(each, out));
   }
 
-  private static Standing standing(FormatReader in) {
-    return new Standing(
+  private static FoundingStatus standing(AgreementReader in) {
+    return new FoundingStatus(
         voter(in),
         in.oneOf(STATES),
-        in.optional(() -> new Standing.Known(in.origin(), in.number())),
+        in.optional(() -> new FoundingStatus.Known(in.identity(), in.number())),
         in.flag(),
         in.all(() -> voters(in)),
         in.all(() -> voters(in)));
   }
 
-  private static FormatWriter voters(List<Standing.Voter> voters, FormatWriter out) {
-    return out.all(voters, (Standing.Voter each) -> voter(each, out));
+  private static AgreementWriter voters(List<FoundingStatus.Voter> voters, AgreementWriter out) {
+    return out.all(voters, (FoundingStatus.Voter each) -> voter(each, out));
   }
 
-  private static List<Standing.Voter> voters(FormatReader in) {
+  private static List<FoundingStatus.Voter> voters(AgreementReader in) {
     return in.all(() -> voter(in));
   }
 
-  private static FormatWriter voter(Standing.Voter voter, FormatWriter out) {
+  private static AgreementWriter voter(FoundingStatus.Voter voter, AgreementWriter out) {
     return out.node(voter.id()).optional(voter.address(), out::address);
   }
 
-  private static Standing.Voter voter(FormatReader in) {
-    return new Standing.Voter(in.node(), in.optional(in::address));
+  private static FoundingStatus.Voter voter(AgreementReader in) {
+    return new FoundingStatus.Voter(in.node(), in.optional(in::address));
   }
 }

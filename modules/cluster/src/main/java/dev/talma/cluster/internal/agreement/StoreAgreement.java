@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///   itself.
 /// - Messages only save time: a node tells the planner of a new report, and the planner tells the
 ///   members of a new view. A node follows only the views that it has read itself, because the
-///   sender may be one of the [Strangers].
+///   sender may be one of the [CopiedDatabaseDetector].
 /// - A client has no store. A member passes on its renewals.
 public final class StoreAgreement implements Agreement {
   /// The greatest number of periods that a member waits for the members before it.
@@ -34,11 +34,11 @@ public final class StoreAgreement implements Agreement {
   private static final int NEWCOMER_LEASES = 3;
 
   private final NodeId self;
-  private final Rules rules;
+  private final AgreementSettings agreementSettings;
   private final Calls store;
   private final Port port;
-  private final Follower own;
-  private final Strangers strangers;
+  private final LocalMemberState own;
+  private final CopiedDatabaseDetector copiedDatabaseDetector;
   private final long started;
   private final long startedOnWallClock;
 
@@ -46,12 +46,12 @@ public final class StoreAgreement implements Agreement {
   private final Set<NodeId> welcome = new HashSet<>();
 
   /// The renewals of clients for the next call.
-  private final Map<NodeId, Message.Renew> ofClients = new LinkedHashMap<>();
+  private final Map<NodeId, AgreementMessage.Renew> ofClients = new LinkedHashMap<>();
 
-  private @Nullable Planner planner;
+  private @Nullable ViewPlanner planner;
   private @Nullable Call call;
-  private List<Command> planned = List.of();
-  private Optional<Report> storedReport = Optional.empty();
+  private List<TableCommand> planned = List.of();
+  private Optional<NodeReport> storedReport = Optional.empty();
 
   /// Since when the table has needed a change; empty if it is right.
   private OptionalLong wrongSince = OptionalLong.empty();
@@ -66,31 +66,37 @@ public final class StoreAgreement implements Agreement {
   public interface Calls {
     /// Begins a call of [ViewStore#apply]. Later, the implementation calls [#answered] or
     /// [#failed].
-    void begin(List<Command> commands);
+    void begin(List<TableCommand> commands);
   }
 
   /// @param known the view that this node followed when the call began
   private record Call(
       long asked,
       Optional<View> known,
-      List<Command> planned,
-      Command.Renew renewal,
-      List<Message.Renew> ofClients) {}
+      List<TableCommand> planned,
+      TableCommand.Renew renewal,
+      List<AgreementMessage.Renew> ofClients) {}
 
-  public StoreAgreement(NodeId self, Report report, Rules rules, Calls store, Port port, long now) {
+  public StoreAgreement(
+      NodeId self,
+      NodeReport report,
+      AgreementSettings agreementSettings,
+      Calls store,
+      Port port,
+      long now) {
     this.self = self;
-    this.rules = rules;
+    this.agreementSettings = agreementSettings;
     this.store = store;
     this.port = port;
-    this.own = new Follower(self, report, rules, port, now);
+    this.own = new LocalMemberState(self, report, agreementSettings, port, now);
     this.nextCall = now;
-    this.strangers = new Strangers(self, rules, port, now);
+    this.copiedDatabaseDetector = new CopiedDatabaseDetector(self, agreementSettings, port, now);
     this.started = now;
     this.startedOnWallClock = port.wallClock();
   }
 
   @Override
-  public void say(UnaryOperator<Report> change, long now) {
+  public void say(UnaryOperator<NodeReport> change, long now) {
     if (own.say(change)) {
       callSoon(now);
     }
@@ -98,7 +104,7 @@ public final class StoreAgreement implements Agreement {
 
   @Override
   public void connected(NodeId peer, boolean mayJoin, long now) {
-    strangers.connected(peer);
+    copiedDatabaseDetector.connected(peer);
     if (mayJoin && welcome.add(peer) && own.view().filter(v -> !v.contains(peer)).isPresent()) {
       callSoon(now);
     }
@@ -107,18 +113,18 @@ public final class StoreAgreement implements Agreement {
   @Override
   public void disconnected(NodeId peer, long now) {
     welcome.remove(peer);
-    strangers.disconnected(peer);
+    copiedDatabaseDetector.disconnected(peer);
     nextCall = now; // the peer may have left, or may have removed this node
   }
 
   @Override
   public boolean reachesEngine(long now) {
-    return own.sinceStored(now) < rules.lease().toNanos() / 2;
+    return own.sinceStored(now) < agreementSettings.lease().toNanos() / 2;
   }
 
   @Override
   public Set<NodeId> unconfirmed() {
-    Planner present = planner;
+    ViewPlanner present = planner;
     return present == null || own.isMember()
         ? Set.of()
         : own.view().stream()
@@ -155,7 +161,7 @@ public final class StoreAgreement implements Agreement {
             planned,
             own.renewal(Optional.empty()),
             List.copyOf(ofClients.values()));
-    List<Command> commands = new ArrayList<>(planned);
+    List<TableCommand> commands = new ArrayList<>(planned);
     if (!isUseless(now)) {
       commands.add(next.renewal);
     }
@@ -164,7 +170,7 @@ public final class StoreAgreement implements Agreement {
     planned = List.of();
     ofClients.clear();
     isUrgent = false;
-    nextCall = now + rules.period();
+    nextCall = now + agreementSettings.period();
     store.begin(commands);
   }
 
@@ -175,17 +181,17 @@ public final class StoreAgreement implements Agreement {
         own.view().stream()
             .flatMap(view -> view.members().stream())
             .anyMatch(m -> !m.isClient() && welcome.contains(m.id()));
-    if (reachesMember || !own.isMember() || !own.report().offer().isClient()) {
+    if (reachesMember || !own.isMember() || !own.report().capabilities().isClient()) {
       usefulAt = now;
     }
-    return now - usefulAt > rules.lease().toNanos();
+    return now - usefulAt > agreementSettings.lease().toNanos();
   }
 
   /// Begins the last call, if this node has left, and the store does not know it yet. So the next
   /// node need not wait for a lease, even if this node was the last member.
   public void finish() {
     boolean isNews = !storedReport.equals(Optional.of(own.report()));
-    if (!hasEnded && isNews && own.report().phase() == Report.Phase.HAS_LEFT) {
+    if (!hasEnded && isNews && own.report().phase() == NodeReport.Phase.HAS_LEFT) {
       store.begin(List.of(own.renewal(Optional.empty())));
     }
     hasEnded = true;
@@ -198,15 +204,15 @@ public final class StoreAgreement implements Agreement {
   }
 
   /// Called when a call has succeeded.
-  public void answered(Table table, long now) {
+  public void answered(MembershipTable table, long now) {
     Call done = call;
     call = null;
     View view = table.view();
     if (done == null || hasEnded || hasGoneBack(done.known, view, now)) {
       return;
     }
-    Planner present = see(table, now);
-    if (done.planned.contains(new Command.Replace(view))) {
+    ViewPlanner present = see(table, now);
+    if (done.planned.contains(new TableCommand.Replace(view))) {
       // A node that was no member may have a copy, and nodes of the last release would follow it.
       if (own.isMember()) {
         own.announce(view);
@@ -219,8 +225,8 @@ public final class StoreAgreement implements Agreement {
     }
     own.stored(done.asked, table.grants(done.renewal));
     done.ofClients.forEach(
-        each -> port.send(each.renewal().node(), Message.Renewed.of(each, table)));
-    strangers.saw(table, present, done.asked, now);
+        each -> port.send(each.renewal().node(), AgreementMessage.Renewed.of(each, table)));
+    copiedDatabaseDetector.saw(table, present, done.asked, now);
     plan(present, table, done.renewal.report(), now);
     if (isUrgent || !planned.isEmpty()) {
       call(now);
@@ -229,7 +235,8 @@ public final class StoreAgreement implements Agreement {
 
   private boolean hasGoneBack(Optional<View> known, View stored, long now) {
     if (known.isEmpty()
-        || (known.get().origin().equals(stored.origin()) && known.get().number() < stored.number())
+        || (known.get().identity().equals(stored.identity())
+            && known.get().number() < stored.number())
         || known.get().equals(stored)) {
       return false;
     }
@@ -255,15 +262,16 @@ public final class StoreAgreement implements Agreement {
     }
   }
 
-  private Planner see(Table table, long now) {
+  private ViewPlanner see(MembershipTable table, long now) {
     // A starting node cannot know whether an outage has just ended.
     boolean wasAway = planner == null || hasFailed || !reachesEngine(now);
-    Planner present = planner == null ? new Planner(rules, table, now) : planner;
+    ViewPlanner present =
+        planner == null ? new ViewPlanner(agreementSettings, table, now) : planner;
     if (wasAway) {
       present.forgiveUntil(now); // the other members need time to renew, too
       Predicate<AgreedMember> lives =
           own.isMember() ? member -> !present.isReported(member.id()) : this::answers;
-      present.awaitReturn(lives.and(member -> !strangers.contains(member.id())), now);
+      present.awaitReturn(lives.and(member -> !copiedDatabaseDetector.contains(member.id())), now);
     }
     present.saw(table, now);
     planner = present;
@@ -275,25 +283,25 @@ public final class StoreAgreement implements Agreement {
   /// member, because all reports in it may be old.
   private boolean answers(AgreedMember member) {
     return !member.isClient()
-        && strangers.isConnected(member.id())
+        && copiedDatabaseDetector.isConnected(member.id())
         && !own.report().suspects().containsKey(member.id());
   }
 
   // --- planning
 
-  private void plan(Planner present, Table table, Report stored, long now) {
+  private void plan(ViewPlanner present, MembershipTable table, NodeReport stored, long now) {
     List<AgreedMember> members = table.view().members();
     List<NodeId> atWork =
         members.stream().filter(m -> present.isAtWork(m, now)).map(AgreedMember::id).toList();
     int rank = atWork.isEmpty() ? 0 : atWork.indexOf(self);
     if (rank != 0 && !storedReport.equals(Optional.of(stored))) {
-      port.send(atWork.getFirst(), new Message.Changed());
+      port.send(atWork.getFirst(), new AgreementMessage.Changed());
     }
     storedReport = Optional.of(stored);
     boolean admits =
         table.view().contains(self)
             || members.stream().allMatch(m -> m.isClient() || present.isLost(m, now));
-    List<Command> needed =
+    List<TableCommand> needed =
         rank < 0
             ? List.of()
             : present.plan(
@@ -306,27 +314,30 @@ public final class StoreAgreement implements Agreement {
       return;
     }
     wrongSince = OptionalLong.of(wrongSince.orElse(now));
-    if (now - wrongSince.getAsLong() >= Math.min(rank, LAST_RANK) * rules.period()) {
+    if (now - wrongSince.getAsLong() >= Math.min(rank, LAST_RANK) * agreementSettings.period()) {
       planned = needed;
     }
   }
 
-  private boolean mayJoin(NodeId node, Table table) {
-    Offer offer = Objects.requireNonNull(table.rows().get(node)).report().offer();
-    return welcome.contains(node) && (offer.isClient() || port.hasReached(node, offer.address()));
+  private boolean mayJoin(NodeId node, MembershipTable table) {
+    NodeCapabilities capabilities =
+        Objects.requireNonNull(table.rows().get(node)).report().capabilities();
+    return welcome.contains(node)
+        && (capabilities.isClient() || port.hasReached(node, capabilities.address()));
   }
 
   // --- messages
 
   @Override
-  public void received(NodeId from, Message message, long now) {
+  public void received(NodeId from, AgreementMessage message, long now) {
     switch (message) {
-      case Message.Changed() -> callSoon(now);
-      case Message.Decided(View view) when isOwn(view.origin()) -> decided(from, view, now);
-      case Message.Alive alive when isOwn(alive.origin()) ->
-          strangers.hasLease(from, alive.time(), now);
-      case Message.Hello hello -> greeted(from, hello, now);
-      case Message.Renew renew when isOwn(renew.origin()) && isOfClient(from, renew) -> {
+      case AgreementMessage.Changed() -> callSoon(now);
+      case AgreementMessage.Decided(View view) when isOwn(view.identity()) ->
+          decided(from, view, now);
+      case AgreementMessage.Alive alive when isOwn(alive.identity()) ->
+          copiedDatabaseDetector.hasLease(from, alive.time(), now);
+      case AgreementMessage.Hello hello -> greeted(from, hello, now);
+      case AgreementMessage.Renew renew when isOwn(renew.identity()) && isOfClient(from, renew) -> {
         ofClients.put(from, renew);
         callSoon(now);
       }
@@ -334,31 +345,33 @@ public final class StoreAgreement implements Agreement {
     }
   }
 
-  private boolean isOwn(Origin origin) {
-    return !hasEnded && own.view().filter(view -> view.origin().equals(origin)).isPresent();
+  private boolean isOwn(ClusterIdentity identity) {
+    return !hasEnded && own.view().filter(view -> view.identity().equals(identity)).isPresent();
   }
 
-  private static boolean isOfClient(NodeId from, Message.Renew renew) {
-    return renew.renewal().node().equals(from) && renew.renewal().report().offer().isClient();
+  private static boolean isOfClient(NodeId from, AgreementMessage.Renew renew) {
+    return renew.renewal().node().equals(from)
+        && renew.renewal().report().capabilities().isClient();
   }
 
   private void decided(NodeId from, View view, long now) {
-    strangers.claimsRow(from, now);
+    copiedDatabaseDetector.claimsRow(from, now);
     if (view.number() > own.view().orElseThrow().number()) {
       callSoon(now);
     }
   }
 
-  private void greeted(NodeId from, Message.Hello hello, long now) {
-    Standing standing = hello.standing();
-    if (standing.isInquiry()) {
-      strangers.claimsRow(from, now);
+  private void greeted(NodeId from, AgreementMessage.Hello hello, long now) {
+    FoundingStatus foundingStatus = hello.foundingStatus();
+    if (foundingStatus.isInquiry()) {
+      copiedDatabaseDetector.claimsRow(from, now);
     }
-    if (standing.state() == Standing.State.CLIENT) {
+    if (foundingStatus.state() == FoundingStatus.State.CLIENT) {
       own.greeted(from, hello, now);
-    } else if (standing.state() != Standing.State.SETTLED || standing.known().isEmpty()) {
-      port.send(from, new Message.OtherEngine());
-    } else if (!isNewcomer(standing.known().orElseThrow().origin(), now)) {
+    } else if (foundingStatus.state() != FoundingStatus.State.SETTLED
+        || foundingStatus.known().isEmpty()) {
+      port.send(from, new AgreementMessage.OtherEngine());
+    } else if (!isNewcomer(foundingStatus.known().orElseThrow().identity(), now)) {
       port.metStranger(from);
     } else {
       end(
@@ -374,9 +387,9 @@ public final class StoreAgreement implements Agreement {
 
   /// Returns whether this node has just been started beside a running cluster. The first node with
   /// a database admits itself before any peer can tell it of that cluster.
-  private boolean isNewcomer(Origin running, long now) {
+  private boolean isNewcomer(ClusterIdentity running, long now) {
     return running.founded() <= startedOnWallClock
-        && now - started < NEWCOMER_LEASES * rules.lease().toNanos()
+        && now - started < NEWCOMER_LEASES * agreementSettings.lease().toNanos()
         && (!own.isMember() || own.view().orElseThrow().members().size() == 1);
   }
 }

@@ -10,28 +10,28 @@ public final class StoredFormat {
   private StoredFormat() {}
 
   public static byte[] bytes(View view) {
-    return new FormatWriter().kind(VERSION).view(view).toBytes();
+    return new AgreementWriter().kind(VERSION).view(view).toBytes();
   }
 
-  public static byte[] bytes(Report report) {
-    return new FormatWriter().kind(VERSION).report(report).extension(report).toBytes();
+  public static byte[] bytes(NodeReport report) {
+    return new AgreementWriter().kind(VERSION).report(report).extension(report).toBytes();
   }
 
   /// {@return the view that some bytes contain}
   ///
   /// @throws MalformedException if this release cannot read the bytes
   public static View view(byte[] bytes) {
-    return FormatReader.read(bytes, in -> checked(in).view());
+    return AgreementReader.read(bytes, in -> checked(in).view());
   }
 
   /// {@return the report that some bytes contain}
   ///
   /// @throws MalformedException if this release cannot read the bytes
-  public static Report report(byte[] bytes) {
-    return FormatReader.read(bytes, in -> checked(in).withExtension(in.report()));
+  public static NodeReport report(byte[] bytes) {
+    return AgreementReader.read(bytes, in -> checked(in).withExtension(in.report()));
   }
 
-  private static FormatReader checked(FormatReader in) {
+  private static AgreementReader checked(AgreementReader in) {
     int version = in.kind();
     if (version != VERSION) {
       throw new MalformedException(

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// The numbered list of members that all nodes follow. The engine stores only one view with each
 /// number.
 ///
-/// @param origin identifies the cluster
+/// @param identity identifies the cluster
 /// @param number grows by one with each view; the first view of a new cluster has the number 0, and
 ///   contains voters, but no members
 /// @param voters the members of the Raft group, its leader first; empty for PostgreSQL
@@ -23,20 +23,20 @@ import java.util.stream.Stream;
 /// @param leases the named leases that nodes have
 /// @param lastToken the highest fencing token so far
 public record View(
-    Origin origin,
+    ClusterIdentity identity,
     long number,
     List<NodeId> voters,
     List<AgreedMember> members,
     int shards,
-    Map<String, Allocation> types,
-    Map<String, Grant> leases,
+    Map<String, ShardAllocation> types,
+    Map<String, LeaseGrant> leases,
     long lastToken) {
   /// So many voters keep their quorum if one of them is lost.
   public static final int ROBUST_VOTERS = 3;
 
   /// Refuses null, and copies the collections.
   public View {
-    Objects.requireNonNull(origin, "origin");
+    Objects.requireNonNull(identity, "origin");
     voters = List.copyOf(voters);
     members = List.copyOf(members);
     types = Map.copyOf(types);
@@ -46,11 +46,11 @@ public record View(
   /// {@return the view of a cluster that is being created} The fencing tokens begin with the time
   /// at which the cluster was created. So they are higher than the tokens of a former cluster.
   ///
-  /// @param origin identifies the cluster
+  /// @param identity identifies the cluster
   /// @param voters the founders
   /// @param shards into how many shards the names of actors are divided
-  public static View founding(Origin origin, List<NodeId> voters, int shards) {
-    return new View(origin, 0, voters, List.of(), shards, Map.of(), Map.of(), origin.founded());
+  public static View founding(ClusterIdentity identity, List<NodeId> voters, int shards) {
+    return new View(identity, 0, voters, List.of(), shards, Map.of(), Map.of(), identity.founded());
   }
 
   /// {@return whether the loss of one member can still end the quorum, although there are enough
@@ -89,7 +89,7 @@ public record View(
   /// @param id the identity of the node
   public boolean keeps(View former, NodeId id) {
     Optional<Long> before = former.find(id).map(AgreedMember::since);
-    return origin.equals(former.origin)
+    return identity.equals(former.identity)
         && before.isPresent()
         && before.equals(find(id).map(AgreedMember::since));
   }
@@ -99,7 +99,7 @@ public record View(
   ///
   /// @param other the other view
   public boolean hasSamePlaces(View other) {
-    return origin.equals(other.origin)
+    return identity.equals(other.identity)
         && members.equals(other.members)
         && types.equals(other.types);
   }
@@ -117,7 +117,7 @@ public record View(
   }
 
   /// {@return the moves of all types; a move occurs once for each of its shards}
-  public Stream<Move> moves() {
+  public Stream<ShardMove> moves() {
     return types.values().stream().distinct().flatMap(each -> each.moves().values().stream());
   }
 

@@ -12,7 +12,7 @@ public interface ViewStore {
   ///
   /// @throws IOException if the engine cannot be reached now
   /// @throws MalformedException if this release cannot read the table
-  Table apply(List<Command> commands) throws IOException;
+  MembershipTable apply(List<TableCommand> commands) throws IOException;
 
   /// Frees what this node has taken.
   default void close() {}

@@ -46,7 +46,7 @@ public final class NodeLog {
   }
 
   /// The caller logs this once for each type.
-  public static void staysOnOldNode(Target.Named actor) {
+  public static void staysOnOldNode(RemoteTarget.Named actor) {
     LOG.warn(
         "{} stays on its old node, because it still has an open ctx.ask or ctx.async. It keeps working, but its messages take a detour. When this node closes, the open work fails. This is logged once for each type",
         PlainText.of(actor.path()));
@@ -81,7 +81,7 @@ public final class NodeLog {
     THROTTLE.flush();
   }
 
-  public static void notStarted(Target.Named target, Throwable cause) {
+  public static void notStarted(RemoteTarget.Named target, Throwable cause) {
     if (isOfWarmUp(target.path())) {
       return;
     }
@@ -89,7 +89,7 @@ public final class NodeLog {
   }
 
   /// The caller logs this once for each node.
-  public static void notStartedInShutdown(Target.Named target) {
+  public static void notStartedInShutdown(RemoteTarget.Named target) {
     if (isOfWarmUp(target.path())) {
       return;
     }
@@ -98,7 +98,7 @@ public final class NodeLog {
         PlainText.of(target.path()));
   }
 
-  public static void unknownType(Target.Named target) {
+  public static void unknownType(RemoteTarget.Named target) {
     warn(
         Topic.UNKNOWN_TYPES,
         "{} belongs to this node, but this node does not know its type, so its messages are dropped."

@@ -2,12 +2,12 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.cluster.NotSendableException;
 import dev.talma.codec.KnownAs;
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Output;
 import dev.talma.codec.format.types.UnwritableException;
-import dev.talma.codec.format.wire.Peer;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.WireSchema;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,11 +25,11 @@ public final class SenderReplies {
   @KnownAs("dev.talma.cluster.SenderReply")
   public record Packed(byte[] table, byte[] value) {}
 
-  private record Writer(byte[] table, Peer codec) {}
+  private record Writer(byte[] table, PeerCodec codec) {}
 
   private final Set<Class<?>> unregistered = ConcurrentHashMap.newKeySet();
   private final Map<Class<?>, Writer> writers = new ConcurrentHashMap<>();
-  private final Map<Set<Class<?>>, Schema> readers = new ConcurrentHashMap<>();
+  private final Map<Set<Class<?>>, WireSchema> readers = new ConcurrentHashMap<>();
 
   /// Called when an actor takes its sender as a reference for a class that is not registered.
   public void add(Class<?> protocol) {
@@ -39,7 +39,7 @@ public final class SenderReplies {
   /// {@return what to send for a message to an actor that is not named}
   ///
   /// @throws NotSendableException if the codec cannot write the message
-  public Object pack(Link link, Object message) {
+  public Object pack(PeerLink link, Object message) {
     if (unregistered.isEmpty()
         || unregistered.stream().noneMatch(it -> it.isInstance(message))
         || link.codec().problem(Packed.class).isPresent()) {
@@ -48,8 +48,8 @@ public final class SenderReplies {
     Class<?> type = message instanceof Enum<?> it ? it.getDeclaringClass() : message.getClass();
     try {
       Writer writer = writers.computeIfAbsent(type, SenderReplies::writerOf);
-      var out = new Output(Wire.MAX_MESSAGE);
-      writer.codec.write(message, out, link.references());
+      var out = new ByteOutput(MessageFrameCodec.MAX_MESSAGE);
+      writer.codec.write(message, out, link.refCodec());
       return new Packed(writer.table, out.toBytes());
     } catch (IllegalArgumentException | UnwritableException unsendable) {
       throw new NotSendableException(String.valueOf(unsendable.getMessage()), unsendable);
@@ -57,7 +57,7 @@ public final class SenderReplies {
   }
 
   private static Writer writerOf(Class<?> type) {
-    Schema schema = Schema.of(List.of(type));
+    WireSchema schema = WireSchema.of(List.of(type));
     return new Writer(schema.table(), schema.peer(schema.table(), "the other node"));
   }
 
@@ -65,13 +65,13 @@ public final class SenderReplies {
   ///
   /// @param declared the classes that the actor has declared for its messages
   /// @throws MalformedException if the message is none of these
-  public Object unpack(Link link, Packed packed, Set<Class<?>> declared) {
+  public Object unpack(PeerLink link, Packed packed, Set<Class<?>> declared) {
     try {
       Object message =
           readers
-              .computeIfAbsent(declared, Schema::of)
+              .computeIfAbsent(declared, WireSchema::of)
               .peer(packed.table, link.peer().name())
-              .read(Input.of(packed.value), link.references());
+              .read(ByteInput.of(packed.value), link.refCodec());
       if (declared.stream().anyMatch(it -> it.isInstance(message))) {
         return message;
       }

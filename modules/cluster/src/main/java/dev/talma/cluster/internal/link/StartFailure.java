@@ -13,7 +13,7 @@ public final class StartFailure extends RuntimeException {
   private final Throwable thrown;
   private final DeadLetter.Reason reason;
 
-  public StartFailure(Target.Named target, Throwable thrown) {
+  public StartFailure(RemoteTarget.Named target, Throwable thrown) {
     super(target.path() + " could not be started: " + thrown, thrown);
     this.thrown = thrown;
     this.reason = DeadLetter.Reason.CRASHED;

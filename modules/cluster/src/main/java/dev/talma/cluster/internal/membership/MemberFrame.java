@@ -4,16 +4,16 @@ import dev.talma.cluster.NodeId;
 import java.util.Optional;
 import java.util.UUID;
 
-/// A control frame that the memberships of two nodes exchange. [MemberFormat] encodes it.
+/// A control frame that the memberships of two nodes exchange. [MemberFrameCodec] encodes it.
 sealed interface MemberFrame {
   /// The published values of the sender.
-  record Values(Published published) implements MemberFrame {}
+  record Values(VersionedNodeValues published) implements MemberFrame {}
 
   /// Asks for [Values], because the sender has missed a rumour.
   record ValuesWanted() implements MemberFrame {}
 
   /// The published values of any member, which the nodes pass on by gossip.
-  record Rumour(NodeId origin, Published published) implements MemberFrame {}
+  record Rumour(NodeId origin, VersionedNodeValues published) implements MemberFrame {}
 
   /// A step of a SWIM probe.
   ///

@@ -4,16 +4,16 @@ import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.agreement.Founders;
-import dev.talma.cluster.internal.agreement.Suspicion;
+import dev.talma.cluster.internal.agreement.FoundingNodes;
+import dev.talma.cluster.internal.agreement.SuspicionReason;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.membership.MemberFrame.Step;
-import dev.talma.cluster.internal.transport.AnswerFrame;
 import dev.talma.cluster.internal.transport.ControlFrame;
-import dev.talma.cluster.internal.transport.HostNames;
+import dev.talma.cluster.internal.transport.ControlReplyFrame;
+import dev.talma.cluster.internal.transport.DnsResolver;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
-import dev.talma.cluster.internal.transport.Session.Lane;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import dev.talma.cluster.internal.transport.SessionListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /// A node first connects to its seeds. The seeds tell it the agreed view, which contains the
 /// addresses of all members.
 ///
-/// *Threading*: every thread may call the public methods. The thread of [Loop] does the work.
+/// *Threading*: every thread may call the public methods. The thread of [MembershipEventLoop] does the work.
 public final class Membership implements SessionListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
 
@@ -51,13 +51,13 @@ public final class Membership implements SessionListener, AutoCloseable {
 
   private final NodeId self;
   private final Duration probeInterval;
-  private final Loop loop;
+  private final MembershipEventLoop loop;
   private final Map<NodeId, Session> sessions = new ConcurrentHashMap<>();
   private final PublishedValues published;
-  private final Suspicions suspicions = new Suspicions();
-  private final Silences silences;
-  private final Mesh mesh;
-  private final Rejoin rejoin;
+  private final LocalSuspicions suspicions = new LocalSuspicions();
+  private final FailedProbeTracker failedProbes;
+  private final ConnectionMesh mesh;
+  private final SeedConnector seedConnector;
 
   /// The members of the last view.
   private Set<NodeId> members = Set.of();
@@ -97,12 +97,15 @@ public final class Membership implements SessionListener, AutoCloseable {
                 timing.lease().toMillis() / PROBES_PER_LEASE,
                 SHORTEST_PROBE.toMillis(),
                 LONGEST_PROBE.toMillis()));
-    loop = new Loop(self.name());
+    loop = new MembershipEventLoop(self.name());
     published = new PublishedValues(self, loop, listener, this::spread);
-    silences =
-        new Silences(loop, probeInterval.dividedBy(2), timing.lease(), this::ping, suspicions);
-    mesh = new Mesh(loop, this::network, sessions, timing.lease(), listener, suspicions);
-    rejoin = new Rejoin(loop, this::network, seeds, timing.rejoinInterval(), HostNames::resolve);
+    failedProbes =
+        new FailedProbeTracker(
+            loop, probeInterval.dividedBy(2), timing.lease(), this::ping, suspicions);
+    mesh = new ConnectionMesh(loop, this::network, sessions, timing.lease(), listener, suspicions);
+    seedConnector =
+        new SeedConnector(
+            loop, this::network, seeds, timing.rejoinInterval(), DnsResolver::resolve);
   }
 
   private Network network() {
@@ -112,7 +115,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   /// Sets the listener for suspicions. Call this method before [#start].
   ///
   /// @param suspected gets all members that this node suspects, at each change; it must not block
-  public void onSuspicions(Consumer<Map<NodeId, Suspicion>> suspected) {
+  public void onSuspicions(Consumer<Map<NodeId, SuspicionReason>> suspected) {
     suspicions.listen(suspected);
   }
 
@@ -122,18 +125,18 @@ public final class Membership implements SessionListener, AutoCloseable {
   ///   beginning
   public void start(Network started) {
     network = started;
-    loop.execute(rejoin::start);
+    loop.execute(seedConnector::start);
   }
 
   /// {@return the nodes that can create a cluster, according to the seeds}
-  public Founders founders() {
-    return rejoin.founders();
+  public FoundingNodes founders() {
+    return seedConnector.founders();
   }
 
   /// {@return the reason if this node can neither join nor create a cluster, because too many seeds
   /// use other versions of the protocol; empty otherwise}
   public Optional<String> refusal() {
-    return rejoin.refusal();
+    return seedConnector.refusal();
   }
 
   /// {@return false if this node has lost its connection with the given node}
@@ -162,7 +165,7 @@ public final class Membership implements SessionListener, AutoCloseable {
           for (NodeId each : former) {
             if (!members.contains(each) && !each.equals(self)) {
               mesh.remove(each);
-              silences.remove(each);
+              failedProbes.remove(each);
               swim().remove(each);
               forget(each);
             }
@@ -172,7 +175,7 @@ public final class Membership implements SessionListener, AutoCloseable {
           others.forEach(each -> mesh.add(each.id(), each.address(), !members.contains(self)));
           for (AgreedMember each : others) { // after the mesh, because the first call takes time
             swim().add(each.id());
-            silences.add(each.id());
+            failedProbes.add(each.id());
           }
           sessions.values().forEach(this::tellProbed);
         });
@@ -199,9 +202,11 @@ public final class Membership implements SessionListener, AutoCloseable {
   private void send(NodeId node, MemberFrame frame) {
     Session session = sessions.get(node);
     if (session != null) {
-      byte[] bytes = MemberFormat.write(frame);
+      byte[] bytes = MemberFrameCodec.write(frame);
       boolean isAck = frame instanceof MemberFrame.Probe probe && probe.step() == Step.ACK;
-      var _ = session.offer(Lane.CONTROL, isAck ? new AnswerFrame(bytes) : new ControlFrame(bytes));
+      var _ =
+          session.offer(
+              TrafficClass.CONTROL, isAck ? new ControlReplyFrame(bytes) : new ControlFrame(bytes));
     }
   }
 
@@ -225,9 +230,9 @@ public final class Membership implements SessionListener, AutoCloseable {
 
   private void probed(NodeId member, boolean answered) {
     if (answered) {
-      silences.answered(member);
+      failedProbes.answered(member);
     } else {
-      silences.unanswered(member);
+      failedProbes.unanswered(member);
     }
   }
 
@@ -270,7 +275,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   }
 
   /// Spreads new values of this node: by gossip to the members, and directly to other nodes.
-  private void spread(Published own) {
+  private void spread(VersionedNodeValues own) {
     if (members.contains(self) && members.size() > 1) {
       swim().spread(own);
     }
@@ -319,12 +324,12 @@ public final class Membership implements SessionListener, AutoCloseable {
   }
 
   @Override
-  public void received(Session session, Lane lane, ByteBuf frame) {
-    if (lane != Lane.CONTROL) {
+  public void received(Session session, TrafficClass trafficClass, ByteBuf frame) {
+    if (trafficClass != TrafficClass.CONTROL) {
       return;
     }
     try {
-      MemberFrame decoded = MemberFormat.read(ByteBufUtil.getBytes(frame));
+      MemberFrame decoded = MemberFrameCodec.read(ByteBufUtil.getBytes(frame));
       loop.execute(() -> handle(session.peer(), decoded));
     } catch (IOException e) {
       LOG.warn("A control frame from {} is dropped: {}", session.peer(), e.getMessage());
@@ -332,9 +337,9 @@ public final class Membership implements SessionListener, AutoCloseable {
   }
 
   private void handle(NodeId peer, MemberFrame frame) {
-    silences.answered(peer);
+    failedProbes.answered(peer);
     switch (frame) {
-      case MemberFrame.Values(Published values) -> published.learn(peer, values);
+      case MemberFrame.Values(VersionedNodeValues values) -> published.learn(peer, values);
       case MemberFrame.ValuesWanted() -> sendValues(peer);
       case MemberFrame.Rumour rumour -> {
         if (members.contains(peer) && !rumour.origin().equals(self) && isKnown(rumour.origin())) {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /// The values that this node and the other nodes have published.
 ///
-/// *Threading*: every thread may call [#of] and [#change]. Only the thread of [Loop] calls the
+/// *Threading*: every thread may call [#of] and [#change]. Only the thread of [MembershipEventLoop] calls the
 /// other methods.
 final class PublishedValues {
   /// The greatest size of all published keys and values of a node together, in bytes of UTF-8.
@@ -24,10 +24,10 @@ final class PublishedValues {
   private static final Duration APART = Duration.ofMillis(200);
 
   private final NodeId self;
-  private final Loop loop;
+  private final MembershipEventLoop loop;
   private final Membership.Listener listener;
-  private final Consumer<Published> spread;
-  private final Map<NodeId, Published> all = new ConcurrentHashMap<>();
+  private final Consumer<VersionedNodeValues> spread;
+  private final Map<NodeId, VersionedNodeValues> all = new ConcurrentHashMap<>();
 
   /// The values that the program has set last.
   private volatile Map<String, String> wanted = Map.of();
@@ -36,7 +36,10 @@ final class PublishedValues {
 
   /// @param spread sends the values of this node to the other nodes
   PublishedValues(
-      NodeId self, Loop loop, Membership.Listener listener, Consumer<Published> spread) {
+      NodeId self,
+      MembershipEventLoop loop,
+      Membership.Listener listener,
+      Consumer<VersionedNodeValues> spread) {
     this.self = self;
     this.loop = loop;
     this.listener = listener;
@@ -44,8 +47,8 @@ final class PublishedValues {
   }
 
   /// {@return the values of a node, as far as this node knows}
-  Published of(NodeId node) {
-    return all.getOrDefault(node, Published.NOTHING);
+  VersionedNodeValues of(NodeId node) {
+    return all.getOrDefault(node, VersionedNodeValues.NOTHING);
   }
 
   /// Changes the values of this node.
@@ -87,19 +90,19 @@ final class PublishedValues {
 
   private void publish() {
     Map<String, String> values = wanted;
-    Published last = of(self);
+    VersionedNodeValues last = of(self);
     isScheduled = !values.equals(last.values());
     if (isScheduled) {
       var _ = loop.after(APART, this::publish);
-      Published next = new Published(last.version() + 1, values);
+      VersionedNodeValues next = new VersionedNodeValues(last.version() + 1, values);
       learn(self, next);
       spread.accept(next);
     }
   }
 
   /// Takes the values of a node, unless this node knows newer ones.
-  void learn(NodeId node, Published next) {
-    Published before = of(node);
+  void learn(NodeId node, VersionedNodeValues next) {
+    VersionedNodeValues before = of(node);
     if (next.version() > before.version()) {
       all.put(node, next);
       if (!next.values().equals(before.values())) {

@@ -21,7 +21,7 @@ import reactor.core.publisher.Sinks;
 /// Runs ScaleCube's SWIM probes and its gossip among the members of the view. ScaleCube's own
 /// membership protocol does not run: see docs/adr/0033.
 ///
-/// *Threading*: only the thread of [Loop] calls the constructor and the methods.
+/// *Threading*: only the thread of [MembershipEventLoop] calls the constructor and the methods.
 final class Swim {
   /// The time between two rounds of gossip.
   private static final Duration GOSSIP_INTERVAL = Duration.ofMillis(100);
@@ -47,7 +47,7 @@ final class Swim {
   /// @param probed gets the member of each probe, and whether it has answered
   Swim(
       NodeId self,
-      Loop loop,
+      MembershipEventLoop loop,
       Duration interval,
       BiConsumer<NodeId, MemberFrame> out,
       LongSupplier version,
@@ -55,7 +55,7 @@ final class Swim {
     this.self = self;
     this.transport = new SwimTransport(self, out, version);
     Member local = SwimTransport.member(self);
-    var scheduler = new LoopScheduler(loop);
+    var scheduler = new ScaleCubeScheduler(loop);
     var events = changes.asFlux().onBackpressureBuffer();
     int millis = Math.toIntExact(interval.toMillis());
     var probes = new FailureDetectorConfig().pingInterval(millis).pingTimeout(millis / 2);
@@ -92,7 +92,7 @@ final class Swim {
   }
 
   /// Begins to spread the values of this node.
-  void spread(Published own) {
+  void spread(VersionedNodeValues own) {
     var _ = gossip.spread(Message.fromData(new Rumour(self, own))).subscribe();
   }
 

@@ -28,7 +28,7 @@ import reactor.core.publisher.Sinks;
 /// ScaleCube's id and address of a member are both its [NodeId]. So a message never reaches another
 /// process at the same network address.
 ///
-/// *Threading*: only the thread of [Loop] calls the methods.
+/// *Threading*: only the thread of [MembershipEventLoop] calls the methods.
 final class SwimTransport implements Transport {
   /// Separates the name and the incarnation of a node. The handshake refuses it in both.
   private static final char SEPARATOR = '\n';

@@ -1,7 +1,7 @@
 package dev.talma.cluster.internal.node;
 
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.cluster.internal.placement.RoutingTable;
 import dev.talma.observation.Problem.Kind;
 import dev.talma.observation.Problems;
 import dev.talma.spi.PlainText;
@@ -14,24 +14,24 @@ import java.util.Optional;
 ///
 /// *Threading*: the thread of the node's checks.
 final class QuorumCheck {
-  private final NodeParts parts;
+  private final NodeWiring parts;
   private final long joinedBy;
   private boolean wasReady;
 
-  QuorumCheck(NodeParts parts, Duration toJoin) {
+  QuorumCheck(NodeWiring parts, Duration toJoin) {
     this.parts = parts;
     this.joinedBy = System.nanoTime() + toJoin.toNanos();
   }
 
   void run() {
     Problems problems = parts.gateway.local().problems();
-    Routing routing = parts.mover.routing();
-    List<AgreedMember> winners = parts.reachability.cutOffFrom();
+    RoutingTable routing = parts.driver.routing();
+    List<AgreedMember> winners = parts.unreachableMembers.cutOffFrom();
     if (routing.isReady() && winners.isEmpty()) {
       wasReady = true;
       problems.clear(Kind.NO_QUORUM, "");
     } else if (parts.isOpen()
-        && !parts.viewChanges.isAllClosing()
+        && !parts.viewChangeNotifier.isAllClosing()
         && (wasReady || System.nanoTime() - joinedBy > 0)) {
       problems.report(
           Kind.NO_QUORUM,
@@ -44,7 +44,7 @@ final class QuorumCheck {
     return members.stream().map(each -> each.id() + " at " + each.address()).toList();
   }
 
-  private String why(Routing routing, List<AgreedMember> winners) {
+  private String why(RoutingTable routing, List<AgreedMember> winners) {
     if (routing.isReady()) {
       return "It is cut off from the members that serve the durable actors, " + shown(winners);
     }

@@ -3,12 +3,12 @@ package dev.talma.cluster.internal.node;
 import dev.talma.ActorType;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Timing;
-import dev.talma.cluster.internal.coordination.MemoryViews;
+import dev.talma.cluster.internal.coordination.MemoryViewStore;
 import dev.talma.cluster.internal.link.WarmUpActor;
 import dev.talma.cluster.internal.link.WarmUpActor.Follow;
 import dev.talma.cluster.internal.link.WarmUpActor.Message;
 import dev.talma.cluster.internal.link.WarmUpActor.Visit;
-import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import dev.talma.durable.Store;
 import dev.talma.jdbc.WarmUp;
 import dev.talma.streams.ActorStream;
@@ -30,7 +30,7 @@ final class WarmUpCluster implements WarmUp.Part {
       IntStream.range(0, 8).mapToObj(Integer::toString).toList();
 
   private final boolean isDurable;
-  private final MemoryViews views = new MemoryViews();
+  private final MemoryViewStore views = new MemoryViewStore();
   private final List<ActorType<Message>> types = new ArrayList<>();
   private final List<ClusterNode> nodes = new ArrayList<>();
 
@@ -104,7 +104,8 @@ final class WarmUpCluster implements WarmUp.Part {
   /// {@return a new node, when its actors have arrived}
   private ClusterNode start(ClusterSettings settings) throws InterruptedException {
     ClusterNode node =
-        ClusterNode.start(settings.withLeaveTimeout(WarmUp.timeLeft()), views, Versions.KNOWN);
+        ClusterNode.start(
+            settings.withLeaveTimeout(WarmUp.timeLeft()), views, ProtocolVersions.KNOWN);
     nodes.add(node);
     inTime(node.awaitExactly(nodes.size(), WarmUp.timeLeft()));
     return node;

@@ -1,6 +1,6 @@
 package dev.talma.cluster.internal.placement;
 
-import dev.talma.cluster.internal.agreement.Origin;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
 import java.util.Set;
 
 /// The messages with which nodes move actors. These messages use the same links as the messages
@@ -10,9 +10,9 @@ public sealed interface PlacementMessage {
   /// The sender follows a view, and sends all later messages to the owners in this view. The
   /// receiver must follow the same view, or a later view, before it handles these messages.
   ///
-  /// @param origin the origin of the view
+  /// @param identity the origin of the view
   /// @param number the number of the view
-  record Follows(Origin origin, long number) implements PlacementMessage {}
+  record Follows(ClusterIdentity identity, long number) implements PlacementMessage {}
 
   /// The sender has sent some of the actors that have to move: their states and waiting messages
   /// came before this message.

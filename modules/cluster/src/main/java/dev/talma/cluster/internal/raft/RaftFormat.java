@@ -1,10 +1,10 @@
 package dev.talma.cluster.internal.raft;
 
-import dev.talma.cluster.internal.agreement.Command;
-import dev.talma.cluster.internal.agreement.FormatReader;
-import dev.talma.cluster.internal.agreement.FormatWriter;
-import dev.talma.cluster.internal.agreement.Origin;
-import dev.talma.cluster.internal.agreement.Table;
+import dev.talma.cluster.internal.agreement.AgreementReader;
+import dev.talma.cluster.internal.agreement.AgreementWriter;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
+import dev.talma.cluster.internal.agreement.MembershipTable;
+import dev.talma.cluster.internal.agreement.TableCommand;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
@@ -43,12 +43,12 @@ final class RaftFormat {
           MembershipChangeMode.REMOVE_MEMBER);
 
   /// A message for a seat.
-  record Packet(Seat to, RaftMessage message) {}
+  record Packet(VoterId to, RaftMessage message) {}
 
   private RaftFormat() {}
 
   static byte[] bytes(Packet packet) {
-    FormatWriter out = new FormatWriter();
+    AgreementWriter out = new AgreementWriter();
     seat(packet.to, out);
     seat(packet.message.getSender(), out).number(packet.message.getTerm());
     switch (packet.message) {
@@ -101,12 +101,13 @@ final class RaftFormat {
   }
 
   /// @throws MalformedException if the bytes are malformed
-  static Packet read(Origin group, byte[] bytes) {
-    return FormatReader.read(
+  static Packet read(ClusterIdentity group, byte[] bytes) {
+    return AgreementReader.read(
         bytes, in -> new Packet(seat(in), message(group, seat(in), small(in), in)));
   }
 
-  private static RaftMessage message(Origin group, Seat sender, int term, FormatReader in) {
+  private static RaftMessage message(
+      ClusterIdentity group, VoterId sender, int term, AgreementReader in) {
     int kind = in.kind();
     return switch (kind) {
       case 1 ->
@@ -213,39 +214,39 @@ final class RaftFormat {
               .setLastLogTerm(small(in))
               .setLastLogIndex(in.number())
               .build();
-      default -> throw FormatReader.unknown("message of Raft", kind);
+      default -> throw AgreementReader.unknown("message of Raft", kind);
     };
   }
 
-  private static int small(FormatReader in) {
+  private static int small(AgreementReader in) {
     return in.upTo(Integer.MAX_VALUE);
   }
 
   // --- seats
 
-  private static FormatWriter seat(RaftEndpoint endpoint, FormatWriter out) {
-    Seat seat = (Seat) endpoint;
-    return out.node(seat.node()).number(seat.view()).number(seat.serial());
+  private static AgreementWriter seat(RaftEndpoint endpoint, AgreementWriter out) {
+    VoterId voterId = (VoterId) endpoint;
+    return out.node(voterId.node()).number(voterId.view()).number(voterId.serial());
   }
 
-  private static Seat seat(FormatReader in) {
-    return new Seat(in.node(), in.number(), in.number());
+  private static VoterId seat(AgreementReader in) {
+    return new VoterId(in.node(), in.number(), in.number());
   }
 
-  private static FormatWriter seats(Collection<RaftEndpoint> seats, FormatWriter out) {
+  private static AgreementWriter seats(Collection<RaftEndpoint> seats, AgreementWriter out) {
     return out.all(seats, (RaftEndpoint each) -> seat(each, out));
   }
 
-  private static List<RaftEndpoint> seats(FormatReader in) {
+  private static List<RaftEndpoint> seats(AgreementReader in) {
     return in.all(() -> seat(in));
   }
 
-  private static FormatWriter group(RaftGroupMembersView group, FormatWriter out) {
+  private static AgreementWriter group(RaftGroupMembersView group, AgreementWriter out) {
     seats(group.getMembers(), out.number(group.getLogIndex()));
     return seats(group.getVotingMembers(), out);
   }
 
-  private static RaftGroupMembersView group(FormatReader in) {
+  private static RaftGroupMembersView group(AgreementReader in) {
     return MODELS
         .createRaftGroupMembersViewBuilder()
         .setLogIndex(in.number())
@@ -256,10 +257,10 @@ final class RaftFormat {
 
   // --- the log
 
-  private static void entry(LogEntry entry, FormatWriter out) {
+  private static void entry(LogEntry entry, AgreementWriter out) {
     out.number(entry.getIndex()).number(entry.getTerm());
     switch (entry.getOperation()) {
-      case Command command -> out.kind(1).command(command);
+      case TableCommand command -> out.kind(1).command(command);
       case UpdateRaftGroupMembersOp change -> {
         seats(change.getMembers(), out.kind(2));
         seats(change.getVotingMembers(), out);
@@ -269,7 +270,7 @@ final class RaftFormat {
     }
   }
 
-  private static LogEntry entry(FormatReader in) {
+  private static LogEntry entry(AgreementReader in) {
     return MODELS
         .createLogEntryBuilder()
         .setIndex(in.number())
@@ -278,7 +279,7 @@ final class RaftFormat {
         .build();
   }
 
-  private static Object operation(FormatReader in) {
+  private static Object operation(AgreementReader in) {
     int kind = in.kind();
     return switch (kind) {
       case 1 -> in.command();
@@ -291,17 +292,19 @@ final class RaftFormat {
               .setMode(MODES.get(in.upTo(MODES.size() - 1)))
               .build();
       case 3 -> NEW_TERM;
-      default -> throw FormatReader.unknown("operation of Raft", kind);
+      default -> throw AgreementReader.unknown("operation of Raft", kind);
     };
   }
 
   /// A snapshot has one chunk, with the whole table.
-  private static void chunk(SnapshotChunk chunk, FormatWriter out) {
-    out.number(chunk.getIndex()).number(chunk.getTerm()).table((Table) chunk.getOperation());
+  private static void chunk(SnapshotChunk chunk, AgreementWriter out) {
+    out.number(chunk.getIndex())
+        .number(chunk.getTerm())
+        .table((MembershipTable) chunk.getOperation());
     group(chunk.getGroupMembersView(), out);
   }
 
-  private static SnapshotChunk chunk(FormatReader in) {
+  private static SnapshotChunk chunk(AgreementReader in) {
     return MODELS
         .createSnapshotChunkBuilder()
         .setIndex(in.number())

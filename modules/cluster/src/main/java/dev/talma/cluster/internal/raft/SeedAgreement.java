@@ -3,14 +3,14 @@ package dev.talma.cluster.internal.raft;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Agreement;
-import dev.talma.cluster.internal.agreement.Follower;
-import dev.talma.cluster.internal.agreement.Founders;
-import dev.talma.cluster.internal.agreement.Message;
-import dev.talma.cluster.internal.agreement.Origin;
-import dev.talma.cluster.internal.agreement.Report;
-import dev.talma.cluster.internal.agreement.Row;
-import dev.talma.cluster.internal.agreement.Rules;
-import dev.talma.cluster.internal.agreement.Standing;
+import dev.talma.cluster.internal.agreement.AgreementMessage;
+import dev.talma.cluster.internal.agreement.AgreementSettings;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
+import dev.talma.cluster.internal.agreement.FoundingNodes;
+import dev.talma.cluster.internal.agreement.FoundingStatus;
+import dev.talma.cluster.internal.agreement.LocalMemberState;
+import dev.talma.cluster.internal.agreement.MemberRow;
+import dev.talma.cluster.internal.agreement.NodeReport;
 import dev.talma.cluster.internal.agreement.View;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 ///   pass them on. So a node that does not vote sends the same few messages in a cluster of any
 ///   size.
 /// - A node without a lease asks all nodes that it reaches for a running cluster. If there is none,
-///   [Search] decides when it creates one.
+///   [ClusterDiscovery] decides when it creates one.
 /// - If two running clusters meet, the nodes of the younger one join the older one.
 ///
 /// A client uses this class with every engine, because it only sends renewals to members.
@@ -46,28 +46,28 @@ public final class SeedAgreement implements Agreement {
   private static final int STAND_INS = 2;
 
   private final NodeId self;
-  private final Rules rules;
+  private final AgreementSettings agreementSettings;
   private final RandomGenerator random;
   private final Port port;
-  private final Follower own;
-  private final Search search;
+  private final LocalMemberState own;
+  private final ClusterDiscovery discovery;
 
   /// The nodes with which this node has a session, and whether each of them may join.
   private final Map<NodeId, Boolean> connected = new LinkedHashMap<>();
 
   /// The clusters that this node has left for another one. It has ended their actors or has given
   /// up their seats, so it can only come back as a new member.
-  private final Set<Origin> former = new HashSet<>();
+  private final Set<ClusterIdentity> former = new HashSet<>();
 
   /// For each cluster, the serial number of the last seat of this node.
-  private final Map<Origin, Long> lastSeats = new HashMap<>();
+  private final Map<ClusterIdentity, Long> lastSeats = new HashMap<>();
 
-  private final Queue<Message.Renewed> ownAnswers = new ArrayDeque<>();
-  private @Nullable Replica replica;
-  private @Nullable Leader leader;
+  private final Queue<AgreementMessage.Renewed> ownAnswers = new ArrayDeque<>();
+  private @Nullable RaftReplica replica;
+  private @Nullable LeaderDuties leader;
 
   /// The writes of a former leadership may never end, so each leadership has a new object.
-  private Renewals renewals = new Renewals();
+  private RenewalCoalescer renewalCoalescer = new RenewalCoalescer();
 
   private long nextRenewal;
   private long nextHello;
@@ -79,34 +79,42 @@ public final class SeedAgreement implements Agreement {
   private boolean hasNews;
 
   public SeedAgreement(
-      NodeId self, Report report, Rules rules, RandomGenerator random, Port port, long now) {
+      NodeId self,
+      NodeReport report,
+      AgreementSettings agreementSettings,
+      RandomGenerator random,
+      Port port,
+      long now) {
     this.self = self;
-    this.rules = rules;
+    this.agreementSettings = agreementSettings;
     this.random = random;
     this.port = port;
-    this.own = new Follower(self, report, rules, port, now);
-    this.search = new Search(self, rules, port, now);
+    this.own = new LocalMemberState(self, report, agreementSettings, port, now);
+    this.discovery = new ClusterDiscovery(self, agreementSettings, port, now);
     this.nextRenewal = now;
     this.nextHello = now;
     this.changedAt = OptionalLong.of(now);
   }
 
   /// Returns whether a node with these seeds always becomes a voter.
-  public static boolean needsVote(Founders seeds) {
-    return seeds.hasSelf() && seeds.count() >= 3 && seeds.count() <= Voters.MOST_SEEDS;
+  public static boolean needsVote(FoundingNodes seeds) {
+    return seeds.hasSelf() && seeds.count() >= 3 && seeds.count() <= VoterSelection.MOST_SEEDS;
   }
 
   /// {@return the cluster that this node belongs to, or wants to belong to}
-  private Optional<Origin> origin() {
-    return search.attempt().map(Message.Found::origin).or(() -> own.view().map(View::origin));
+  private Optional<ClusterIdentity> identity() {
+    return discovery
+        .attempt()
+        .map(AgreementMessage.Found::identity)
+        .or(() -> own.view().map(View::identity));
   }
 
-  private boolean isOwn(Origin origin) {
-    return origin().equals(Optional.of(origin));
+  private boolean isOwn(ClusterIdentity identity) {
+    return identity().equals(Optional.of(identity));
   }
 
   @Override
-  public void say(UnaryOperator<Report> change, long now) {
+  public void say(UnaryOperator<NodeReport> change, long now) {
     if (own.say(change)) {
       changedAt = OptionalLong.of(now);
       renew(now);
@@ -117,7 +125,7 @@ public final class SeedAgreement implements Agreement {
   @Override
   public void connected(NodeId peer, boolean mayJoin, long now) {
     connected.put(peer, mayJoin);
-    port.send(peer, new Message.Hello(now, standing(now)));
+    port.send(peer, new AgreementMessage.Hello(now, standing(now)));
     if (!own.hasLease(now) && servers().contains(peer)) {
       renew(now);
       work(now);
@@ -127,12 +135,12 @@ public final class SeedAgreement implements Agreement {
   @Override
   public void disconnected(NodeId peer, long now) {
     connected.remove(peer);
-    search.forget(peer);
+    discovery.forget(peer);
   }
 
   @Override
   public boolean reachesEngine(long now) {
-    return own.sinceStored(now) < rules.lease().toNanos() / 2;
+    return own.sinceStored(now) < agreementSettings.lease().toNanos() / 2;
   }
 
   @Override
@@ -141,8 +149,8 @@ public final class SeedAgreement implements Agreement {
     if (isSeed != own.report().isSeed()) {
       say(report -> report.withSeed(isSeed), now);
     }
-    if (search.isAdrift(now)) {
-      search.due(standing(now), now).ifPresent(found -> agree(found, now));
+    if (discovery.isAdrift(now)) {
+      discovery.due(standing(now), now).ifPresent(found -> agree(found, now));
     }
     if (now - nextHello >= 0) {
       greet(now);
@@ -163,77 +171,90 @@ public final class SeedAgreement implements Agreement {
   // --- looking for a cluster
 
   private void greet(long now) {
-    nextHello = now + rules.period();
+    nextHello = now + agreementSettings.period();
     Optional<View> view = own.view().filter(_ -> own.hasLease(now));
     List<NodeId> strangers =
         connected.keySet().stream()
             .filter(id -> view.filter(v -> v.contains(id)).isEmpty())
             .toList();
     if (!strangers.isEmpty()) {
-      Message hello = new Message.Hello(now, standing(now));
+      AgreementMessage hello = new AgreementMessage.Hello(now, standing(now));
       strangers.forEach(peer -> port.send(peer, hello));
     }
-    search.attempt().filter(_ -> !search.isAdrift(now)).ifPresent(this::invite);
+    discovery.attempt().filter(_ -> !discovery.isAdrift(now)).ifPresent(this::invite);
   }
 
-  private Standing standing(long now) {
-    Report report = own.report();
-    Standing.State state;
-    if (report.offer().isClient()) {
-      state = Standing.State.CLIENT;
-    } else if (!search.isAdrift(now)) {
-      state = Standing.State.SETTLED;
+  private FoundingStatus standing(long now) {
+    NodeReport report = own.report();
+    FoundingStatus.State state;
+    if (report.capabilities().isClient()) {
+      state = FoundingStatus.State.CLIENT;
+    } else if (!discovery.isAdrift(now)) {
+      state = FoundingStatus.State.SETTLED;
     } else {
-      state = report.phase() == Report.Phase.STAYS ? Standing.State.ADRIFT : Standing.State.LEAVING;
+      state =
+          report.phase() == NodeReport.Phase.STAYS
+              ? FoundingStatus.State.ADRIFT
+              : FoundingStatus.State.LEAVING;
     }
-    boolean votes = replica != null && search.attempt().isEmpty();
-    return new Standing(
-        new Standing.Voter(self, Optional.of(report.offer().address())),
+    boolean votes = replica != null && discovery.attempt().isEmpty();
+    return new FoundingStatus(
+        new FoundingStatus.Voter(self, Optional.of(report.capabilities().address())),
         state,
-        own.view().map(Standing.Known::of),
+        own.view().map(FoundingStatus.Known::of),
         votes,
         own.view().map(view -> knownVoters(view, votes)).orElse(List.of()),
-        search.attempts());
+        discovery.attempts());
   }
 
   /// {@return the voters of a view, and the voters after a change that only the log contains}
-  private List<List<Standing.Voter>> knownVoters(View view, boolean votes) {
+  private List<List<FoundingStatus.Voter>> knownVoters(View view, boolean votes) {
     Set<Set<NodeId>> all = new LinkedHashSet<>(List.of(new LinkedHashSet<>(view.voters())));
     if (votes && replica != null && replica.table().view().number() >= view.number()) {
       Set<NodeId> inLog = new LinkedHashSet<>();
-      Replica.seats(replica.raft().getEffectiveMembers().getVotingMembers())
-          .forEach(seat -> inLog.add(seat.node()));
+      RaftReplica.seats(replica.raft().getEffectiveMembers().getVotingMembers())
+          .forEach(voterId -> inLog.add(voterId.node()));
       all.add(inLog);
     }
     return all.stream()
         .map(
             ids ->
                 ids.stream()
-                    .map(id -> new Standing.Voter(id, view.find(id).map(AgreedMember::address)))
+                    .map(
+                        id ->
+                            new FoundingStatus.Voter(id, view.find(id).map(AgreedMember::address)))
                     .toList())
         .toList();
   }
 
-  private void agree(Message.Found found, long now) {
+  private void agree(AgreementMessage.Found found, long now) {
     leaveCluster();
-    search.agreed(found, now);
+    discovery.agreed(found, now);
     invite(found);
-    List<Seat> first = found.voters().stream().map(voter -> Seat.first(voter.id())).toList();
-    replica = new Replica(Seat.first(self), found.origin(), first, rules, random, port::send, now);
+    List<VoterId> first = found.voters().stream().map(voter -> VoterId.first(voter.id())).toList();
+    replica =
+        new RaftReplica(
+            VoterId.first(self),
+            found.identity(),
+            first,
+            agreementSettings,
+            random,
+            port::send,
+            now);
     nextRenewal = now;
   }
 
-  private void invite(Message.Found found) {
-    if (found.origin().founder().equals(self)) {
+  private void invite(AgreementMessage.Found found) {
+    if (found.identity().founder().equals(self)) {
       found.voters().stream()
-          .map(Standing.Voter::id)
+          .map(FoundingStatus.Voter::id)
           .filter(id -> !id.equals(self))
           .forEach(id -> port.send(id, found));
     }
   }
 
   private void leaveCluster() {
-    origin().ifPresent(former::add);
+    identity().ifPresent(former::add);
     leaveSeat();
   }
 
@@ -244,49 +265,50 @@ public final class SeedAgreement implements Agreement {
 
   private void stepDown() {
     leader = null;
-    renewals = new Renewals();
+    renewalCoalescer = new RenewalCoalescer();
   }
 
-  private void alive(Message.Alive alive, long now) {
-    if (now - alive.time() > rules.lease().toNanos()) {
+  private void alive(AgreementMessage.Alive alive, long now) {
+    if (now - alive.time() > agreementSettings.lease().toNanos()) {
       return; // the cluster may have stopped since then
     }
-    if (isOwn(alive.origin())) {
+    if (isOwn(alive.identity())) {
       alive.view().ifPresent(view -> follow(view, now));
-      search.ranAt(alive.time());
+      discovery.ranAt(alive.time());
       return;
     }
     // A node leaves the answer's view out if this node follows it, but has agreed to a new cluster.
     Optional<View> other =
-        alive.view().or(() -> own.view().filter(view -> view.origin().equals(alive.origin())));
+        alive.view().or(() -> own.view().filter(view -> view.identity().equals(alive.identity())));
     if (other.isPresent() && joins(other.get(), now)) {
       leaveCluster();
-      search.joined(now);
+      discovery.joined(now);
       boolean _ = own.follow(other.get(), now);
       renew(now);
     }
   }
 
   private boolean joins(View other, long now) {
-    if (former.contains(other.origin())
+    if (former.contains(other.identity())
         && (other.contains(self) || other.voters().contains(self))) {
       return false;
     }
-    return search.attempt().isPresent()
-        || search.isAdrift(now)
-        || origin().filter(present -> !other.origin().outranks(present)).isEmpty();
+    return discovery.attempt().isPresent()
+        || discovery.isAdrift(now)
+        || identity().filter(present -> !other.identity().outranks(present)).isEmpty();
   }
 
   // --- renewals
 
   private void renew(long now) {
-    boolean isLate = own.sinceStored(now) > rules.period() * 3 / 2;
-    boolean isUrgent = changedAt.isPresent() || (isLate && !search.isAdrift(now));
-    nextRenewal = now + rules.period() / (isUrgent ? 4 : 1);
-    if (origin().isEmpty()) {
+    boolean isLate = own.sinceStored(now) > agreementSettings.period() * 3 / 2;
+    boolean isUrgent = changedAt.isPresent() || (isLate && !discovery.isAdrift(now));
+    nextRenewal = now + agreementSettings.period() / (isUrgent ? 4 : 1);
+    if (identity().isEmpty()) {
       return;
     }
-    var request = new Message.Renew(now, origin().orElseThrow(), own.renewal(origin()));
+    var request =
+        new AgreementMessage.Renew(now, identity().orElseThrow(), own.renewal(identity()));
     if (replica != null && replica.leads()) {
       store(self, request);
       return;
@@ -307,25 +329,25 @@ public final class SeedAgreement implements Agreement {
   /// {@return the voters, the leader first, as far as this node knows them}
   private List<NodeId> servers() {
     Stream<NodeId> voters =
-        search.attempt().isPresent()
-            ? search.attempt().orElseThrow().voters().stream().map(Standing.Voter::id)
+        discovery.attempt().isPresent()
+            ? discovery.attempt().orElseThrow().voters().stream().map(FoundingStatus.Voter::id)
             : own.view().stream().flatMap(view -> view.voters().stream());
     return Stream.concat(knownLeader().stream(), voters).distinct().toList();
   }
 
   private Optional<NodeId> knownLeader() {
-    return Optional.ofNullable(replica).flatMap(Replica::leader).map(Seat::node);
+    return Optional.ofNullable(replica).flatMap(RaftReplica::leader).map(VoterId::node);
   }
 
   /// Stores a renewal, or passes it on. A renewal is passed on only once.
-  private void serve(NodeId from, Message.Renew request) {
+  private void serve(NodeId from, AgreementMessage.Renew request) {
     NodeId asker = request.renewal().node();
     boolean isWelcome =
         !asker.equals(from)
             || connected.getOrDefault(asker, false)
             || servers().contains(asker)
             || own.view().filter(view -> view.contains(asker)).isPresent();
-    if (!isOwn(request.origin()) || !isWelcome) {
+    if (!isOwn(request.identity()) || !isWelcome) {
       return;
     }
     if (replica != null && replica.leads()) {
@@ -338,17 +360,17 @@ public final class SeedAgreement implements Agreement {
     }
   }
 
-  private void store(NodeId from, Message.Renew request) {
-    Replica present = Objects.requireNonNull(replica);
+  private void store(NodeId from, AgreementMessage.Renew request) {
+    RaftReplica present = Objects.requireNonNull(replica);
     if (present.table().awaitsRevocation(request.renewal().node())) {
       return; // on slow links, a further beat would overtake each revocation
     }
-    renewals.add(from, request).ifPresent(first -> write(present, renewals, first));
+    renewalCoalescer.add(from, request).ifPresent(first -> write(present, renewalCoalescer, first));
   }
 
-  private void write(Replica present, Renewals all, Renewals.Pending pending) {
-    Message.Renew request = pending.request();
-    Row row = present.table().rows().get(request.renewal().node());
+  private void write(RaftReplica present, RenewalCoalescer all, RenewalCoalescer.Pending pending) {
+    AgreementMessage.Renew request = pending.request();
+    MemberRow row = present.table().rows().get(request.renewal().node());
     boolean isNews = row == null || !row.report().equals(request.renewal().report());
     var _ =
         present
@@ -358,48 +380,49 @@ public final class SeedAgreement implements Agreement {
                   all.written(pending).ifPresent(next -> write(present, all, next));
                   if (failure == null) {
                     hasNews |= isNews;
-                    answer(pending, Message.Renewed.of(request, table));
+                    answer(pending, AgreementMessage.Renewed.of(request, table));
                   }
                 });
   }
 
-  private void answer(Renewals.Pending pending, Message.Renewed answer) {
+  private void answer(RenewalCoalescer.Pending pending, AgreementMessage.Renewed answer) {
     NodeId asker = pending.request().renewal().node();
     for (NodeId sender : pending.senders()) {
       if (sender.equals(self)) {
         ownAnswers.add(answer);
       } else {
-        port.send(sender, sender.equals(asker) ? answer : new Message.Return(asker, answer));
+        port.send(
+            sender, sender.equals(asker) ? answer : new AgreementMessage.Return(asker, answer));
       }
     }
   }
 
-  private void renewed(Message.Renewed answer, long now) {
-    if (!isOwn(answer.origin())) {
+  private void renewed(AgreementMessage.Renewed answer, long now) {
+    if (!isOwn(answer.identity())) {
       return;
     }
     answer.view().ifPresent(view -> follow(view, now));
-    search.ranAt(answer.time());
+    discovery.ranAt(answer.time());
     own.stored(answer.time(), answer.granted());
     if (answer.time() - changedAt.orElse(now) >= 0) {
       changedAt = OptionalLong.empty();
     }
     if (changedAt.isEmpty() && (own.hasLease(now) || !own.isMember())) {
-      nextRenewal = answer.time() + rules.period();
+      nextRenewal = answer.time() + agreementSettings.period();
     }
   }
 
   // --- views
 
   private void follow(View next, long now) {
-    Optional<View> last = own.view().filter(view -> view.origin().equals(next.origin()));
-    if (!isOwn(next.origin()) || !own.follow(next, now)) {
+    Optional<View> last = own.view().filter(view -> view.identity().equals(next.identity()));
+    if (!isOwn(next.identity()) || !own.follow(next, now)) {
       return;
     }
-    if (search.attempt().isPresent()) {
-      search.joined(now);
+    if (discovery.attempt().isPresent()) {
+      discovery.joined(now);
     }
-    if (replica != null && hasLostSeat(replica.seat(), last, next)) {
+    if (replica != null && hasLostSeat(replica.voterId(), last, next)) {
       leaveSeat();
     }
     if (own.isMember() && !own.hasLease(now)) {
@@ -408,23 +431,23 @@ public final class SeedAgreement implements Agreement {
   }
 
   /// A voter that is removed may never get this entry of the log, so it learns from the views.
-  private boolean hasLostSeat(Seat seat, Optional<View> last, View next) {
+  private boolean hasLostSeat(VoterId voterId, Optional<View> last, View next) {
     boolean hasVoted =
-        last.filter(view -> view.number() > seat.view() && view.voters().contains(self))
+        last.filter(view -> view.number() > voterId.view() && view.voters().contains(self))
             .isPresent();
-    return next.number() > seat.view()
+    return next.number() > voterId.view()
         && !next.voters().contains(self)
-        && (hasVoted || !seat.isHeldIn(next));
+        && (hasVoted || !voterId.isHeldIn(next));
   }
 
   // --- Raft
 
   /// Lets Raft and the leader work until they wait for a message or for a later time.
   private void work(long now) {
-    for (Replica present = replica; present != null; present = replica) {
+    for (RaftReplica present = replica; present != null; present = replica) {
       present.run(now);
       View view = present.table().view();
-      Optional<View> last = own.view().filter(known -> known.origin().equals(view.origin()));
+      Optional<View> last = own.view().filter(known -> known.identity().equals(view.identity()));
       if (view.number() > last.map(View::number).orElse(0L)) {
         if (present.leads()) {
           own.announce(view);
@@ -442,14 +465,17 @@ public final class SeedAgreement implements Agreement {
   }
 
   /// {@return whether the leader has given Raft something to do}
-  private boolean lead(Replica present, long now) {
+  private boolean lead(RaftReplica present, long now) {
     if (!present.leads()) {
       stepDown();
       return false;
     }
     if (leader == null) {
-      boolean isSuccessor = search.attempt().filter(Message.Found::isSuccessor).isPresent();
-      leader = new Leader(present, rules, port, connected::containsKey, isSuccessor, now);
+      boolean isSuccessor =
+          discovery.attempt().filter(AgreementMessage.Found::isSuccessor).isPresent();
+      leader =
+          new LeaderDuties(
+              present, agreementSettings, port, connected::containsKey, isSuccessor, now);
       renew(now);
       return true;
     }
@@ -458,24 +484,26 @@ public final class SeedAgreement implements Agreement {
     return isDue && leader.work(now);
   }
 
-  private void raft(Message.Raft message, long now) {
-    if (!isOwn(message.origin()) || own.report().offer().isClient()) {
+  private void raft(AgreementMessage.Raft message, long now) {
+    if (!isOwn(message.identity()) || own.report().capabilities().isClient()) {
       return;
     }
-    RaftFormat.Packet packet = RaftFormat.read(message.origin(), message.bytes());
-    Seat seat = packet.to();
+    RaftFormat.Packet packet = RaftFormat.read(message.identity(), message.bytes());
+    VoterId voterId = packet.to();
     boolean isOfLeader =
         packet.message() instanceof AppendEntriesRequest
             || packet.message() instanceof InstallSnapshotRequest;
     if (isOfLeader
-        && seat.node().equals(self)
-        && seat.serial() > lastSeats.getOrDefault(message.origin(), 0L)) {
-      lastSeats.put(message.origin(), seat.serial());
+        && voterId.node().equals(self)
+        && voterId.serial() > lastSeats.getOrDefault(message.identity(), 0L)) {
+      lastSeats.put(message.identity(), voterId.serial());
       leaveSeat();
-      List<Seat> first = List.of((Seat) packet.message().getSender());
-      replica = new Replica(seat, message.origin(), first, rules, random, port::send, now);
+      List<VoterId> first = List.of((VoterId) packet.message().getSender());
+      replica =
+          new RaftReplica(
+              voterId, message.identity(), first, agreementSettings, random, port::send, now);
     }
-    if (replica != null && replica.seat().equals(seat)) {
+    if (replica != null && replica.voterId().equals(voterId)) {
       replica.run(now);
       replica.received(packet.message());
     }
@@ -484,40 +512,41 @@ public final class SeedAgreement implements Agreement {
   // --- messages
 
   @Override
-  public void received(NodeId from, Message message, long now) {
+  public void received(NodeId from, AgreementMessage message, long now) {
     if (isUnfounded(from, message, now)) {
       return;
     }
     switch (message) {
-      case Message.Hello hello -> {
-        search.heard(from, hello.standing(), now);
-        if (!own.report().offer().isClient()) {
+      case AgreementMessage.Hello hello -> {
+        discovery.heard(from, hello.foundingStatus(), now);
+        if (!own.report().capabilities().isClient()) {
           own.greeted(from, hello, now);
         }
       }
-      case Message.Alive alive -> alive(alive, now);
-      case Message.Renew request -> serve(from, request);
-      case Message.Renewed answer -> renewed(answer, now);
-      case Message.Return(NodeId to, Message.Renewed answer) -> port.send(to, answer);
-      case Message.Decided(View view) -> follow(view, now);
-      case Message.Found found -> {
-        if (standing(now).state() != Standing.State.CLIENT
-            && !isOwn(found.origin())
-            && !former.contains(found.origin())
-            && search.mayAgree(found, now)) {
+      case AgreementMessage.Alive alive -> alive(alive, now);
+      case AgreementMessage.Renew request -> serve(from, request);
+      case AgreementMessage.Renewed answer -> renewed(answer, now);
+      case AgreementMessage.Return(NodeId to, AgreementMessage.Renewed answer) ->
+          port.send(to, answer);
+      case AgreementMessage.Decided(View view) -> follow(view, now);
+      case AgreementMessage.Found found -> {
+        if (standing(now).state() != FoundingStatus.State.CLIENT
+            && !isOwn(found.identity())
+            && !former.contains(found.identity())
+            && discovery.mayAgree(found, now)) {
           agree(found, now);
         }
       }
-      case Message.Raft raft -> raft(raft, now);
-      case Message.OtherEngine() when own.isMember() -> port.metStranger(from);
-      case Message.OtherEngine() ->
+      case AgreementMessage.Raft raft -> raft(raft, now);
+      case AgreementMessage.OtherEngine() when own.isMember() -> port.metStranger(from);
+      case AgreementMessage.OtherEngine() ->
           port.refused(
               """
               %s keeps the view of the cluster in a database, but this node has only seeds. Give all \
               nodes withPostgres(…), or make this node a client\
               """
                   .formatted(from));
-      case Message.Changed() -> {}
+      case AgreementMessage.Changed() -> {}
     }
     work(now);
   }
@@ -525,12 +554,13 @@ public final class SeedAgreement implements Agreement {
   /// Returns whether a node that is no member speaks for the engine or for another node, although
   /// the engine answers. Without a lease, this node listens to it, because all members that it
   /// knows may have been replaced.
-  private boolean isUnfounded(NodeId from, Message message, long now) {
+  private boolean isUnfounded(NodeId from, AgreementMessage message, long now) {
     boolean speaksForOthers =
         switch (message) {
-          case Message.Decided _, Message.Renewed _, Message.Return _ -> true;
-          case Message.Alive alive -> isOwn(alive.origin());
-          case Message.Renew passedOn -> !passedOn.renewal().node().equals(from);
+          case AgreementMessage.Decided _, AgreementMessage.Renewed _, AgreementMessage.Return _ ->
+              true;
+          case AgreementMessage.Alive alive -> isOwn(alive.identity());
+          case AgreementMessage.Renew passedOn -> !passedOn.renewal().node().equals(from);
           default -> false;
         };
     return speaksForOthers

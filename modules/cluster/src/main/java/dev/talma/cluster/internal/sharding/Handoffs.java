@@ -2,14 +2,14 @@ package dev.talma.cluster.internal.sharding;
 
 import dev.talma.ActorRef;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.link.Link;
-import dev.talma.cluster.internal.link.Links;
-import dev.talma.cluster.internal.link.Note;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.placement.Place;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.PeerLinks;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.cluster.internal.placement.ActorLocation;
 import dev.talma.cluster.internal.placement.PlacementMessage;
-import dev.talma.cluster.internal.placement.Step;
-import dev.talma.remote.Parcel;
+import dev.talma.cluster.internal.placement.ShardTransfer;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.remote.Route;
 import dev.talma.remote.Stay;
 import dev.talma.spi.TimeSource;
@@ -24,9 +24,9 @@ import java.util.concurrent.CompletableFuture;
 
 /// Moves the actors of this node to other nodes, and starts the actors that have arrived.
 ///
-/// *Threading*: the [Mover] calls the methods of `Mover.Actors` on one thread. The other methods
+/// *Threading*: the [PlacementDriver] calls the methods of `PlacementDriver.Actors` on one thread. The other methods
 /// may be called from every thread.
-final class Handoffs implements Mover.Actors {
+final class Handoffs implements PlacementDriver.Actors {
   /// How long the first part of a step waits for actors that still handle a message.
   private static final Duration PROMPT = Duration.ofMillis(100);
 
@@ -35,79 +35,79 @@ final class Handoffs implements Mover.Actors {
   /// The longest pause between two fetches. After a fetch with messages, the pause is shorter.
   private static final int FETCH_MILLIS = 50;
 
-  final Detours detours;
-  private final NamedActors actors;
+  final DelayedHandoffRelay relay;
+  private final NamedActorRouter actors;
   private final Activations activations;
-  private final Desk desk;
-  private final Links links;
-  private final Mover mover;
+  private final EnvelopeDispatcher dispatcher;
+  private final PeerLinks links;
+  private final PlacementDriver driver;
 
   /// For each step: the actors that still handle a message.
-  private final Map<Step, Set<Activation>> busy = new HashMap<>();
+  private final Map<ShardTransfer, Set<Activation>> busy = new HashMap<>();
 
   /// The steps whose first part does not wait for busy actors any more.
-  private final Set<Step> late = new HashSet<>();
+  private final Set<ShardTransfer> late = new HashSet<>();
 
-  /// The last fetch of each step that has sent its first part. Only the thread of the [Mover] uses it.
-  private final Map<Step, CompletableFuture<Boolean>> fetches = new HashMap<>();
+  /// The last fetch of each step that has sent its first part. Only the thread of the [PlacementDriver] uses it.
+  private final Map<ShardTransfer, CompletableFuture<Boolean>> fetches = new HashMap<>();
 
   /// How long a closing node lets an actor stay for its open work. The node needs the rest of its leave
   /// timeout to hand the actor over.
   private final Duration askWait;
 
   Handoffs(
-      NamedActors actors,
+      NamedActorRouter actors,
       Activations activations,
-      Desk desk,
-      Links links,
-      Mover mover,
+      EnvelopeDispatcher dispatcher,
+      PeerLinks links,
+      PlacementDriver driver,
       Duration leaveTimeout) {
     this.askWait = leaveTimeout.minus(leaveTimeout.dividedBy(5));
     this.actors = actors;
     this.activations = activations;
-    this.desk = desk;
+    this.dispatcher = dispatcher;
     this.links = links;
-    this.mover = mover;
-    this.detours = new Detours(actors, desk, mover);
+    this.driver = driver;
+    this.relay = new DelayedHandoffRelay(actors, dispatcher, driver);
   }
 
-  private Place place(Activation activation) {
-    return activation.to().place(mover.routing());
+  private ActorLocation place(Activation activation) {
+    return activation.to().place(driver.routing());
   }
 
   // --- actors that leave
 
   @Override
-  public void depart(Step step) {
+  public void depart(ShardTransfer transfer) {
     synchronized (busy) {
-      busy.putIfAbsent(step, new HashSet<>());
+      busy.putIfAbsent(transfer, new HashSet<>());
     }
     for (Activation each : activations.all()) {
-      if (place(each) instanceof Place.There(_, Step of) && step.equals(of)) {
-        join(each, step);
+      if (place(each) instanceof ActorLocation.There(_, ShardTransfer of) && transfer.equals(of)) {
+        join(each, transfer);
       }
     }
-    var _ = TimeSource.system().schedule(PROMPT, () -> beLate(step));
-    readyIfComplete(step);
+    var _ = TimeSource.system().schedule(PROMPT, () -> beLate(transfer));
+    readyIfComplete(transfer);
   }
 
-  private void beLate(Step step) {
+  private void beLate(ShardTransfer transfer) {
     boolean isLate;
     synchronized (busy) {
-      isLate = !busy.getOrDefault(step, Set.of()).isEmpty() && late.add(step);
+      isLate = !busy.getOrDefault(transfer, Set.of()).isEmpty() && late.add(transfer);
     }
     if (isLate) {
-      mover.ready(step);
+      driver.ready(transfer);
     }
   }
 
-  private void join(Activation activation, Step step) {
-    if (!step.equals(activation.step())) {
-      activation.join(step);
-      detours.stayOf(activation).ifPresent(Stay::restart);
+  private void join(Activation activation, ShardTransfer transfer) {
+    if (!transfer.equals(activation.transfer())) {
+      activation.join(transfer);
+      relay.stayOf(activation).ifPresent(Stay::restart);
       if (activation.isActive()) {
         synchronized (busy) {
-          busy.computeIfAbsent(step, _ -> new HashSet<>()).add(activation);
+          busy.computeIfAbsent(transfer, _ -> new HashSet<>()).add(activation);
         }
       }
     }
@@ -120,21 +120,21 @@ final class Handoffs implements Mover.Actors {
   }
 
   /// Fetches the messages of the busy actors of a step, again and again until the step is over.
-  private void fetch(Step step, int lastPause) {
+  private void fetch(ShardTransfer transfer, int lastPause) {
     List<Activation> staying;
     synchronized (busy) {
-      if (!busy.containsKey(step)) {
+      if (!busy.containsKey(transfer)) {
         return;
       }
-      staying = List.copyOf(busy.get(step));
+      staying = List.copyOf(busy.get(transfer));
     }
     CompletableFuture<Boolean> fetched =
         links
-            .find(step.peer())
-            .map(link -> detours.fetch(link, staying))
+            .find(transfer.peer())
+            .map(link -> relay.fetch(link, staying))
             .orElseGet(() -> CompletableFuture.completedFuture(false));
-    fetches.put(step, fetched);
-    if (mover.closed().isEmpty()) {
+    fetches.put(transfer, fetched);
+    if (driver.closed().isEmpty()) {
       var _ =
           fetched.thenApply(
               hasBrought -> {
@@ -142,22 +142,22 @@ final class Handoffs implements Mover.Actors {
                     Math.min(FETCH_MILLIS, hasBrought ? 1 + staying.size() / 10 : 2 * lastPause);
                 return TimeSource.system()
                     .schedule(
-                        Duration.ofMillis(pause), () -> mover.later(() -> fetch(step, pause)));
+                        Duration.ofMillis(pause), () -> driver.later(() -> fetch(transfer, pause)));
               });
     }
   }
 
   /// Called when an actor has started. Meanwhile, this node may have to hand it over.
   void started(Activation activation) {
-    if (activation.step() != null || place(activation) != Place.HERE) {
-      mover.later(() -> review(activation));
+    if (activation.transfer() != null || place(activation) != ActorLocation.HERE) {
+      driver.later(() -> review(activation));
     }
   }
 
   /// Tells an actor to end after its current message. After that, the state of the actor and its
   /// waiting messages are kept on this node.
   void leave(Activation activation, String why, boolean keepsState) {
-    detours.stayOf(activation).ifPresent(Stay::end);
+    relay.stayOf(activation).ifPresent(Stay::end);
     leave(activation, why, keepsState, Duration.ZERO);
   }
 
@@ -167,17 +167,21 @@ final class Handoffs implements Mover.Actors {
       return;
     }
     NamedRoute to = activation.to();
-    desk.gateway()
+    dispatcher
+        .gateway()
         .depart(
             actor.get(),
-            desk.gateway().ref(to.target().path(), new Remains(activation, actor.get())).ref(),
+            dispatcher
+                .gateway()
+                .ref(to.target().path(), new Remains(activation, actor.get()))
+                .ref(),
             to.ref(),
             why,
             keepsState,
             forAsks,
             state -> {
               if (keepsState && state.isEmpty()) {
-                desk.gateway().warnIfUnsaved(actor.get());
+                dispatcher.gateway().warnIfUnsaved(actor.get());
               }
               activation.leaves(state.filter(saved -> isDeclared(to, saved)));
             });
@@ -188,7 +192,8 @@ final class Handoffs implements Mover.Actors {
     if (declared.isPresent() && declared.get().isInstance(state)) {
       return true;
     }
-    desk.outgoing()
+    dispatcher
+        .encoder()
         .stateLost(
             to.target().path(),
             "the actor has saved a "
@@ -212,18 +217,21 @@ final class Handoffs implements Mover.Actors {
     }
 
     @Override
-    public void carry(Parcel parcel) {
-      Item item = new Item.OfParcel(activation.to(), parcel, desk.outgoing().self());
-      Activation.Taken taken = activation.takeFrom(leaver, item);
+    public void carry(RoutableEnvelope envelope) {
+      ShardEnvelope shardEnvelope =
+          new ShardEnvelope.OfParcel(activation.to(), envelope, dispatcher.encoder().self());
+      Activation.Taken taken = activation.takeFrom(leaver, shardEnvelope);
       if (taken instanceof Activation.Taken.Kept
           || (taken instanceof Activation.Taken.By(ActorRef<?> next)
-              && (item.deliver(desk, next) || activation.keepForNext(item)))) {
+              && (shardEnvelope.deliver(dispatcher, next)
+                  || activation.keepForNext(shardEnvelope)))) {
         return;
       }
       if (activation.isAbandoned()) { // the new owner may have got later messages of the sender
-        item.refuse(desk, activation.to().ref(), "the other nodes have removed this node");
+        shardEnvelope.refuse(
+            dispatcher, activation.to().ref(), "the other nodes have removed this node");
       } else {
-        actors.carry(activation.to(), parcel);
+        actors.carry(activation.to(), envelope);
       }
     }
 
@@ -236,29 +244,29 @@ final class Handoffs implements Mover.Actors {
 
   /// Called when a leaving actor has finished its last message, or has ended.
   void left(Activation activation) {
-    Step step = activation.step();
-    if (step == null) { // the next activation of the name may have messages already
-      Target.Named target = activation.to().target();
-      mover.later(() -> Optional.ofNullable(activations.find(target)).ifPresent(this::review));
+    ShardTransfer transfer = activation.transfer();
+    if (transfer == null) { // the next activation of the name may have messages already
+      RemoteTarget.Named target = activation.to().target();
+      driver.later(() -> Optional.ofNullable(activations.find(target)).ifPresent(this::review));
       return;
     }
     synchronized (busy) {
-      Set<Activation> others = busy.get(step);
+      Set<Activation> others = busy.get(transfer);
       if (others != null) {
         others.remove(activation);
       }
     }
-    readyIfComplete(step);
+    readyIfComplete(transfer);
   }
 
-  private void readyIfComplete(Step step) {
+  private void readyIfComplete(ShardTransfer transfer) {
     boolean ready;
     synchronized (busy) {
-      Set<Activation> others = busy.get(step);
-      ready = others != null && (others.isEmpty() || late.contains(step));
+      Set<Activation> others = busy.get(transfer);
+      ready = others != null && (others.isEmpty() || late.contains(transfer));
     }
     if (ready) {
-      mover.ready(step);
+      driver.ready(transfer);
     }
   }
 
@@ -280,7 +288,7 @@ final class Handoffs implements Mover.Actors {
     }
     Map<String, Stay> stays = new HashMap<>();
     for (Activation each : all) {
-      detours.stayOf(each).ifPresent(stay -> stays.put(each.to().target().path(), stay));
+      relay.stayOf(each).ifPresent(stay -> stays.put(each.to().target().path(), stay));
     }
     return stays;
   }
@@ -288,31 +296,31 @@ final class Handoffs implements Mover.Actors {
   // --- parts
 
   @Override
-  public void send(Step step, int part) {
+  public void send(ShardTransfer transfer, int part) {
     synchronized (busy) {
-      if (!busy.containsKey(step)) {
+      if (!busy.containsKey(transfer)) {
         return; // the step is over
       }
     }
-    Optional<Link> link = links.find(step.peer());
+    Optional<PeerLink> link = links.find(transfer.peer());
     if (link.isEmpty()) { // the two nodes are still connecting
-      var _ = TimeSource.system().schedule(SOON, () -> mover.later(() -> send(step, part)));
+      var _ = TimeSource.system().schedule(SOON, () -> driver.later(() -> send(transfer, part)));
       return;
     }
     if (link.get().isRetired()) {
       return; // the next view names another owner
     }
-    CompletableFuture<Boolean> fetched = fetches.get(step);
+    CompletableFuture<Boolean> fetched = fetches.get(transfer);
     if (fetched != null && !fetched.isDone()) { // its messages have to move with their actors
-      var _ = fetched.thenRun(() -> send(step, part));
+      var _ = fetched.thenRun(() -> send(transfer, part));
       return;
     }
     Set<Long> missing = new HashSet<>();
     for (Activation each : activations.all()) {
-      if (place(each) instanceof Place.There(_, Step of) && step.equals(of)) {
-        join(each, step); // it may have got its first message after depart()
+      if (place(each) instanceof ActorLocation.There(_, ShardTransfer of) && transfer.equals(of)) {
+        join(each, transfer); // it may have got its first message after depart()
       }
-      if (!step.equals(each.step())) {
+      if (!transfer.equals(each.transfer())) {
         continue;
       }
       Optional<Activation.Content> content = each.send(part);
@@ -323,32 +331,37 @@ final class Handoffs implements Mover.Actors {
       }
     }
     boolean _ =
-        desk.outgoing()
+        dispatcher
+            .encoder()
             .tell(
-                step.peer(),
-                new Note.Placement(new PlacementMessage.Sent(step.since(), part, missing)));
-    mover.sent(step, part);
+                transfer.peer(),
+                new NodeMessage.Placement(
+                    new PlacementMessage.Sent(transfer.since(), part, missing)));
+    driver.sent(transfer, part);
     if (fetched == null && !missing.isEmpty()) { // no node sends by an older view any more
-      fetch(step, FETCH_MILLIS);
+      fetch(transfer, FETCH_MILLIS);
     }
   }
 
-  void send(Link link, Activation activation, Activation.Content content) {
+  void send(PeerLink link, Activation activation, Activation.Content content) {
     content
         .state()
         .ifPresent(
-            state -> new Item.OfState(activation.to(), state).prepare(desk, link, true).run());
-    for (Item item : content.items()) {
-      item.prepare(desk, link, true).run();
+            state ->
+                new ShardEnvelope.OfState(activation.to(), state)
+                    .prepare(dispatcher, link, true)
+                    .run());
+    for (ShardEnvelope shardEnvelope : content.shardEnvelopes()) {
+      shardEnvelope.prepare(dispatcher, link, true).run();
     }
-    desk.traffic().movedOut();
+    dispatcher.traffic().movedOut();
   }
 
   @Override
-  public void drop(Step step, int part) {
+  public void drop(ShardTransfer transfer, int part) {
     for (Activation each : activations.all()) {
-      if (step.equals(each.step()) && each.isSentWith(part)) {
-        List<Item> rest = each.drop();
+      if (transfer.equals(each.transfer()) && each.isSentWith(part)) {
+        List<ShardEnvelope> rest = each.drop();
         activations.remove(each);
         actors.watches().departed(each.to().target());
         rest.forEach(actors::redirect);
@@ -357,14 +370,14 @@ final class Handoffs implements Mover.Actors {
   }
 
   @Override
-  public void cancel(Step step) {
+  public void cancel(ShardTransfer transfer) {
     synchronized (busy) {
-      busy.remove(step);
-      late.remove(step);
+      busy.remove(transfer);
+      late.remove(transfer);
     }
-    Optional.ofNullable(fetches.remove(step)).ifPresent(it -> it.cancel(false));
+    Optional.ofNullable(fetches.remove(transfer)).ifPresent(it -> it.cancel(false));
     for (Activation each : activations.all()) {
-      if (step.equals(each.step())) {
+      if (transfer.equals(each.transfer())) {
         each.join(null);
       }
     }
@@ -374,7 +387,7 @@ final class Handoffs implements Mover.Actors {
 
   @Override
   public void recall() {
-    actors.backlog().recall();
+    actors.unrouted().recall();
   }
 
   @Override
@@ -387,7 +400,7 @@ final class Handoffs implements Mover.Actors {
   /// Decides again what happens to an actor and its messages.
   private void review(Activation activation) {
     switch (place(activation)) {
-      case Place.Here() -> {
+      case ActorLocation.Here() -> {
         if (!activation.endIfIdle()) {
           activations.startLater(activation, false);
         } else {
@@ -395,28 +408,33 @@ final class Handoffs implements Mover.Actors {
           actors.watches().departed(activation.to().target());
         }
       }
-      case Place.Later() -> leave(activation, "the lease of this node has ended", true, askWait);
-      case Place.There(NodeId owner, Step step) -> {
-        if (step != null) {
-          join(activation, step);
-          readyIfComplete(step);
+      case ActorLocation.Later() ->
+          leave(activation, "the lease of this node has ended", true, askWait);
+      case ActorLocation.There(NodeId owner, ShardTransfer transfer) -> {
+        if (transfer != null) {
+          join(activation, transfer);
+          readyIfComplete(transfer);
         } else if (activation.isActive()) {
           leave(activation, "it belongs to " + owner.name(), true);
-        } else if (activation.step() == null && links.find(owner).isPresent()) {
+        } else if (activation.transfer() == null && links.find(owner).isPresent()) {
           activation
               .state()
-              .ifPresent(state -> actors.redirect(new Item.OfState(activation.to(), state)));
-          List<Item> rest = activation.end();
+              .ifPresent(
+                  state -> actors.redirect(new ShardEnvelope.OfState(activation.to(), state)));
+          List<ShardEnvelope> rest = activation.end();
           activations.remove(activation);
           rest.forEach(actors::redirect);
         }
       }
-      case Place.Unknown() -> {}
-      case Place.Nowhere(String why) -> {
+      case ActorLocation.Unknown() -> {}
+      case ActorLocation.Nowhere(String why) -> {
         if (activation.isActive()) {
           leave(activation, why, true);
         } else {
-          activation.refuse().forEach(item -> item.refuse(desk, activation.to().ref(), why));
+          activation
+              .refuse()
+              .forEach(
+                  shardEnvelope -> shardEnvelope.refuse(dispatcher, activation.to().ref(), why));
         }
       }
     }
@@ -428,7 +446,9 @@ final class Handoffs implements Mover.Actors {
   /// @param why the reason in words
   void dropAll(String why) {
     for (Activation each : activations.all()) {
-      activations.abandon(each).forEach(item -> item.refuse(desk, each.to().ref(), why));
+      activations
+          .abandon(each)
+          .forEach(shardEnvelope -> shardEnvelope.refuse(dispatcher, each.to().ref(), why));
     }
   }
 }

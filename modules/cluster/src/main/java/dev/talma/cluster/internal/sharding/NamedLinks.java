@@ -2,8 +2,8 @@ package dev.talma.cluster.internal.sharding;
 
 import dev.talma.ActorRef;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.remote.Parcel;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.remote.RoutableEnvelope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,20 +17,20 @@ import java.util.WeakHashMap;
 ///
 /// *Threading*: every thread may call every method.
 final class NamedLinks {
-  private final Map<ActorRef<?>, Map<Target.Named, NodeId>> nodes = new WeakHashMap<>();
+  private final Map<ActorRef<?>, Map<RemoteTarget.Named, NodeId>> nodes = new WeakHashMap<>();
 
   /// A link between an actor of this node and a named actor.
   ///
   /// @param here the actor of this node
-  record Between(ActorRef<?> here, Target.Named there) {}
+  record Between(ActorRef<?> here, RemoteTarget.Named there) {}
 
   /// Called when two actors are about to be linked. The named actor lives on the given node.
-  synchronized void begin(ActorRef<?> here, Target.Named there, NodeId node) {
+  synchronized void begin(ActorRef<?> here, RemoteTarget.Named there, NodeId node) {
     nodes.computeIfAbsent(here, _ -> new HashMap<>(2)).put(there, node);
   }
 
   /// Called when a link ends, or before it is created again.
-  synchronized void end(ActorRef<?> here, Target.Named there) {
+  synchronized void end(ActorRef<?> here, RemoteTarget.Named there) {
     nodes.computeIfPresent(
         here,
         (_, each) -> {
@@ -41,17 +41,17 @@ final class NamedLinks {
 
   /// Called when an actor of this node sends a message or a signal to a named actor, before the
   /// message or signal is routed.
-  void sends(Parcel parcel, Target.Named to) {
-    switch (parcel.kind()) {
-      case LINK, UNLINK, EXIT -> parcel.from().ifPresent(from -> end(from, to));
+  void sends(RoutableEnvelope envelope, RemoteTarget.Named to) {
+    switch (envelope.kind()) {
+      case LINK, UNLINK, EXIT -> envelope.from().ifPresent(from -> end(from, to));
       case MESSAGE, SYSTEM_MESSAGE, STOP, KILL -> {}
     }
   }
 
   /// Called when a message or a signal to a named actor is about to be sent to another node.
-  void sends(Parcel parcel, Target.Named to, NodeId node) {
-    if (parcel.kind() == Parcel.Kind.LINK) {
-      parcel.from().ifPresent(from -> begin(from, to, node));
+  void sends(RoutableEnvelope envelope, RemoteTarget.Named to, NodeId node) {
+    if (envelope.kind() == RoutableEnvelope.Kind.LINK) {
+      envelope.from().ifPresent(from -> begin(from, to, node));
     }
   }
 

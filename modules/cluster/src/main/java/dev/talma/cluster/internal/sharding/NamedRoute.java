@@ -3,20 +3,20 @@ package dev.talma.cluster.internal.sharding;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.link.UnknownType;
-import dev.talma.cluster.internal.placement.Key;
-import dev.talma.cluster.internal.placement.Place;
-import dev.talma.cluster.internal.placement.Routing;
-import dev.talma.remote.Parcel;
+import dev.talma.cluster.internal.link.PlaceholderActorTypes;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.cluster.internal.placement.ActorLocation;
+import dev.talma.cluster.internal.placement.NamedActorKey;
+import dev.talma.cluster.internal.placement.RoutingTable;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.remote.Route;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The route to a named actor, on whichever node it lives.
 public final class NamedRoute implements Route {
-  private final NamedActors actors;
-  private final Target.Named target;
+  private final NamedActorRouter actors;
+  private final RemoteTarget.Named target;
   private volatile Kind kind;
 
   /// The last result of [#place]. For the next message, the routing is mostly the same.
@@ -29,15 +29,15 @@ public final class NamedRoute implements Route {
   private volatile boolean started;
 
   /// The values that depend on the actor type.
-  private record Kind(ActorType<?> type, Key key) {
-    static Kind of(ActorType<?> type, Target.Named target) {
-      return new Kind(type, Key.of(target.type(), target.name(), type.role()));
+  private record Kind(ActorType<?> type, NamedActorKey key) {
+    static Kind of(ActorType<?> type, RemoteTarget.Named target) {
+      return new Kind(type, NamedActorKey.of(target.type(), target.name(), type.role()));
     }
   }
 
-  private record Known(Routing routing, Key key, Place place) {}
+  private record Known(RoutingTable routing, NamedActorKey key, ActorLocation location) {}
 
-  NamedRoute(NamedActors actors, ActorType<?> type, Target.Named target) {
+  NamedRoute(NamedActorRouter actors, ActorType<?> type, RemoteTarget.Named target) {
     this.actors = actors;
     this.target = target;
     this.kind = Kind.of(type, target);
@@ -51,16 +51,16 @@ public final class NamedRoute implements Route {
   /// does not know the type, and has not learned a role before.
   void learn(String role) {
     Kind present = kind;
-    if (UnknownType.is(present.type) && present.type.role().isEmpty()) {
-      kind = Kind.of(UnknownType.of(target.type(), Optional.of(role)), target);
+    if (PlaceholderActorTypes.is(present.type) && present.type.role().isEmpty()) {
+      kind = Kind.of(PlaceholderActorTypes.of(target.type(), Optional.of(role)), target);
     }
   }
 
-  public Target.Named target() {
+  public RemoteTarget.Named target() {
     return target;
   }
 
-  public Key key() {
+  public NamedActorKey key() {
     return kind.key;
   }
 
@@ -70,15 +70,15 @@ public final class NamedRoute implements Route {
   }
 
   /// {@return where the actor lives}
-  Place place(Routing routing) {
+  ActorLocation place(RoutingTable routing) {
     Known last = known;
-    Key key = kind.key;
+    NamedActorKey key = kind.key;
     if (last != null && last.routing == routing && last.key == key) {
-      return last.place;
+      return last.location;
     }
-    Place place = routing.place(key);
-    known = new Known(routing, key, place);
-    return place;
+    ActorLocation location = routing.place(key);
+    known = new Known(routing, key, location);
+    return location;
   }
 
   @Nullable NodeId watchedAt() {
@@ -90,8 +90,8 @@ public final class NamedRoute implements Route {
   }
 
   @Override
-  public void carry(Parcel parcel) {
-    actors.carry(this, parcel);
+  public void carry(RoutableEnvelope envelope) {
+    actors.carry(this, envelope);
   }
 
   @Override

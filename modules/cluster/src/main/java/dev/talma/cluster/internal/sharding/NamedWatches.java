@@ -3,11 +3,11 @@ package dev.talma.cluster.internal.sharding;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.link.Note;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.placement.Place;
-import dev.talma.cluster.internal.remoting.Watchers;
-import dev.talma.cluster.internal.remoting.Watchers.Wish;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.cluster.internal.placement.ActorLocation;
+import dev.talma.cluster.internal.remoting.RemoteWatchers;
+import dev.talma.cluster.internal.remoting.RemoteWatchers.Wish;
 import dev.talma.remote.Handle;
 import java.util.List;
 import java.util.Optional;
@@ -18,19 +18,23 @@ import java.util.function.Function;
 /// was told about the watch. When an actor moves, each watching node sees that in the new view, and
 /// tells the new owner node about its watch.
 public final class NamedWatches {
-  private final NamedActors actors;
-  private final Desk desk;
-  private final Mover mover;
+  private final NamedActorRouter actors;
+  private final EnvelopeDispatcher dispatcher;
+  private final PlacementDriver driver;
   private final Activations activations;
-  private final Watchers<Target.Named> watchers = new Watchers<>();
+  private final RemoteWatchers<RemoteTarget.Named> watchers = new RemoteWatchers<>();
 
   /// For each actor that has ended: the nodes that still need a report of its end.
-  private final Watchers<Activation> former = new Watchers<>();
+  private final RemoteWatchers<Activation> former = new RemoteWatchers<>();
 
-  NamedWatches(NamedActors actors, Desk desk, Mover mover, Activations activations) {
+  NamedWatches(
+      NamedActorRouter actors,
+      EnvelopeDispatcher dispatcher,
+      PlacementDriver driver,
+      Activations activations) {
     this.actors = actors;
-    this.desk = desk;
-    this.mover = mover;
+    this.dispatcher = dispatcher;
+    this.driver = driver;
     this.activations = activations;
   }
 
@@ -38,7 +42,7 @@ public final class NamedWatches {
 
   /// Called when an actor of this node begins to watch a named actor. Later messages of the
   /// watching actor arrive after the watch. The caller holds the lock of the reference, which must
-  /// be taken before the lock of the [Mover].
+  /// be taken before the lock of the [PlacementDriver].
   void watch(NamedRoute route) {
     endIf(actors.handle(route.target()), _ -> renew(route, false));
   }
@@ -51,11 +55,11 @@ public final class NamedWatches {
     }
   }
 
-  private void unwatch(Target.Named target, NodeId node, boolean moved) {
-    if (node.equals(desk.outgoing().self())) {
+  private void unwatch(RemoteTarget.Named target, NodeId node, boolean moved) {
+    if (node.equals(dispatcher.encoder().self())) {
       end(target, node, moved);
     } else {
-      desk.outgoing().tell(node, new Note.Unwatch(target, moved));
+      dispatcher.encoder().tell(node, new NodeMessage.Unwatch(target, moved));
     }
   }
 
@@ -89,7 +93,7 @@ public final class NamedWatches {
   /// Tells the owner node of an actor about the watch. Called while the reference is locked.
   /// {@return the exit reason to report if the watch has ended; empty if the watch goes on}
   private Optional<ExitReason> renew(NamedRoute route, boolean onlyIfMoved) {
-    Optional<NodeId> owner = mover.routing().owner(route.key());
+    Optional<NodeId> owner = driver.routing().owner(route.key());
     if (owner.isEmpty()) {
       route.watchedAt(null); // no node owns the actor now
       return Optional.empty();
@@ -101,12 +105,12 @@ public final class NamedWatches {
     if (former != null && !isMember(former)) {
       return Optional.of(ExitReason.noConnection()); // the actor has not moved; its node is lost
     }
-    if (!desk.outgoing().reaches(owner.get())) {
+    if (!dispatcher.encoder().reaches(owner.get())) {
       return Optional.empty(); // this method runs again when the two nodes are connected
     }
     if (former == null) { // the actor may stay on its former owner, and end there
       former =
-          mover.routing().originOfMove(route.key()).filter(it -> watchAt(it, route)).orElse(null);
+          driver.routing().originOfMove(route.key()).filter(it -> watchAt(it, route)).orElse(null);
     }
     if (former != null && !former.equals(owner.get())) {
       unwatch(route.target(), former, true);
@@ -117,19 +121,21 @@ public final class NamedWatches {
 
   /// {@return false if there is no connection with the node}
   private boolean watchAt(NodeId node, NamedRoute route) {
-    if (node.equals(desk.outgoing().self())) {
+    if (node.equals(dispatcher.encoder().self())) {
       begin(route.target(), node, route.isStarted());
       return true;
     }
-    return desk.outgoing().tell(node, new Note.Watch(route.target(), route.isStarted()));
+    return dispatcher
+        .encoder()
+        .tell(node, new NodeMessage.Watch(route.target(), route.isStarted()));
   }
 
   private boolean isMember(NodeId node) {
-    return mover.routing().owners().filter(owners -> owners.view().contains(node)).isPresent();
+    return driver.routing().owners().filter(owners -> owners.view().contains(node)).isPresent();
   }
 
   /// Called when a node reports the end of an actor that this node watches.
-  public void heard(Target.Named target, NodeId from, ExitReason reason) {
+  public void heard(RemoteTarget.Named target, NodeId from, ExitReason reason) {
     endIf(
         actors.handle(target),
         route -> {
@@ -145,9 +151,9 @@ public final class NamedWatches {
   public void lost(NodeId node) {
     watchers.forget(node, _ -> true);
     former.forget(node, _ -> true);
-    for (NamedLinks.Between link : desk.namedLinks().lost(node)) {
+    for (NamedLinks.Between link : dispatcher.namedLinks().lost(node)) {
       ActorRef<?> there = actors.handle(link.there()).ref();
-      desk.exit(link.here(), there);
+      dispatcher.exit(link.here(), there);
     }
     for (Handle<?> handle : actors.handles()) {
       endIf(
@@ -158,7 +164,7 @@ public final class NamedWatches {
 
   private boolean isWith(NodeId node, NamedRoute route) {
     return node.equals(route.watchedAt())
-        || mover.routing().owner(route.key()).equals(Optional.of(node));
+        || driver.routing().owner(route.key()).equals(Optional.of(node));
   }
 
   // --- actors here
@@ -166,7 +172,7 @@ public final class NamedWatches {
   /// Called when a node begins to watch an actor that belongs to this node.
   ///
   /// @param starts whether the actor is started if it does not run
-  public void begin(Target.Named target, NodeId watcher, boolean starts) {
+  public void begin(RemoteTarget.Named target, NodeId watcher, boolean starts) {
     NamedRoute route = actors.route(target);
     if (starts) {
       activations.with(target, there -> begin(target, watcher, there));
@@ -181,24 +187,24 @@ public final class NamedWatches {
 
   /// Adds a watching node. If the actor runs, the watching node gets a report when the actor ends.
   /// If no actor runs, the watching node gets a report when the next actor of the name ends.
-  private void begin(Target.Named target, NodeId watcher, Optional<Activation> there) {
+  private void begin(RemoteTarget.Named target, NodeId watcher, Optional<Activation> there) {
     boolean runs = there.filter(each -> each.isActive() && !each.hasEnded()).isPresent();
     watchers.put(target, watcher, runs ? Wish.END : Wish.START);
   }
 
   /// Starts an actor for its watchers, if it may run on this node.
   private void start(NamedRoute route) {
-    if (route.place(mover.routing()) == Place.HERE) {
+    if (route.place(driver.routing()) == ActorLocation.HERE) {
       activations.startLater(activations.enter(route), true);
     }
   }
 
   /// If an actor belongs to this node and does not run, reports that to the nodes that asked for
   /// such a report.
-  private void tellAbsence(Target.Named target) {
+  private void tellAbsence(RemoteTarget.Named target) {
     Activation there = activations.find(target);
     if ((there == null || !there.isActive())
-        && actors.route(target).place(mover.routing()) == Place.HERE) {
+        && actors.route(target).place(driver.routing()) == ActorLocation.HERE) {
       tell(watchers.take(target, wish -> wish == Wish.ABSENCE), target, ExitReason.noProcess());
     }
   }
@@ -207,7 +213,7 @@ public final class NamedWatches {
   ///
   /// @param moved true if the watch ends because the actor now belongs to another node; the
   ///   watching node still gets a report if the actor ends here before it has moved
-  public void end(Target.Named target, NodeId watcher, boolean moved) {
+  public void end(RemoteTarget.Named target, NodeId watcher, boolean moved) {
     if (moved) {
       watchers.change(target, (node, wish) -> node.equals(watcher) ? Wish.LEAVER : wish);
     }
@@ -220,7 +226,7 @@ public final class NamedWatches {
   }
 
   /// Called when a named actor has started on this node.
-  void began(Target.Named target) {
+  void began(RemoteTarget.Named target) {
     watchers.change(target, (_, wish) -> wish == Wish.START ? Wish.END : wish);
   }
 
@@ -239,17 +245,17 @@ public final class NamedWatches {
   }
 
   /// Called when an actor has moved to another node, or has ended because it was idle.
-  void departed(Target.Named target) {
+  void departed(RemoteTarget.Named target) {
     List<NodeId> _ = watchers.take(target, wish -> wish == Wish.LEAVER);
     tellAbsence(target);
   }
 
-  private void tell(List<NodeId> nodes, Target.Named target, ExitReason reason) {
+  private void tell(List<NodeId> nodes, RemoteTarget.Named target, ExitReason reason) {
     for (NodeId node : nodes) {
-      if (node.equals(desk.outgoing().self())) {
+      if (node.equals(dispatcher.encoder().self())) {
         heard(target, node, reason);
       } else {
-        desk.outgoing().tell(node, new Note.Ended(target, reason));
+        dispatcher.encoder().tell(node, new NodeMessage.Ended(target, reason));
       }
     }
   }

@@ -62,12 +62,12 @@ final class Connector {
     }
   }
 
-  private final SessionScope scope;
+  private final SessionContext scope;
   private final EventLoopGroup loops;
   private final ConcurrentHashMap<Way, CompletableFuture<Session>> attempts =
       new ConcurrentHashMap<>();
 
-  Connector(SessionScope scope, EventLoopGroup loops) {
+  Connector(SessionContext scope, EventLoopGroup loops) {
     this.scope = scope;
     this.loops = loops;
   }
@@ -127,11 +127,11 @@ final class Connector {
             failures.add(
                 "%s: %s has a session with this node, or says so, but none came about"
                     .formatted(ip.getHostAddress(), peer.node()));
-        case Outcome.Failed(Refusal kind, String why) -> {
-          if (kind == Refusal.VERSION) {
+        case Outcome.Failed(HandshakeRejection kind, String why) -> {
+          if (kind == HandshakeRejection.VERSION) {
             throw new VersionMisfitException(why);
           }
-          refused += kind == Refusal.NOBODY_LISTENS ? 1 : 0;
+          refused += kind == HandshakeRejection.NOBODY_LISTENS ? 1 : 0;
           hasTlsFailed |= kind.concernsTls();
           failures.add(ip.getHostAddress() + ": " + why);
         }
@@ -147,7 +147,7 @@ final class Connector {
   private Outcome open(Way way, InetAddress ip) throws InterruptedException {
     Outcome outcome = attempt(way, ip);
     for (int i = 0; i < TRIES && outcome instanceof Outcome.Elsewhere(Hello peer); i++) {
-      Optional<TcpSession> session = scope.peers().await(peer.node(), PATIENCE);
+      Optional<TcpSession> session = scope.sessionRegistry().await(peer.node(), PATIENCE);
       outcome = session.isPresent() ? new Outcome.Made(session.get()) : attempt(way, ip);
     }
     return outcome;
@@ -187,7 +187,7 @@ final class Connector {
   private void begin(
       Way way, InetAddress ip, CompletableFuture<Outcome> outcome, AtomicBoolean hasHeard) {
     var _ =
-        Connections.bootstrap(loops, scope.settings())
+        NettyChannels.bootstrap(loops, scope.settings())
             .handler(
                 new ChannelInitializer<>() {
                   @Override
@@ -209,7 +209,7 @@ final class Connector {
             .addListener(
                 done -> {
                   if (!done.isSuccess()) {
-                    String why = Connections.reason(done.cause());
+                    String why = NettyChannels.reason(done.cause());
                     outcome.complete(new Outcome.Failed(kind(done.cause()), why));
                   }
                 });
@@ -236,9 +236,9 @@ final class Connector {
   }
 
   /// {@return why a TCP connection could not be opened}
-  private static Refusal kind(Throwable cause) {
+  private static HandshakeRejection kind(Throwable cause) {
     return cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)
-        ? Refusal.NOBODY_LISTENS
-        : Refusal.BROKEN_OFF;
+        ? HandshakeRejection.NOBODY_LISTENS
+        : HandshakeRejection.BROKEN_OFF;
   }
 }

@@ -49,13 +49,13 @@ final class Forwarder extends ChannelInboundHandlerAdapter {
       var _ =
           other
               .eventLoop()
-              .schedule(() -> Connections.closeNow(other), LAST_MILLIS, TimeUnit.MILLISECONDS);
+              .schedule(() -> NettyChannels.closeNow(other), LAST_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    Complaints.aside("A forwarded connection has failed: {}", Connections.reason(cause));
-    Connections.closeNow(context.channel());
+    ThrottledErrorLog.aside("A forwarded connection has failed: {}", NettyChannels.reason(cause));
+    NettyChannels.closeNow(context.channel());
   }
 }

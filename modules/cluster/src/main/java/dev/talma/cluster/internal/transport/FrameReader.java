@@ -75,12 +75,13 @@ final class FrameReader extends ByteToMessageDecoder {
 
   private static boolean readMagic(ByteBuf in) {
     byte first = in.getByte(in.readerIndex());
-    if (first == Wire.TLS_START) {
+    if (first == WireFormat.TLS_START) {
       throw new Malformed(
-          Refusal.TLS_NOT_SPOKEN, "TLS came, and this node speaks none: it has no certificates");
+          HandshakeRejection.TLS_NOT_SPOKEN,
+          "TLS came, and this node speaks none: it has no certificates");
     }
     boolean isComplete = in.readableBytes() >= Integer.BYTES;
-    if (first != Wire.MAGIC_START || (isComplete && in.readInt() != Wire.MAGIC)) {
+    if (first != WireFormat.MAGIC_START || (isComplete && in.readInt() != WireFormat.MAGIC)) {
       throw new Malformed("another protocol");
     }
     return isComplete;
@@ -88,7 +89,7 @@ final class FrameReader extends ByteToMessageDecoder {
 
   /// Reads a frame. {@return false if the frame is not complete}
   private boolean readFrame(ByteBuf in) {
-    if (in.readableBytes() < Wire.HEADER) {
+    if (in.readableBytes() < WireFormat.HEADER) {
       return false;
     }
     int length = in.getInt(in.readerIndex());
@@ -105,10 +106,10 @@ final class FrameReader extends ByteToMessageDecoder {
               + limit
               + " is the limit");
     }
-    if (in.readableBytes() < Wire.HEADER + length) {
+    if (in.readableBytes() < WireFormat.HEADER + length) {
       return false;
     }
-    sink.frame(type, in.skipBytes(Wire.HEADER).readSlice(length));
+    sink.frame(type, in.skipBytes(WireFormat.HEADER).readSlice(length));
     return true;
   }
 

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each node sends a hello frame. The node that has opened the connection sends its hello frame
 /// first. If a node does not accept the hello frame of the other node, it answers with the reason.
-/// Then the *leader* of the two nodes ([Peers#leads]) decides whether they need this connection: it
+/// Then the *leader* of the two nodes ([SessionRegistry#leads]) decides whether they need this connection: it
 /// proposes a session, or refuses the connection. The other node accepts every proposal.
 ///
 /// A proposal replaces a relayed session, and keeps all other connections out. So the leader
 /// decides only when it knows that the connection works in both directions: its own hello frame
 /// must have got an answer. If the other node has opened the connection, this answer is
-/// [Wire#HEARD].
+/// [WireFormat#HEARD].
 class Handshake implements FrameSink {
   /// The result of the handshake.
   sealed interface Outcome {
@@ -42,10 +42,10 @@ class Handshake implements FrameSink {
     ///
     /// @param kind the kind of failure
     /// @param why the reason in words
-    record Failed(Refusal kind, String why) implements Outcome {}
+    record Failed(HandshakeRejection kind, String why) implements Outcome {}
   }
 
-  private final SessionScope scope;
+  private final SessionContext scope;
   private final Channel channel;
   private final FrameReader reader;
   private final Optional<Way> way;
@@ -57,7 +57,7 @@ class Handshake implements FrameSink {
 
   private boolean greeted;
 
-  /// Whether this node is the leader, and waits for [Wire#HEARD].
+  /// Whether this node is the leader, and waits for [WireFormat#HEARD].
   private boolean awaitsHeard;
 
   private boolean over;
@@ -65,12 +65,15 @@ class Handshake implements FrameSink {
   private @Nullable TcpSession session;
 
   /// What this node has told the peer about the new session.
-  private @Nullable Opening own;
+  private @Nullable HandshakeCompletion own;
 
   /// @param way how this node reaches the peer; empty if the peer has opened the connection
   /// @param outcome gets the result
   Handshake(
-      SessionScope scope, Channel channel, Optional<Way> way, CompletableFuture<Outcome> outcome) {
+      SessionContext scope,
+      Channel channel,
+      Optional<Way> way,
+      CompletableFuture<Outcome> outcome) {
     this.scope = scope;
     this.channel = channel;
     this.way = way;
@@ -81,7 +84,10 @@ class Handshake implements FrameSink {
         channel
             .eventLoop()
             .schedule(
-                () -> fail(Refusal.LATE, "the handshake was not finished within " + limit + " ms"),
+                () ->
+                    fail(
+                        HandshakeRejection.LATE,
+                        "the handshake was not finished within " + limit + " ms"),
                 limit,
                 TimeUnit.MILLISECONDS);
   }
@@ -101,7 +107,7 @@ class Handshake implements FrameSink {
   public void ready() {
     Optional<Address> relay = way.flatMap(Way::relay);
     if (relay.isPresent() && !forwarded) {
-      greet(Wire.forward(way.get().to(), scope.self()));
+      greet(WireFormat.forward(way.get().to(), scope.self()));
     } else if (way.isPresent()) {
       greet(scope.self().opening(relay.map(Address::toString)).frame());
     }
@@ -110,7 +116,7 @@ class Handshake implements FrameSink {
   /// Sends the first bytes of this node.
   private void greet(byte[] frame) {
     greeted = true;
-    Connections.begin(channel, frame);
+    NettyChannels.begin(channel, frame);
   }
 
   /// Called when another node forwards the connection. So the handshake begins anew, with the node
@@ -132,14 +138,15 @@ class Handshake implements FrameSink {
   public int limit(byte type) {
     Hello other = peer;
     boolean isKnown = other != null;
-    boolean leads = other != null && scope.peers().leads(other.node());
+    boolean leads = other != null && scope.sessionRegistry().leads(other.node());
     return switch (type) {
-      case Wire.HELLO -> isKnown ? -1 : Wire.MAX_HELLO;
-      case Wire.HEARD -> awaitsHeard ? 0 : -1;
-      case Wire.OPEN -> isKnown && !leads && session == null ? Opening.MAX_LENGTH : -1;
-      case Wire.OPENED -> leads && own != null ? Opening.MAX_LENGTH : -1;
-      case Wire.FORWARDED -> !forwarded && way.flatMap(Way::relay).isPresent() ? 0 : -1;
-      case Wire.REFUSED -> greeted ? 1 + Wire.MAX_SENTENCE : -1;
+      case WireFormat.HELLO -> isKnown ? -1 : WireFormat.MAX_HELLO;
+      case WireFormat.HEARD -> awaitsHeard ? 0 : -1;
+      case WireFormat.OPEN ->
+          isKnown && !leads && session == null ? HandshakeCompletion.MAX_LENGTH : -1;
+      case WireFormat.OPENED -> leads && own != null ? HandshakeCompletion.MAX_LENGTH : -1;
+      case WireFormat.FORWARDED -> !forwarded && way.flatMap(Way::relay).isPresent() ? 0 : -1;
+      case WireFormat.REFUSED -> greeted ? 1 + WireFormat.MAX_SENTENCE : -1;
       default -> -1;
     };
   }
@@ -147,14 +154,15 @@ class Handshake implements FrameSink {
   @Override
   public void frame(byte type, ByteBuf payload) {
     switch (type) {
-      case Wire.HELLO -> hello(Hello.read(payload));
-      case Wire.HEARD -> {
+      case WireFormat.HELLO -> hello(Hello.read(payload));
+      case WireFormat.HEARD -> {
         awaitsHeard = false;
         propose(Objects.requireNonNull(peer), null);
       }
-      case Wire.OPEN -> propose(Objects.requireNonNull(peer), Opening.read(payload));
-      case Wire.OPENED -> start(Opening.read(payload));
-      case Wire.FORWARDED -> way.ifPresent(this::forwarded);
+      case WireFormat.OPEN ->
+          propose(Objects.requireNonNull(peer), HandshakeCompletion.read(payload));
+      case WireFormat.OPENED -> start(HandshakeCompletion.read(payload));
+      case WireFormat.FORWARDED -> way.ifPresent(this::forwarded);
       default -> refused(payload);
     }
   }
@@ -168,14 +176,16 @@ class Handshake implements FrameSink {
       greet(scope.self().frame());
     }
     boolean knowsHeard =
-        scope.self().versions().common(other.versions()) >= Versions.FIRST_WITH_HEARD;
-    if (scope.peers().leads(other.node())) {
+        scope.self().versions().common(other.versions()) >= ProtocolVersions.FIRST_WITH_HEARD;
+    if (scope.sessionRegistry().leads(other.node())) {
       awaitsHeard = knowsHeard && way.isEmpty();
       if (!awaitsHeard) {
         propose(other, null);
       }
     } else if (knowsHeard && way.isPresent()) {
-      var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(Wire.frame(Wire.HEARD, _ -> {})));
+      var _ =
+          channel.writeAndFlush(
+              Unpooled.wrappedBuffer(WireFormat.frame(WireFormat.HEARD, _ -> {})));
     }
   }
 
@@ -185,15 +195,17 @@ class Handshake implements FrameSink {
     Hello self = scope.self();
     if (!other.cluster().equals(self.cluster())) {
       refuse(
-          Refusal.FOREIGN_CLUSTER,
+          HandshakeRejection.FOREIGN_CLUSTER,
           "%s belongs to the cluster \"%s\" and %s to \"%s\""
               .formatted(self.node(), self.cluster(), other.node(), other.cluster()));
     } else if (!self.versions().fits(other.versions())) {
-      refuse(Refusal.VERSION, self.versions().misfit(self.node(), other.node(), other.versions()));
+      refuse(
+          HandshakeRejection.VERSION,
+          self.versions().misfit(self.node(), other.node(), other.versions()));
     } else if (other.node().equals(self.node())) {
-      refuse(Refusal.SELF, other.address() + " is " + self.node() + " itself");
-    } else if (scope.peers().isClosing()) {
-      refuse(Refusal.SHUTTING_DOWN, self.node() + " is shutting down");
+      refuse(HandshakeRejection.SELF, other.address() + " is " + self.node() + " itself");
+    } else if (scope.sessionRegistry().isClosing()) {
+      refuse(HandshakeRejection.SHUTTING_DOWN, self.node() + " is shutting down");
     }
     return !over;
   }
@@ -201,12 +213,13 @@ class Handshake implements FrameSink {
   /// Proposes a session, or accepts the proposal of the peer.
   ///
   /// @param theirs the proposal of the peer; null if this node proposes
-  private void propose(Hello other, @Nullable Opening theirs) {
+  private void propose(Hello other, @Nullable HandshakeCompletion theirs) {
     boolean isRelayed = forwarded || other.relay().isPresent();
     TcpSession made = new TcpSession(channel, reader, other, isRelayed, scope);
-    Optional<CompletableFuture<Void>> former = scope.peers().enter(made);
+    Optional<CompletableFuture<Void>> former = scope.sessionRegistry().enter(made);
     if (former.isEmpty()) {
-      Connections.refuse(channel, true, Refusal.BUSY, scope.self().node() + " has a session");
+      NettyChannels.refuse(
+          channel, true, HandshakeRejection.BUSY, scope.self().node() + " has a session");
       boolean _ = end(new Outcome.Elsewhere(other));
       return;
     }
@@ -214,13 +227,15 @@ class Handshake implements FrameSink {
     Runnable next =
         () -> {
           if (!over) {
-            Opening ours =
-                new Opening(
+            HandshakeCompletion ours =
+                new HandshakeCompletion(
                     scope.listener().pipe(other.node()),
                     scope.settings().limits().messages(),
                     scope.greeting().apply(made.version()));
             own = ours;
-            var _ = channel.writeAndFlush(ours.frame(theirs == null ? Wire.OPEN : Wire.OPENED));
+            var _ =
+                channel.writeAndFlush(
+                    ours.frame(theirs == null ? WireFormat.OPEN : WireFormat.OPENED));
             if (theirs != null) {
               start(theirs);
             }
@@ -233,9 +248,9 @@ class Handshake implements FrameSink {
     }
   }
 
-  private void start(Opening theirs) {
+  private void start(HandshakeCompletion theirs) {
     TcpSession made = session;
-    Opening ours = own;
+    HandshakeCompletion ours = own;
     if (made != null && ours != null && finish()) {
       made.start(ours, theirs);
       outcome.complete(new Outcome.Made(made));
@@ -246,13 +261,15 @@ class Handshake implements FrameSink {
     if (!payload.isReadable()) {
       throw new Malformed("a refusal without a reason");
     }
-    Refusal kind = Refusal.of(payload.readByte());
-    String sentence = Wire.sentence(payload);
-    if (kind == Refusal.BUSY && peer != null) {
+    HandshakeRejection kind = HandshakeRejection.of(payload.readByte());
+    String sentence = WireFormat.sentence(payload);
+    if (kind == HandshakeRejection.BUSY && peer != null) {
       boolean _ = end(new Outcome.Elsewhere(peer));
-      Connections.closeNow(channel);
+      NettyChannels.closeNow(channel);
     } else {
-      fail(kind, kind == Refusal.VERSION ? sentence : "refused (" + kind + "): " + sentence);
+      fail(
+          kind,
+          kind == HandshakeRejection.VERSION ? sentence : "refused (" + kind + "): " + sentence);
     }
   }
 
@@ -281,26 +298,26 @@ class Handshake implements FrameSink {
   }
 
   /// Ends the handshake without a session, and closes the connection.
-  final void fail(Refusal kind, String why) {
+  final void fail(HandshakeRejection kind, String why) {
     boolean _ = end(new Outcome.Failed(kind, why));
-    Connections.closeNow(channel);
+    NettyChannels.closeNow(channel);
   }
 
   /// Ends the handshake without a session, and tells the peer why.
-  final void refuse(Refusal kind, String why) {
-    Connections.refuse(channel, greeted, kind, why);
+  final void refuse(HandshakeRejection kind, String why) {
+    NettyChannels.refuse(channel, greeted, kind, why);
     boolean _ = end(new Outcome.Failed(kind, why));
   }
 
   @Override
   public void failed(Throwable cause) {
-    Refusal kind = Connections.kind(cause);
-    String why = Connections.reason(cause);
+    HandshakeRejection kind = NettyChannels.kind(cause);
+    String why = NettyChannels.reason(cause);
     if (cause instanceof Malformed) {
       refuse(kind, why);
       return;
     }
-    if (kind == Refusal.TLS_FAILED) {
+    if (kind == HandshakeRejection.TLS_FAILED) {
       why += scope.settings().tls().map(tls -> ". " + TlsAdvice.of(cause, tls)).orElse("");
     }
     boolean _ = end(new Outcome.Failed(kind, why));
@@ -312,7 +329,7 @@ class Handshake implements FrameSink {
     boolean _ =
         end(
             new Outcome.Failed(
-                Refusal.BROKEN_OFF, "the connection was closed during the handshake"));
+                HandshakeRejection.BROKEN_OFF, "the connection was closed during the handshake"));
     if (session != null) {
       session.ended(); // so that the next session with the peer can begin
     }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /// wakes up once for all its sessions, and not once for each session.
 final class Heartbeat {
   private final EventLoop loop;
-  private final Sender sender;
+  private final FrameWriter writer;
   private final Consumer<String> dead;
   private final BooleanSupplier isProbed;
   private final long interval;
@@ -31,7 +31,7 @@ final class Heartbeat {
   /// When the last bytes arrived.
   private long heardAt;
 
-  /// The number of [Sender#questions()] when the last bytes arrived.
+  /// The number of [FrameWriter#questions()] when the last bytes arrived.
   private long answered;
 
   /// The last time when the peer sent bytes, or had no reason to send any.
@@ -49,13 +49,13 @@ final class Heartbeat {
 
   Heartbeat(
       EventLoop loop,
-      Sender sender,
+      FrameWriter writer,
       NetworkSettings settings,
       BooleanSupplier isProbed,
       Consumer<String> dead) {
     this.isProbed = isProbed;
     this.loop = loop;
-    this.sender = sender;
+    this.writer = writer;
     this.dead = dead;
     this.interval = settings.times().heartbeat().toNanos();
     this.limit = settings.times().silence().toNanos();
@@ -85,7 +85,7 @@ final class Heartbeat {
   void heard() {
     heardAt = System.nanoTime();
     silentSince = heardAt;
-    answered = sender.questions();
+    answered = writer.questions();
   }
 
   private void check() {
@@ -95,11 +95,11 @@ final class Heartbeat {
     boolean stoodStill = now - checkedAt > pace + limit / 2;
     checkedAt = now;
     next = schedule();
-    if (stoodStill || !sender.isWaiting() || sender.accepted() != accepted) {
-      accepted = sender.accepted();
+    if (stoodStill || !writer.isWaiting() || writer.accepted() != accepted) {
+      accepted = writer.accepted();
       acceptedAt = now;
     }
-    if (isProbed.getAsBoolean() && sender.questions() == answered) {
+    if (isProbed.getAsBoolean() && writer.questions() == answered) {
       silentSince = now;
     }
     if (!stoodStill && now - silentSince > limit) {
@@ -108,14 +108,14 @@ final class Heartbeat {
       dead.accept("the peer has read nothing for " + text(now - acceptedAt));
     } else if (now - silentSince >= interval && now - pingedAt >= interval) {
       pingedAt = now;
-      sender.ping();
+      writer.ping();
     }
   }
 
   /// Sends a ping, and closes the session if nothing arrives within `nanos` nanoseconds.
   void probe(long nanos) {
     long asked = System.nanoTime();
-    sender.ping();
+    writer.ping();
     var _ =
         loop.schedule(
             () -> {

@@ -17,13 +17,13 @@ import java.util.Optional;
 /// @param relay the address of the node that forwards the connection; empty if the connection is
 ///   direct
 record Hello(
-    Versions versions,
+    ProtocolVersions versions,
     String cluster,
     NodeId node,
     Address address,
     int maxFrame,
     Optional<String> relay) {
-  Hello(Versions versions, String cluster, NodeId node, Address address, int maxFrame) {
+  Hello(ProtocolVersions versions, String cluster, NodeId node, Address address, int maxFrame) {
     this(versions, cluster, node, address, maxFrame, Optional.empty());
   }
 
@@ -37,27 +37,27 @@ record Hello(
 
   /// {@return the complete frame}
   byte[] frame() {
-    return Wire.frame(Wire.HELLO, this::write);
+    return WireFormat.frame(WireFormat.HELLO, this::write);
   }
 
   /// Writes the payload of this frame.
   void write(ByteBuf out) {
     out.writeShort(versions.oldest()).writeShort(versions.newest());
-    Wire.putName(out, cluster);
-    Wire.putName(out, node.name());
-    Wire.putName(out, node.incarnation());
-    Wire.putName(out, address.host());
+    WireFormat.putName(out, cluster);
+    WireFormat.putName(out, node.name());
+    WireFormat.putName(out, node.incarnation());
+    WireFormat.putName(out, address.host());
     out.writeShort(address.port());
     out.writeInt(maxFrame);
-    relay.ifPresent(name -> Wire.putName(out, name));
+    relay.ifPresent(name -> WireFormat.putName(out, name));
   }
 
   static Hello read(ByteBuf in) {
     try {
-      var versions = new Versions(in.readUnsignedShort(), in.readUnsignedShort());
-      String cluster = Wire.name(in);
-      var node = new NodeId(Wire.name(in), Wire.name(in));
-      var address = new Address(Wire.name(in), in.readUnsignedShort());
+      var versions = new ProtocolVersions(in.readUnsignedShort(), in.readUnsignedShort());
+      String cluster = WireFormat.name(in);
+      var node = new NodeId(WireFormat.name(in), WireFormat.name(in));
+      var address = new Address(WireFormat.name(in), in.readUnsignedShort());
       int maxFrame = in.readInt();
       if (maxFrame < 1) {
         throw new Malformed("a hello with the greatest length " + maxFrame);
@@ -65,7 +65,7 @@ record Hello(
       // A newer node may send more data after the fields of this frame. Older nodes ignore such
       // data.
       boolean direct = in.readableBytes() < 2 || in.getUnsignedShort(in.readerIndex()) == 0;
-      Optional<String> relay = direct ? Optional.empty() : Optional.of(Wire.name(in));
+      Optional<String> relay = direct ? Optional.empty() : Optional.of(WireFormat.name(in));
       return new Hello(versions, cluster, node, address, maxFrame, relay);
     } catch (IndexOutOfBoundsException e) {
       throw new Malformed("a hello that is too short");

@@ -8,18 +8,18 @@ import java.io.Serial;
 final class Malformed extends DecoderException {
   @Serial private static final long serialVersionUID = 1L;
 
-  private final Refusal kind;
+  private final HandshakeRejection kind;
 
   Malformed(String what) {
-    this(Refusal.MALFORMED, what);
+    this(HandshakeRejection.MALFORMED, what);
   }
 
-  Malformed(Refusal kind, String what) {
+  Malformed(HandshakeRejection kind, String what) {
     super(what);
     this.kind = kind;
   }
 
-  Refusal kind() {
+  HandshakeRejection kind() {
     return kind;
   }
 }

@@ -38,21 +38,21 @@ public final class NettyNetwork implements Network {
 
   private static final long CLOSE_SECONDS = 2;
 
-  private final SessionScope scope;
-  private final Entrance entrance;
+  private final SessionContext scope;
+  private final Acceptor acceptor;
   private final Connector connector;
   private final EventLoopGroup loops;
   private final ListeningPort port;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private NettyNetwork(
-      SessionScope scope,
-      Entrance entrance,
+      SessionContext scope,
+      Acceptor acceptor,
       Connector connector,
       EventLoopGroup loops,
       ListeningPort port) {
     this.scope = scope;
-    this.entrance = entrance;
+    this.acceptor = acceptor;
     this.connector = connector;
     this.loops = loops;
     this.port = port;
@@ -72,12 +72,12 @@ public final class NettyNetwork implements Network {
       NetworkSettings settings, NodeId self, IntFunction<byte[]> greeting, SessionListener listener)
       throws IOException {
     int length = greeting.apply(settings.versions().newest()).length;
-    if (length > Wire.MAX_GREETING) {
+    if (length > WireFormat.MAX_GREETING) {
       throw new IllegalArgumentException(
           "A greeting has at most 4 MiB, but this one has " + length + " bytes");
     }
     InetSocketAddress bind = settings.bindAddress();
-    Optional<TlsSource> tls = settings.tls().map(t -> new TlsSource(t, settings));
+    Optional<TlsHandlerFactory> tls = settings.tls().map(t -> new TlsHandlerFactory(t, settings));
     EventLoopGroup loops = EventLoops.take();
     try {
       return listen(settings, self, greeting, listener, bind, tls, loops);
@@ -93,12 +93,12 @@ public final class NettyNetwork implements Network {
       IntFunction<byte[]> greeting,
       SessionListener listener,
       InetSocketAddress bind,
-      Optional<TlsSource> tls,
+      Optional<TlsHandlerFactory> tls,
       EventLoopGroup loops)
       throws IOException {
     // The hello frame contains the port, which is known only after the bind. So new connections
     // wait until the port is known.
-    var known = new CompletableFuture<Entrance>();
+    var known = new CompletableFuture<Acceptor>();
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
@@ -122,7 +122,11 @@ public final class NettyNetwork implements Network {
     Throwable cause = bound.cause();
     if (cause != null) {
       throw new IOException(
-          "Cannot listen on " + settings.bind() + ": " + Connections.reason(cause) + advice(cause),
+          "Cannot listen on "
+              + settings.bind()
+              + ": "
+              + NettyChannels.reason(cause)
+              + advice(cause),
           cause);
     }
     var port = (ListeningPort) bound.channel();
@@ -132,19 +136,19 @@ public final class NettyNetwork implements Network {
           new Hello(
               settings.versions(), settings.cluster(), self, address, settings.limits().maxFrame());
       var scope =
-          new SessionScope(
+          new SessionContext(
               settings,
               tls,
               hello,
               greeting,
-              new Peers(self),
+              new SessionRegistry(self),
               listener,
-              new Complaints(),
+              new ThrottledErrorLog(),
               new LongAdder());
-      var entrance = new Entrance(scope);
-      known.complete(entrance);
+      var acceptor = new Acceptor(scope);
+      known.complete(acceptor);
       port.config().setAutoRead(true);
-      return new NettyNetwork(scope, entrance, new Connector(scope, loops), loops, port);
+      return new NettyNetwork(scope, acceptor, new Connector(scope, loops), loops, port);
     } catch (RuntimeException e) {
       var _ = port.close();
       throw e;
@@ -188,7 +192,7 @@ public final class NettyNetwork implements Network {
 
   @Override
   public Optional<Session> session(NodeId peer) {
-    return scope.peers().find(peer).map(session -> session);
+    return scope.sessionRegistry().find(peer).map(session -> session);
   }
 
   @Override
@@ -224,7 +228,7 @@ public final class NettyNetwork implements Network {
           new IOException("No session with " + way + ": this node is shutting down"));
     }
     return scope
-        .peers()
+        .sessionRegistry()
         .find(way.to())
         .filter(session -> mayBeRelayed || !session.isRelayed())
         .map(session -> CompletableFuture.<Session>completedFuture(session))
@@ -233,35 +237,38 @@ public final class NettyNetwork implements Network {
 
   /// {@return the certificates on which new connections depend; empty without TLS}
   public List<CertificateExpiry> certificates() {
-    return scope.tls().map(TlsSource::certificates).orElse(List.of());
+    return scope.tls().map(TlsHandlerFactory::certificates).orElse(List.of());
   }
 
   /// Reads the certificate files again, without waiting. {@return completes when that is done, or
   /// if the disk hangs}
   public CompletableFuture<Boolean> reloadCertificates() {
-    return scope.tls().map(TlsSource::refresh).orElse(CompletableFuture.completedFuture(true));
+    return scope
+        .tls()
+        .map(TlsHandlerFactory::refresh)
+        .orElse(CompletableFuture.completedFuture(true));
   }
 
-  /// {@return how many pings, pongs and frames of [Session.Lane#CONTROL] this node has sent}
+  /// {@return how many pings, pongs and frames of [Session.TrafficClass#CONTROL] this node has sent}
   public long controlFrames() {
     return scope.controlFrames().sum();
   }
 
-  Entrance entrance() {
-    return entrance;
+  Acceptor acceptor() {
+    return acceptor;
   }
 
   @Override
   public long waiting() {
-    return scope.peers().all().stream().mapToLong(TcpSession::waiting).sum();
+    return scope.sessionRegistry().all().stream().mapToLong(TcpSession::waiting).sum();
   }
 
   @Override
   public void cutOff() {
-    for (TcpSession session : scope.peers().close()) {
+    for (TcpSession session : scope.sessionRegistry().close()) {
       session.giveUp(self() + " is cut off");
     }
-    entrance.relays().close();
+    acceptor.connectionRelay().close();
   }
 
   @Override
@@ -269,9 +276,9 @@ public final class NettyNetwork implements Network {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    List<TcpSession> sessions = scope.peers().close();
+    List<TcpSession> sessions = scope.sessionRegistry().close();
     CompletableFuture<Void> portFree = port.release();
-    entrance.relays().close();
+    acceptor.connectionRelay().close();
     for (TcpSession session : sessions) {
       session.close(self() + " is shutting down");
     }
@@ -284,7 +291,8 @@ public final class NettyNetwork implements Network {
             .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
             .join();
       } catch (CompletionException e) {
-        Complaints.aside("Some connections were still open when their network was closed: {}", e);
+        ThrottledErrorLog.aside(
+            "Some connections were still open when their network was closed: {}", e);
       }
     }
     EventLoops.giveBack();

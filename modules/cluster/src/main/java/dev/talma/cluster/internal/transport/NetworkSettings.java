@@ -28,10 +28,10 @@ public record NetworkSettings(
     String cluster,
     Optional<Tls> tls,
     boolean insecure,
-    Versions versions,
+    ProtocolVersions versions,
     Limits limits,
     Times times) {
-  /// The usual room in [Session.Lane#CONTROL].
+  /// The usual room in [Session.TrafficClass#CONTROL].
   public static final Room CONTROL = new Room(10_000, 64L << 20);
 
   /// The usual times.
@@ -45,9 +45,9 @@ public record NetworkSettings(
   /// The limits of a session.
   ///
   /// @param maxFrame the greatest length of a frame that this node accepts, in bytes; a frame of
-  ///   [Session.Lane#CONTROL] has at most 4 MiB
-  /// @param messages how much may wait to be sent or confirmed in [Session.Lane#MESSAGES]
-  /// @param control how much may wait to be sent in [Session.Lane#CONTROL]
+  ///   [Session.TrafficClass#CONTROL] has at most 4 MiB
+  /// @param messages how much may wait to be sent or confirmed in [Session.TrafficClass#MESSAGES]
+  /// @param control how much may wait to be sent in [Session.TrafficClass#CONTROL]
   public record Limits(int maxFrame, Room messages, Room control) {
     /// Checks the limits.
     public Limits {
@@ -122,7 +122,14 @@ public record NetworkSettings(
   public static NetworkSettings of(Address bind, String cluster) {
     Limits limits = new Limits(4 << 20, new Room(65_536, 64L << 20), CONTROL);
     return new NetworkSettings(
-        bind, Optional.empty(), cluster, Optional.empty(), false, Versions.KNOWN, limits, TIMES);
+        bind,
+        Optional.empty(),
+        cluster,
+        Optional.empty(),
+        false,
+        ProtocolVersions.KNOWN,
+        limits,
+        TIMES);
   }
 
   /// {@return whether the node may use an interface: with TLS all of them, without TLS only
@@ -138,7 +145,7 @@ public record NetworkSettings(
   public List<InetAddress> allowed(Address to) throws IOException {
     List<InetAddress> all;
     try {
-      all = HostNames.resolve(to.host());
+      all = DnsResolver.resolve(to.host());
     } catch (UnknownHostException e) {
       throw new IOException("the host name is not known", e);
     }

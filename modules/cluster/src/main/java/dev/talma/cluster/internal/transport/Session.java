@@ -8,7 +8,7 @@ import java.time.Duration;
 /// connection. Frames of one lane arrive in the order of sending. If the connection is lost, a new
 /// connection with the same peer is a new session.
 ///
-/// The peer confirms each frame of [Lane#MESSAGES] when it has handled the frame. Until then, the
+/// The peer confirms each frame of [TrafficClass#MESSAGES] when it has handled the frame. Until then, the
 /// frame takes up room in the queue. When the session ends, [SessionListener#unconfirmed] gets the
 /// frames without confirmation.
 ///
@@ -17,7 +17,7 @@ public interface Session {
 
   /// The two queues of a session. Frames of [#CONTROL] are sent before waiting frames of
   /// [#MESSAGES].
-  enum Lane {
+  enum TrafficClass {
     /// For the membership, and for messages about views.
     CONTROL,
     /// For messages and signals between actors, and for all frames that must keep their order
@@ -30,9 +30,9 @@ public interface Session {
     /// {@return the bytes to send, which must not change any more}
     byte[] bytes();
 
-    /// Called if a frame of [Lane#MESSAGES] is lost, because the session has ended before the peer
+    /// Called if a frame of [TrafficClass#MESSAGES] is lost, because the session has ended before the peer
     /// has confirmed the frame. Called at most once. This method is not called for frames of
-    /// [Lane#CONTROL].
+    /// [TrafficClass#CONTROL].
     void lost();
 
     /// Called instead of [#lost()] if the peer may have received this frame nevertheless.
@@ -73,32 +73,32 @@ public interface Session {
   /// Offers a frame without waiting. Frames that are offered before [SessionListener#opened] is
   /// called are sent after that call. {@return whether the frame was accepted}
   ///
-  /// @param lane the lane of the frame
+  /// @param trafficClass the lane of the frame
   /// @param frame the frame
   /// @throws IllegalArgumentException if the frame is longer than both nodes allow
-  Offer offer(Lane lane, Frame frame);
+  Offer offer(TrafficClass trafficClass, Frame frame);
 
-  /// {@return whether [Lane#MESSAGES] has room for so many frames now}
+  /// {@return whether [TrafficClass#MESSAGES] has room for so many frames now}
   ///
   /// @param bytes the total length of the frames
   default boolean hasRoom(int frames, long bytes) {
     return true;
   }
 
-  /// Called when a frame of [Lane#MESSAGES] was handled. The session then confirms the frame, alone
+  /// Called when a frame of [TrafficClass#MESSAGES] was handled. The session then confirms the frame, alone
   /// or together with others. Only one thread at a time may call this method.
   ///
   /// @param bytes the length of the frame
   void handled(int bytes);
 
-  /// {@return how many frames of [Lane#MESSAGES] the peer has confirmed}
+  /// {@return how many frames of [TrafficClass#MESSAGES] the peer has confirmed}
   long confirmed();
 
   /// {@return what this node has told the peer about earlier sessions}
-  PipeState pipe();
+  ChannelResumeState pipe();
 
   /// {@return what the peer has told this node about earlier sessions}
-  PipeState peerPipe();
+  ChannelResumeState peerPipe();
 
   /// {@return whether another member forwards the bytes of this session, because the two nodes
   /// could not connect directly}

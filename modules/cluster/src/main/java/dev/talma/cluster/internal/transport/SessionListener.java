@@ -2,7 +2,7 @@ package dev.talma.cluster.internal.transport;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.transport.Session.Lane;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 
@@ -18,8 +18,8 @@ public interface SessionListener {
   /// later calls for this session follow only if the session opens.
   ///
   /// @param peer the peer
-  default PipeState pipe(NodeId peer) {
-    return PipeState.NONE;
+  default ChannelResumeState pipe(NodeId peer) {
+    return ChannelResumeState.NONE;
   }
 
   /// {@return whether this node forwards connections of a node to an address} The node must be a
@@ -36,20 +36,20 @@ public interface SessionListener {
   /// @param session the session
   void opened(Session session);
 
-  /// Called for each frame. If the frame belongs to [Lane#MESSAGES], the listener has to call
+  /// Called for each frame. If the frame belongs to [TrafficClass#MESSAGES], the listener has to call
   /// [Session#handled(int)] when it has handled the frame.
   ///
   /// @param session the session
-  /// @param lane the lane of the frame
+  /// @param trafficClass the lane of the frame
   /// @param frame the bytes of the frame; valid only during the call
-  void received(Session session, Lane lane, ByteBuf frame);
+  void received(Session session, TrafficClass trafficClass, ByteBuf frame);
 
-  /// Called when the session has room again, after it has refused a frame of [Lane#MESSAGES].
+  /// Called when the session has room again, after it has refused a frame of [TrafficClass#MESSAGES].
   ///
   /// @param session the session
   default void hasRoom(Session session) {}
 
-  /// Called when a session has ended, with the frames of [Lane#MESSAGES] that the peer has not
+  /// Called when a session has ended, with the frames of [TrafficClass#MESSAGES] that the peer has not
   /// confirmed. The peer may have received some of them. {@return true if the listener keeps these
   /// frames; otherwise, [Session.Frame#lost()] is called for each of them}
   ///

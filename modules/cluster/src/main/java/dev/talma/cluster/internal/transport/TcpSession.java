@@ -40,11 +40,11 @@ final class TcpSession implements Session, FrameSink {
   private final EventLoop loop;
   private final FrameReader reader;
   private final Hello peer;
-  private final SessionScope scope;
+  private final SessionContext scope;
   private final boolean relayed;
-  private final Outbox control;
-  private final Outbox messages;
-  private final Sender sender;
+  private final SendQueue control;
+  private final SendQueue messages;
+  private final FrameWriter writer;
   private final AtomicBoolean open = new AtomicBoolean(true);
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -58,8 +58,8 @@ final class TcpSession implements Session, FrameSink {
   /// A long frame that arrives in pieces.
   private @Nullable ByteBuf longFrame;
 
-  private PipeState pipe = PipeState.NONE;
-  private PipeState peerPipe = PipeState.NONE;
+  private ChannelResumeState pipe = ChannelResumeState.NONE;
+  private ChannelResumeState peerPipe = ChannelResumeState.NONE;
   private byte[] greeting = {};
 
   // The confirmation of handled frames.
@@ -70,7 +70,8 @@ final class TcpSession implements Session, FrameSink {
   private long handledBytes;
 
   /// @param relayed whether another node forwards the connection
-  TcpSession(Channel channel, FrameReader reader, Hello peer, boolean relayed, SessionScope scope) {
+  TcpSession(
+      Channel channel, FrameReader reader, Hello peer, boolean relayed, SessionContext scope) {
     this.channel = channel;
     this.loop = channel.eventLoop();
     this.reader = reader;
@@ -78,10 +79,10 @@ final class TcpSession implements Session, FrameSink {
     this.relayed = relayed;
     this.scope = scope;
     NetworkSettings settings = scope.settings();
-    this.control = new Outbox(settings.limits().control());
-    this.messages = new Outbox(settings.limits().messages());
-    this.sender =
-        new Sender(channel, scope.tls().isPresent(), control, messages, scope.controlFrames());
+    this.control = new SendQueue(settings.limits().control());
+    this.messages = new SendQueue(settings.limits().messages());
+    this.writer =
+        new FrameWriter(channel, scope.tls().isPresent(), control, messages, scope.controlFrames());
   }
 
   @Override
@@ -105,18 +106,18 @@ final class TcpSession implements Session, FrameSink {
   }
 
   @Override
-  public PipeState pipe() {
+  public ChannelResumeState pipe() {
     return pipe;
   }
 
   @Override
-  public PipeState peerPipe() {
+  public ChannelResumeState peerPipe() {
     return peerPipe;
   }
 
   @Override
   public long confirmed() {
-    return sender.confirmed();
+    return writer.confirmed();
   }
 
   @Override
@@ -140,9 +141,10 @@ final class TcpSession implements Session, FrameSink {
   }
 
   @Override
-  public Offer offer(Lane lane, Frame frame) {
+  public Offer offer(TrafficClass trafficClass, Frame frame) {
     int longest = Math.min(scope.settings().limits().maxFrame(), peer.maxFrame());
-    int limit = lane == Lane.CONTROL ? Math.min(longest, Wire.MAX_CONTROL) : longest;
+    int limit =
+        trafficClass == TrafficClass.CONTROL ? Math.min(longest, WireFormat.MAX_CONTROL) : longest;
     if (frame.bytes().length > limit) {
       throw new IllegalArgumentException(
           "A frame of "
@@ -156,12 +158,12 @@ final class TcpSession implements Session, FrameSink {
     if (!open.get()) {
       return Offer.CLOSED;
     }
-    Offer offer = (lane == Lane.CONTROL ? control : messages).put(frame);
+    Offer offer = (trafficClass == TrafficClass.CONTROL ? control : messages).put(frame);
     if (offer == Offer.ACCEPTED && !woken.get() && woken.compareAndSet(false, true)) {
       execute(
           () -> {
             woken.set(false); // before the look, so that no later frame is overlooked
-            sender.drain();
+            writer.drain();
           });
     }
     return offer;
@@ -176,13 +178,13 @@ final class TcpSession implements Session, FrameSink {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
-      Complaints.aside("{}: its network was closed before", this);
+      ThrottledErrorLog.aside("{}: its network was closed before", this);
     }
   }
 
   /// Called on the event loop at the end of the handshake. Tells the listener about the session,
   /// and then starts to send frames.
-  void start(Opening ours, Opening theirs) {
+  void start(HandshakeCompletion ours, HandshakeCompletion theirs) {
     pipe = ours.pipe();
     peerPipe = theirs.pipe();
     greeting = theirs.greeting();
@@ -192,10 +194,10 @@ final class TcpSession implements Session, FrameSink {
     if (!open.get() || !channel.isActive()) {
       return; // the session has ended before it was reported, so its end is not reported either
     }
-    heartbeat = new Heartbeat(loop, sender, scope.settings(), () -> probed, this::giveUp);
-    Complaints.aside("{}: opened", this);
+    heartbeat = new Heartbeat(loop, writer, scope.settings(), () -> probed, this::giveUp);
+    ThrottledErrorLog.aside("{}: opened", this);
     tell(() -> scope.listener().opened(this));
-    sender.start();
+    writer.start();
   }
 
   /// Calls the listener. If the listener fails, the session is closed.
@@ -209,7 +211,7 @@ final class TcpSession implements Session, FrameSink {
   }
 
   private void complain(String sentence) {
-    scope.complaints().about(peer.node(), "session", sentence);
+    scope.errorLog().about(peer.node(), "session", sentence);
   }
 
   // Frames.
@@ -217,13 +219,14 @@ final class TcpSession implements Session, FrameSink {
   @Override
   public int limit(byte type) {
     return switch (type) {
-      case Wire.CONTROL -> Math.min(scope.settings().limits().maxFrame(), Wire.MAX_CONTROL);
-      case Wire.MESSAGES, Wire.PIECE ->
-          Math.min(scope.settings().limits().maxFrame(), Wire.MAX_PIECE);
-      case Wire.LONG -> longFrame == null ? Integer.BYTES : -1;
-      case Wire.CONFIRM -> Integer.BYTES;
-      case Wire.PING, Wire.PONG -> 0;
-      case Wire.CLOSE -> Wire.MAX_SENTENCE;
+      case WireFormat.CONTROL ->
+          Math.min(scope.settings().limits().maxFrame(), WireFormat.MAX_CONTROL);
+      case WireFormat.MESSAGES, WireFormat.PIECE ->
+          Math.min(scope.settings().limits().maxFrame(), WireFormat.MAX_PIECE);
+      case WireFormat.LONG -> longFrame == null ? Integer.BYTES : -1;
+      case WireFormat.CONFIRM -> Integer.BYTES;
+      case WireFormat.PING, WireFormat.PONG -> 0;
+      case WireFormat.CLOSE -> WireFormat.MAX_SENTENCE;
       default -> -1;
     };
   }
@@ -233,26 +236,27 @@ final class TcpSession implements Session, FrameSink {
     if (!open.get()) {
       // This node has ended the session already, so frames are dropped. If the peer also ends the
       // session, the connection is closed at once.
-      if (type == Wire.CLOSE) {
-        Connections.closeNow(channel);
+      if (type == WireFormat.CLOSE) {
+        NettyChannels.closeNow(channel);
       }
       return;
     }
     switch (type) {
-      case Wire.CONTROL -> tell(() -> scope.listener().received(this, Lane.CONTROL, payload));
-      case Wire.MESSAGES -> message(payload);
-      case Wire.LONG -> longFrame = longFrame(payload);
-      case Wire.PIECE -> piece(payload);
-      case Wire.CONFIRM -> {
+      case WireFormat.CONTROL ->
+          tell(() -> scope.listener().received(this, TrafficClass.CONTROL, payload));
+      case WireFormat.MESSAGES -> message(payload);
+      case WireFormat.LONG -> longFrame = longFrame(payload);
+      case WireFormat.PIECE -> piece(payload);
+      case WireFormat.CONFIRM -> {
         if (payload.readableBytes() != Integer.BYTES) {
           throw new Malformed("a confirmation of " + payload.readableBytes() + " bytes");
         }
-        if (sender.confirmed(payload.readInt())) {
+        if (writer.confirmed(payload.readInt())) {
           tell(() -> scope.listener().hasRoom(this));
         }
       }
-      case Wire.PING -> sender.pong();
-      case Wire.CLOSE -> end("the peer has closed: " + Wire.sentence(payload), false);
+      case WireFormat.PING -> writer.pong();
+      case WireFormat.CLOSE -> end("the peer has closed: " + WireFormat.sentence(payload), false);
       default -> {}
     }
   }
@@ -270,7 +274,7 @@ final class TcpSession implements Session, FrameSink {
               + limit
               + " is the limit");
     }
-    return Unpooled.buffer(Math.min(length, Wire.MAX_PIECE), length);
+    return Unpooled.buffer(Math.min(length, WireFormat.MAX_PIECE), length);
   }
 
   private void piece(ByteBuf payload) {
@@ -294,7 +298,7 @@ final class TcpSession implements Session, FrameSink {
     if (longFrame != null) {
       throw new Malformed("a frame between the pieces of another frame");
     }
-    tell(() -> scope.listener().received(this, Lane.MESSAGES, payload));
+    tell(() -> scope.listener().received(this, TrafficClass.MESSAGES, payload));
   }
 
   @Override
@@ -321,7 +325,7 @@ final class TcpSession implements Session, FrameSink {
   private void confirm() {
     int frames = handled.getAndSet(0);
     if (frames > 0 && open.get()) {
-      sender.confirm(frames);
+      writer.confirm(frames);
     }
   }
 
@@ -335,7 +339,7 @@ final class TcpSession implements Session, FrameSink {
 
   @Override
   public void writable() {
-    sender.drain();
+    writer.drain();
   }
 
   /// Sends a ping, and closes the session if the peer does not answer in time. Every thread may
@@ -372,7 +376,7 @@ final class TcpSession implements Session, FrameSink {
       return;
     }
     this.why = why;
-    scope.peers().forget(this);
+    scope.sessionRegistry().forget(this);
     if (loop.inEventLoop()) {
       windUp(farewell);
     } else {
@@ -381,7 +385,7 @@ final class TcpSession implements Session, FrameSink {
   }
 
   private void windUp(boolean farewell) {
-    sender.stop();
+    writer.stop();
     control.close();
     messages.close();
     Heartbeat beats = heartbeat;
@@ -389,7 +393,7 @@ final class TcpSession implements Session, FrameSink {
       beats.stop();
     }
     if (!farewell || beats == null || !channel.isActive()) {
-      Connections.closeNow(channel);
+      NettyChannels.closeNow(channel);
       return;
     }
     // The peer closes the connection when it has read the closing frame, and therefore also all
@@ -397,18 +401,19 @@ final class TcpSession implements Session, FrameSink {
     // lost.
     var _ =
         channel
-            .writeAndFlush(Unpooled.wrappedBuffer(Wire.close(why)))
+            .writeAndFlush(Unpooled.wrappedBuffer(WireFormat.close(why)))
             .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     var _ =
-        loop.schedule(() -> Connections.closeNow(channel), FAREWELL_MILLIS, TimeUnit.MILLISECONDS);
+        loop.schedule(
+            () -> NettyChannels.closeNow(channel), FAREWELL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override
   public void failed(Throwable cause) {
     if (!(cause instanceof IOException)) {
-      complain("A connection is closed: " + Connections.reason(cause));
+      complain("A connection is closed: " + NettyChannels.reason(cause));
     }
-    giveUp("the connection was lost: " + Connections.reason(cause));
+    giveUp("the connection was lost: " + NettyChannels.reason(cause));
   }
 
   /// Called when the connection is closed. Reports the end of the session, and the frames that the
@@ -419,10 +424,10 @@ final class TcpSession implements Session, FrameSink {
       return;
     }
     giveUp("the connection was lost");
-    Complaints.aside("{}: ended, {}", this, why);
+    ThrottledErrorLog.aside("{}: ended, {}", this, why);
     control.close(); // the thread that ends the session may not have closed the queues yet
     messages.close();
-    List<Frame> frames = sender.unconfirmed();
+    List<Frame> frames = writer.unconfirmed();
     for (Frame frame = messages.next(); frame != null; frame = messages.next()) {
       frames.add(frame);
     }

@@ -87,7 +87,8 @@ class BadDaysSimulationTest {
       world.advance(10_000);
       View decided = view(all.getFirst());
       List<NodeId> winners = bySide.get('a').stream().map(node -> node.id).toList();
-      assertEquals(new Allocation("", winners, Map.of()), decided.types().get("d"), world::trace);
+      assertEquals(
+          new ShardAllocation("", winners, Map.of()), decided.types().get("d"), world::trace);
       assertEquals(before.types().get("t"), decided.types().get("t"));
       world.advance(10_000);
       all.forEach(node -> assertEquals(decided, node.view, world::trace));
@@ -127,9 +128,9 @@ class BadDaysSimulationTest {
     View before = view(simulation.world.running().getFirst());
     NodeId stranger = Views.id("stranger");
     for (SimulatedNode node : simulation.world.running()) {
-      List<Message> messages = allMessages(stranger, before, node);
+      List<AgreementMessage> messages = allMessages(stranger, before, node);
       assertEquals(
-          Set.of(Message.class.getPermittedSubclasses()),
+          Set.of(AgreementMessage.class.getPermittedSubclasses()),
           messages.stream().map(Object::getClass).collect(Collectors.toSet()));
       messages.forEach(each -> node.agreement.received(stranger, each, node.clock()));
     }
@@ -138,27 +139,30 @@ class BadDaysSimulationTest {
     assertEquals(before, view(simulation.world.running().getFirst()));
   }
 
-  private static List<Message> allMessages(NodeId sender, View present, SimulatedNode to) {
+  private static List<AgreementMessage> allMessages(NodeId sender, View present, SimulatedNode to) {
     long now = to.clock();
-    Origin own = present.origin();
-    Origin other = new Origin(0, sender);
+    ClusterIdentity own = present.identity();
+    ClusterIdentity other = new ClusterIdentity(0, sender);
     View alone = Views.view(own, present.number() + 1, List.of(Views.member(sender, 1)), List.of());
-    var renewed = new Message.Renewed(now, own, true, Optional.of(alone));
-    var voter = new Standing.Voter(sender, Optional.of(Views.ADDRESS));
-    var known = Optional.of(new Standing.Known(other, 1));
-    Report left = Views.report().with(Report.Phase.HAS_LEFT);
+    var renewed = new AgreementMessage.Renewed(now, own, true, Optional.of(alone));
+    var voter = new FoundingStatus.Voter(sender, Optional.of(Views.ADDRESS));
+    var known = Optional.of(new FoundingStatus.Known(other, 1));
+    NodeReport left = Views.report().with(NodeReport.Phase.HAS_LEFT);
     return List.of(
-        new Message.Hello(
-            now, new Standing(voter, Standing.State.SETTLED, known, true, List.of(), List.of())),
-        new Message.Alive(now, own, Optional.of(alone)),
-        new Message.Renew(now, own, new Command.Renew(to.id, Long.MAX_VALUE, 0, left)),
+        new AgreementMessage.Hello(
+            now,
+            new FoundingStatus(
+                voter, FoundingStatus.State.SETTLED, known, true, List.of(), List.of())),
+        new AgreementMessage.Alive(now, own, Optional.of(alone)),
+        new AgreementMessage.Renew(
+            now, own, new TableCommand.Renew(to.id, Long.MAX_VALUE, 0, left)),
         renewed,
-        new Message.Return(present.members().getFirst().id(), renewed),
-        new Message.Decided(alone),
-        new Message.Changed(),
-        new Message.Found(
-            other, List.of(voter, new Standing.Voter(to.id, Optional.empty())), false),
-        new Message.Raft(other, new byte[0]),
-        new Message.OtherEngine());
+        new AgreementMessage.Return(present.members().getFirst().id(), renewed),
+        new AgreementMessage.Decided(alone),
+        new AgreementMessage.Changed(),
+        new AgreementMessage.Found(
+            other, List.of(voter, new FoundingStatus.Voter(to.id, Optional.empty())), false),
+        new AgreementMessage.Raft(other, new byte[0]),
+        new AgreementMessage.OtherEngine());
   }
 }

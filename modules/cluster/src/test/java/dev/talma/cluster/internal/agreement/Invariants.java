@@ -13,17 +13,17 @@ import java.util.function.Supplier;
 final class Invariants {
   private final World world;
   private final Ledger ledger;
-  private final Map<Standing.Known, View> decided = new HashMap<>();
-  private final Map<Origin, View> newest = new HashMap<>();
-  private final Map<Origin, Long> lastTokens = new HashMap<>();
+  private final Map<FoundingStatus.Known, View> decided = new HashMap<>();
+  private final Map<ClusterIdentity, View> newest = new HashMap<>();
+  private final Map<ClusterIdentity, Long> lastTokens = new HashMap<>();
 
   /// The grants that a cluster has made while another one still had nodes: the stated limit.
-  private final Set<Grant> grantedApart = new HashSet<>();
+  private final Set<LeaseGrant> grantedApart = new HashSet<>();
 
-  private final Set<Grant> granted = new HashSet<>();
+  private final Set<LeaseGrant> granted = new HashSet<>();
 
   /// The clusters whose creation falls under the stated limit of seeds alone.
-  private final Set<Origin> excused = new HashSet<>();
+  private final Set<ClusterIdentity> excused = new HashSet<>();
 
   /// How often two clusters have run at once, within the stated limit.
   private int doubles;
@@ -40,7 +40,7 @@ final class Invariants {
   /// The stated limit: one of the founders has been restarted, and so has forgotten the former
   /// cluster. Besides, either the former cluster has replaced the founders by other voters, or all
   /// seeds have been restarted.
-  void founding(Message.Found found, int seeds) {
+  void founding(AgreementMessage.Found found, int seeds) {
     List<SimulatedNode> founders =
         found.voters().stream().flatMap(voter -> world.find(voter.id()).stream()).toList();
     boolean hasForgotten = founders.stream().anyMatch(node -> node.isRestart && node.view == null);
@@ -58,23 +58,23 @@ final class Invariants {
                   return 2 * others >= view.voters().size();
                 });
     if (hasForgotten && (areReplaced || areAllSeedsNew)) {
-      excused.add(found.origin());
+      excused.add(found.identity());
     }
   }
 
   /// Called when a node follows a view.
   void followed(View next) {
-    View other = decided.putIfAbsent(Standing.Known.of(next), next);
+    View other = decided.putIfAbsent(FoundingStatus.Known.of(next), next);
     require(other == null || other.equals(next), () -> "Two views have one number: " + next);
     if (other != null) {
       return;
     }
-    for (Grant grant : next.leases().values()) {
+    for (LeaseGrant grant : next.leases().values()) {
       if (granted.add(grant) && isAnotherClusterLeft(next)) {
         grantedApart.add(grant);
       }
     }
-    newest.merge(next.origin(), next, (a, b) -> a.number() > b.number() ? a : b);
+    newest.merge(next.identity(), next, (a, b) -> a.number() > b.number() ? a : b);
     for (SimulatedNode node : world.nodes.values()) {
       if (node.isRemovedBy(next)) {
         require(!node.isValid(), () -> next + " removes " + node.id + ", but its lease is valid");
@@ -90,7 +90,7 @@ final class Invariants {
             .anyMatch(
                 node ->
                     node.view != null
-                        && !node.origin().equals(view.origin())
+                        && !node.identity().equals(view.identity())
                         && !view.contains(node.id));
   }
 
@@ -100,12 +100,12 @@ final class Invariants {
       return;
     }
     require(
-        !node.isRemovedBy(Objects.requireNonNull(newest.get(node.origin()))),
+        !node.isRemovedBy(Objects.requireNonNull(newest.get(node.identity()))),
         () -> node.id + " has a valid lease, but does not know that it was removed");
     for (SimulatedNode other : world.nodes.values()) {
-      if (other.isValid() && !other.origin().equals(node.origin())) {
+      if (other.isValid() && !other.identity().equals(node.identity())) {
         require(
-            excused.contains(node.origin()) || excused.contains(other.origin()),
+            excused.contains(node.identity()) || excused.contains(other.identity()),
             () -> node.id + " and " + other.id + " have leases of two clusters");
         doubles++;
         ledger.twoClustersRun();
@@ -115,12 +115,13 @@ final class Invariants {
 
   /// Called when a node takes the lock. If two clusters have run, each has its own lock until only
   /// one cluster is left.
-  void locked(SimulatedNode node, Grant grant) {
+  void locked(SimulatedNode node, LeaseGrant grant) {
     long token = grant.token();
     locks++;
     boolean areTwo = false;
     for (SimulatedNode other : world.running()) {
-      boolean isApart = doubles > 0 && other.view != null && !other.origin().equals(node.origin());
+      boolean isApart =
+          doubles > 0 && other.view != null && !other.identity().equals(node.identity());
       areTwo |= isApart;
       require(
           other == node || isApart || !other.holdsLock(),
@@ -128,10 +129,10 @@ final class Invariants {
     }
     long last =
         areTwo || grantedApart.contains(grant)
-            ? lastTokens.getOrDefault(node.origin(), 0L)
+            ? lastTokens.getOrDefault(node.identity(), 0L)
             : lastTokens.values().stream().max(Long::compare).orElse(0L);
     require(token > last, () -> node.id + " has the token " + token + " after " + last);
-    lastTokens.put(node.origin(), token);
+    lastTokens.put(node.identity(), token);
   }
 
   boolean hasSeenTwoClusters() {

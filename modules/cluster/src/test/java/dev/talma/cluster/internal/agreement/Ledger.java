@@ -34,7 +34,7 @@ final class Ledger {
   }
 
   /// Called when the state of an actor was lost together with its node.
-  void lost(Origin cluster, String key) {
+  void lost(ClusterIdentity cluster, String key) {
     lost.add(List.of(cluster, key));
   }
 
@@ -45,7 +45,7 @@ final class Ledger {
   }
 
   /// @param count how many messages this actor has handled before, according to its state
-  void handled(Note note, long count, NodeId by, Origin cluster) {
+  void handled(Note note, long count, NodeId by, ClusterIdentity cluster) {
     open.remove(note);
     handled++;
     List<Object> actor = List.of(cluster, note.key());

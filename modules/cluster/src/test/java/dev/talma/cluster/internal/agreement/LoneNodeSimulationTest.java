@@ -29,7 +29,7 @@ class LoneNodeSimulationTest {
     world.advance(10_000);
 
     View after = Objects.requireNonNull(node.view);
-    assertEquals(before.origin(), after.origin(), world::trace);
+    assertEquals(before.identity(), after.identity(), world::trace);
     assertTrue(after.keeps(before, node.id), world::trace);
     assertTrue(node.isValid(), world::trace);
   }

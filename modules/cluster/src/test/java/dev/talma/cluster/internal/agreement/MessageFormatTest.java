@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import dev.talma.codec.format.types.MalformedException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 class MessageFormatTest {
   private static final NodeId NODE = Views.id("node-0");
   private static final NodeId OTHER = Views.id("node-1");
-  private static final Origin ORIGIN = new Origin(1234, NODE);
-  private static final Versions VERSIONS = new Versions(4, 5);
+  private static final ClusterIdentity ORIGIN = new ClusterIdentity(1234, NODE);
+  private static final ProtocolVersions VERSIONS = new ProtocolVersions(4, 5);
 
   private static final View VIEW =
       new View(
@@ -39,63 +39,65 @@ class MessageFormatTest {
           Views.SHARDS,
           Map.of(
               "counter",
-              new Allocation(
-                  "db", List.of(NODE), Map.of(3, new Move(NODE, Optional.of(OTHER), 98)))),
-          Map.of("leader", new Grant(NODE, 4, 17)),
+              new ShardAllocation(
+                  "db", List.of(NODE), Map.of(3, new ShardMove(NODE, Optional.of(OTHER), 98)))),
+          Map.of("leader", new LeaseGrant(NODE, 4, 17)),
           17);
 
-  private static final Report REPORT =
-      new Report(
-          new Offer(
+  private static final NodeReport REPORT =
+      new NodeReport(
+          new NodeCapabilities(
               VERSIONS,
               Views.ADDRESS,
               3,
               Set.of("db"),
-              Map.of("counter", new Offer.Type("db", true)),
+              Map.of("counter", new NodeCapabilities.Type("db", true)),
               Duration.ofSeconds(3)),
-          Report.Phase.LEAVES,
-          Set.of(new Arrived(NODE, 98)),
+          NodeReport.Phase.LEAVES,
+          Set.of(new HandoffReceipt(NODE, 98)),
           Map.of("leader", 4L),
-          Map.of(OTHER, Suspicion.REFUSED),
+          Map.of(OTHER, SuspicionReason.REFUSED),
           false,
           true,
           false,
           16,
           false);
 
-  private static List<Message> messages() {
-    var voter = new Standing.Voter(NODE, Optional.of(Views.ADDRESS));
-    List<Standing.Voter> voters = List.of(voter, new Standing.Voter(OTHER, Optional.empty()));
-    var renewed = new Message.Renewed(8, ORIGIN, true, Optional.of(VIEW));
+  private static List<AgreementMessage> messages() {
+    var voter = new FoundingStatus.Voter(NODE, Optional.of(Views.ADDRESS));
+    List<FoundingStatus.Voter> voters =
+        List.of(voter, new FoundingStatus.Voter(OTHER, Optional.empty()));
+    var renewed = new AgreementMessage.Renewed(8, ORIGIN, true, Optional.of(VIEW));
     return List.of(
-        new Message.Hello(
+        new AgreementMessage.Hello(
             -7,
-            new Standing(
+            new FoundingStatus(
                 voter,
-                Standing.State.ADRIFT,
-                Optional.of(Standing.Known.of(VIEW)),
+                FoundingStatus.State.ADRIFT,
+                Optional.of(FoundingStatus.Known.of(VIEW)),
                 true,
                 List.of(voters),
                 List.of(List.of(voter), voters))),
-        new Message.Alive(-7, ORIGIN, Optional.empty()),
-        new Message.Renew(9, ORIGIN, new Command.Renew(OTHER, 5, 99, REPORT)),
-        new Message.Renew(
+        new AgreementMessage.Alive(-7, ORIGIN, Optional.empty()),
+        new AgreementMessage.Renew(9, ORIGIN, new TableCommand.Renew(OTHER, 5, 99, REPORT)),
+        new AgreementMessage.Renew(
             9,
             ORIGIN,
-            new Command.Renew(
-                OTHER, 5, 99, REPORT.with(Set.of(new Arrived(NODE, 98, Set.of(0, 4095)))))),
-        new Message.Renew(9, ORIGIN, new Command.Renew(OTHER, 5, 99, REPORT.withDrains(true))),
+            new TableCommand.Renew(
+                OTHER, 5, 99, REPORT.with(Set.of(new HandoffReceipt(NODE, 98, Set.of(0, 4095)))))),
+        new AgreementMessage.Renew(
+            9, ORIGIN, new TableCommand.Renew(OTHER, 5, 99, REPORT.withDrains(true))),
         renewed,
-        new Message.Return(OTHER, renewed),
-        new Message.Decided(VIEW),
-        new Message.Changed(),
-        new Message.Found(ORIGIN, voters, true),
-        new Message.OtherEngine());
+        new AgreementMessage.Return(OTHER, renewed),
+        new AgreementMessage.Decided(VIEW),
+        new AgreementMessage.Changed(),
+        new AgreementMessage.Found(ORIGIN, voters, true),
+        new AgreementMessage.OtherEngine());
   }
 
   @Test
   void everyMessageComesBackEqual() {
-    for (Message message : messages()) {
+    for (AgreementMessage message : messages()) {
       assertEquals(message, MessageFormat.read(MessageFormat.bytes(message)));
     }
   }
@@ -150,7 +152,7 @@ class MessageFormatTest {
       byte[] bytes = Arrays.copyOf(valid, 1 + random.nextInt(valid.length));
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
       try {
-        Message _ = MessageFormat.read(bytes);
+        AgreementMessage _ = MessageFormat.read(bytes);
       } catch (MalformedException e) {
         refused++;
       } catch (RuntimeException | Error e) {

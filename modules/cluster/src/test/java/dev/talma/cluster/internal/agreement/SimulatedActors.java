@@ -2,12 +2,12 @@ package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Ledger.Note;
-import dev.talma.cluster.internal.placement.Action;
-import dev.talma.cluster.internal.placement.Key;
-import dev.talma.cluster.internal.placement.Place;
+import dev.talma.cluster.internal.placement.ActorLocation;
+import dev.talma.cluster.internal.placement.NamedActorKey;
 import dev.talma.cluster.internal.placement.Placement;
+import dev.talma.cluster.internal.placement.PlacementAction;
 import dev.talma.cluster.internal.placement.PlacementMessage;
-import dev.talma.cluster.internal.placement.Step;
+import dev.talma.cluster.internal.placement.ShardTransfer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,11 +42,11 @@ final class SimulatedActors {
   interface Host {
     boolean isValid();
 
-    Origin origin();
+    ClusterIdentity identity();
 
     void send(NodeId to, Frame frame);
 
-    void report(Set<Arrived> arrived);
+    void report(Set<HandoffReceipt> receipt);
 
     void later(int millis, Runnable action);
 
@@ -59,20 +59,20 @@ final class SimulatedActors {
 
   /// A name with an actor, or with waiting messages.
   private static final class Activation {
-    final Key key;
+    final NamedActorKey key;
     long count;
     boolean runs;
     boolean handles;
 
     /// The step with which the actor leaves this node. `part` is the number of the part of this
     /// step in which the actor was sent; 0 before that.
-    @Nullable Step step;
+    @Nullable ShardTransfer transfer;
 
     int part;
     final Queue<Note> moved = new ArrayDeque<>();
     final Queue<Note> waiting = new ArrayDeque<>();
 
-    Activation(Key key) {
+    Activation(NamedActorKey key) {
       this.key = key;
     }
   }
@@ -93,8 +93,8 @@ final class SimulatedActors {
     this.durable = new SimulatedDurableActors(self, host, placement);
   }
 
-  private static Key key(String name) {
-    return Key.of("t", name, Optional.empty());
+  private static NamedActorKey key(String name) {
+    return NamedActorKey.of("t", name, Optional.empty());
   }
 
   private Activation activation(String name) {
@@ -109,7 +109,7 @@ final class SimulatedActors {
       dropAll();
       return;
     }
-    Optional<View> before = placement.routing().owners().map(Owners::view);
+    Optional<View> before = placement.routing().owners().map(ShardOwners::view);
     if (before.isPresent() && !view.keeps(before.get(), self)) {
       dropAll();
     }
@@ -126,7 +126,7 @@ final class SimulatedActors {
   /// Called when this node has crashed, or when another node follows a view without this node.
   void crash() {
     for (Activation each : activations.values()) {
-      host.ledger().lost(view().origin(), each.key.name());
+      host.ledger().lost(view().identity(), each.key.name());
       each.moved.forEach(host.ledger()::lost);
       each.waiting.forEach(host.ledger()::lost);
     }
@@ -152,14 +152,14 @@ final class SimulatedActors {
     }
   }
 
-  private void send(Key key) {
-    Place place = placement.routing().place(key);
-    if (place == Place.UNKNOWN || place instanceof Place.Nowhere) {
+  private void send(NamedActorKey key) {
+    ActorLocation location = placement.routing().place(key);
+    if (location == ActorLocation.UNKNOWN || location instanceof ActorLocation.Nowhere) {
       return;
     }
     Note note = new Note(key.name(), self, ++numbers);
     host.ledger().sent(note);
-    if (place instanceof Place.There(NodeId owner, _)) {
+    if (location instanceof ActorLocation.There(NodeId owner, _)) {
       host.send(owner, new Frame.Letter(note, false));
     } else {
       take(note);
@@ -174,10 +174,10 @@ final class SimulatedActors {
 
   /// Starts an actor if it may run here, and lets it handle its next message.
   private void run(Activation activation) {
-    if (activation.handles || activation.step != null) {
+    if (activation.handles || activation.transfer != null) {
       return;
     }
-    if (placement.routing().place(activation.key) != Place.HERE || !host.isValid()) {
+    if (placement.routing().place(activation.key) != ActorLocation.HERE || !host.isValid()) {
       return;
     }
     activation.runs = true;
@@ -201,12 +201,12 @@ final class SimulatedActors {
     }
     activation.handles = false;
     from.remove();
-    host.ledger().handled(note, activation.count, self, host.origin());
+    host.ledger().handled(note, activation.count, self, host.identity());
     activation.count++;
-    if (activation.step == null) {
+    if (activation.transfer == null) {
       run(activation);
     } else {
-      perform(placement.ready(activation.step));
+      perform(placement.ready(activation.transfer));
     }
   }
 
@@ -215,13 +215,16 @@ final class SimulatedActors {
   void greet(NodeId peer) {
     if (placement.routing().owners().isPresent() && view().contains(peer)) {
       host.send(
-          peer, new Frame.Control(new PlacementMessage.Follows(view().origin(), view().number())));
+          peer,
+          new Frame.Control(new PlacementMessage.Follows(view().identity(), view().number())));
     }
   }
 
   boolean canTake(Frame frame) {
-    return !(frame instanceof Frame.Control(PlacementMessage.Follows(Origin origin, long number)))
-        || placement.routing().follows(origin, number);
+    return !(frame
+            instanceof
+            Frame.Control(PlacementMessage.Follows(ClusterIdentity identity, long number)))
+        || placement.routing().follows(identity, number);
   }
 
   void received(NodeId from, Frame frame) {
@@ -243,8 +246,8 @@ final class SimulatedActors {
         if (moved) {
           activation(note.key()).moved.add(note);
         } else if (placement.routing().place(key(note.key()))
-                instanceof Place.There(NodeId owner, Step step)
-            && step == null) {
+                instanceof ActorLocation.There(NodeId owner, ShardTransfer transfer)
+            && transfer == null) {
           throw new IllegalStateException(note + " belongs to " + owner + ", not to " + self);
         } else {
           take(note);
@@ -268,60 +271,61 @@ final class SimulatedActors {
 
   // --- actions
 
-  private void perform(List<Action> actions) {
-    for (Action action : actions) {
+  private void perform(List<PlacementAction> actions) {
+    for (PlacementAction action : actions) {
       switch (action) {
-        case Action.Tell(NodeId peer, PlacementMessage message) ->
+        case PlacementAction.Tell(NodeId peer, PlacementMessage message) ->
             host.send(peer, new Frame.Control(message));
-        case Action.Depart(Step step) -> {
-          join(step);
-          perform(placement.ready(step));
+        case PlacementAction.Depart(ShardTransfer transfer) -> {
+          join(transfer);
+          perform(placement.ready(transfer));
         }
-        case Action.Send(Step step, int part) -> send(step, part);
-        case Action.Drop(Step step, int part) -> drop(step, part);
-        case Action.Cancel(Step step) -> {
+        case PlacementAction.Send(ShardTransfer transfer, int part) -> send(transfer, part);
+        case PlacementAction.Drop(ShardTransfer transfer, int part) -> drop(transfer, part);
+        case PlacementAction.Cancel(ShardTransfer transfer) -> {
           for (Activation each : activations.values()) {
-            if (step.equals(each.step)) {
-              each.step = null;
+            if (transfer.equals(each.transfer)) {
+              each.transfer = null;
               each.part = 0;
             }
           }
         }
-        case Action.Review() -> List.copyOf(activations.values()).forEach(this::review);
-        case Action.Report(Set<Arrived> all) -> host.report(all);
+        case PlacementAction.Review() -> List.copyOf(activations.values()).forEach(this::review);
+        case PlacementAction.Report(Set<HandoffReceipt> all) -> host.report(all);
       }
     }
   }
 
-  private void join(Step step) {
+  private void join(ShardTransfer transfer) {
     for (Activation each : activations.values()) {
-      if (placement.routing().place(each.key) instanceof Place.There(_, Step of)
-          && step.equals(of)) {
-        each.step = step;
+      if (placement.routing().place(each.key) instanceof ActorLocation.There(_, ShardTransfer of)
+          && transfer.equals(of)) {
+        each.transfer = transfer;
       }
     }
   }
 
   private void review(Activation activation) {
-    if (activation.step != null) {
+    if (activation.transfer != null) {
       return;
     }
-    if (placement.routing().place(activation.key) instanceof Place.There(NodeId owner, Step step)) {
-      if (step == null) {
+    if (placement.routing().place(activation.key)
+        instanceof ActorLocation.There(NodeId owner, ShardTransfer transfer)) {
+      if (transfer == null) {
         throw new IllegalStateException(
             activation.key + " is on " + self + ", but belongs to " + owner);
       }
-      activation.step = step;
-      perform(placement.ready(step));
+      activation.transfer = transfer;
+      perform(placement.ready(transfer));
     } else {
       run(activation);
     }
   }
 
-  private void send(Step step, int part) {
+  private void send(ShardTransfer transfer, int part) {
     Set<Long> busy = new HashSet<>();
     for (Activation each : List.copyOf(activations.values())) {
-      if (!isOf(step, each) || each.part > 0) {
+      if (!isOf(transfer, each) || each.part > 0) {
         continue;
       }
       if (each.handles) {
@@ -329,11 +333,13 @@ final class SimulatedActors {
         continue;
       }
       each.part = part;
-      host.send(step.peer(), new Frame.State(each.key.name(), each.count));
-      each.moved.forEach(note -> host.send(step.peer(), new Frame.Letter(note, true)));
-      each.waiting.forEach(note -> host.send(step.peer(), new Frame.Letter(note, true)));
+      host.send(transfer.peer(), new Frame.State(each.key.name(), each.count));
+      each.moved.forEach(note -> host.send(transfer.peer(), new Frame.Letter(note, true)));
+      each.waiting.forEach(note -> host.send(transfer.peer(), new Frame.Letter(note, true)));
     }
-    host.send(step.peer(), new Frame.Control(new PlacementMessage.Sent(step.since(), part, busy)));
+    host.send(
+        transfer.peer(),
+        new Frame.Control(new PlacementMessage.Sent(transfer.since(), part, busy)));
   }
 
   @Override
@@ -347,7 +353,7 @@ final class SimulatedActors {
             .append(placement.routing().place(each.key))
             .append(each.handles ? " handles" : "")
             .append(" step ")
-            .append(each.step)
+            .append(each.transfer)
             .append(" part ")
             .append(each.part)
             .append(" moved ")
@@ -359,14 +365,14 @@ final class SimulatedActors {
     return text.toString();
   }
 
-  private static boolean isOf(Step step, Activation each) {
-    return step.equals(each.step);
+  private static boolean isOf(ShardTransfer transfer, Activation each) {
+    return transfer.equals(each.transfer);
   }
 
-  private void drop(Step step, int part) {
+  private void drop(ShardTransfer transfer, int part) {
     List<Activation> gone = new ArrayList<>();
     for (Activation each : activations.values()) {
-      if (isOf(step, each) && each.part == part) {
+      if (isOf(transfer, each) && each.part == part) {
         gone.add(each);
       }
     }

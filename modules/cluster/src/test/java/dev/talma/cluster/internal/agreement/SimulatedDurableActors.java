@@ -3,8 +3,8 @@ package dev.talma.cluster.internal.agreement;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.SimulatedActors.Frame;
 import dev.talma.cluster.internal.agreement.SimulatedActors.Host;
-import dev.talma.cluster.internal.placement.Key;
-import dev.talma.cluster.internal.placement.Place;
+import dev.talma.cluster.internal.placement.ActorLocation;
+import dev.talma.cluster.internal.placement.NamedActorKey;
 import dev.talma.cluster.internal.placement.Placement;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
@@ -78,10 +78,11 @@ final class SimulatedDurableActors {
 
   private void send(Request request) {
     open.put(request.number, request);
-    Place place = placement.routing().place(Key.of("d", request.key, Optional.empty()));
-    if (place instanceof Place.There(NodeId owner, _)) {
+    ActorLocation location =
+        placement.routing().place(NamedActorKey.of("d", request.key, Optional.empty()));
+    if (location instanceof ActorLocation.There(NodeId owner, _)) {
       host.send(owner, new Frame.Ask(request));
-    } else if (place == Place.HERE) {
+    } else if (location == ActorLocation.HERE) {
       received(request);
     }
   }

@@ -5,7 +5,7 @@ import static dev.talma.cluster.internal.agreement.World.MILLI;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.raft.SeedAgreement;
-import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,8 +45,8 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   private final Set<NodeId> peers = new LinkedHashSet<>();
   private final Map<NodeId, Queue<SimulatedActors.Frame>> links = new HashMap<>();
   private final Set<NodeId> stalled = new HashSet<>();
-  private Founders founders = Founders.alone();
-  private Report.Phase phase = Report.Phase.STAYS;
+  private FoundingNodes founders = FoundingNodes.alone();
+  private NodeReport.Phase phase = NodeReport.Phase.STAYS;
   private long phaseEnds;
   private long pausedUntil;
   private long leaseEnd;
@@ -68,26 +68,26 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
     this.speed = 1 + (world.random.nextInt(41) - 20) / 1000.0;
     this.offset = world.random.nextInt(1_000_000) * MILLI;
     this.leaseEnd = clock();
-    Map<String, Offer.Type> types =
-        Map.of("t", new Offer.Type("", false), "d", new Offer.Type("", true));
-    Report report =
-        Report.of(
-            new Offer(
-                Versions.KNOWN,
+    Map<String, NodeCapabilities.Type> types =
+        Map.of("t", new NodeCapabilities.Type("", false), "d", new NodeCapabilities.Type("", true));
+    NodeReport report =
+        NodeReport.of(
+            new NodeCapabilities(
+                ProtocolVersions.KNOWN,
                 new Address("host-" + place, 1),
                 1,
                 Set.of(),
                 types,
-                simulation.rules.lease()));
-    Rules rules = simulation.rules;
+                simulation.agreementSettings.lease()));
+    AgreementSettings agreementSettings = simulation.agreementSettings;
     this.agreement =
         simulation.database == null
-            ? new SeedAgreement(id, report, rules, world.random, this, clock())
-            : new StoreAgreement(id, report, rules, this::call, this, clock());
+            ? new SeedAgreement(id, report, agreementSettings, world.random, this, clock())
+            : new StoreAgreement(id, report, agreementSettings, this::call, this, clock());
     this.actors = new SimulatedActors(id, this);
   }
 
-  private void call(List<Command> commands) {
+  private void call(List<TableCommand> commands) {
     messages++;
     Objects.requireNonNull(simulation.database).call(this, (StoreAgreement) agreement, commands);
   }
@@ -99,20 +99,20 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   @Override
   public boolean isValid() {
     return !hasEnded
-        && phase != Report.Phase.HAS_LEFT
+        && phase != NodeReport.Phase.HAS_LEFT
         && view != null
         && view.contains(id)
         && leaseEnd - clock() > 0;
   }
 
   @Override
-  public Origin origin() {
-    return Objects.requireNonNull(view).origin();
+  public ClusterIdentity identity() {
+    return Objects.requireNonNull(view).identity();
   }
 
   boolean isRemovedBy(View next) {
     return view != null
-        && view.origin().equals(next.origin())
+        && view.identity().equals(next.identity())
         && next.number() > view.number()
         && view.contains(id)
         && !next.keeps(view, id);
@@ -136,7 +136,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   void tick() {
     connect();
     agreement.tick(clock());
-    actors.tick(phase == Report.Phase.STAYS);
+    actors.tick(phase == NodeReport.Phase.STAYS);
     useLock();
     goOnLeaving();
     later(50 + world.random.nextInt(25), this::tick);
@@ -152,20 +152,20 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
         boolean _ = other.place < simulation.seeds && seeds.add(other.id);
       }
     }
-    founders = new Founders(simulation.seeds, place < simulation.seeds, seeds);
+    founders = new FoundingNodes(simulation.seeds, place < simulation.seeds, seeds);
     for (NodeId peer : List.copyOf(peers)) {
       if (!reached.contains(peer) && peers.remove(peer)) {
         agreement.disconnected(peer, clock());
       }
     }
     reached.stream().filter(peers::add).forEach(peer -> agreement.connected(peer, true, clock()));
-    Map<NodeId, Suspicion> suspects = new HashMap<>();
+    Map<NodeId, SuspicionReason> suspects = new HashMap<>();
     for (AgreedMember member : view == null ? List.<AgreedMember>of() : view.members()) {
       NodeId other = member.id();
       if (other.equals(slandered) || world.find(other).isEmpty()) {
-        suspects.put(other, Suspicion.REFUSED);
+        suspects.put(other, SuspicionReason.REFUSED);
       } else if (!other.equals(id) && !peers.contains(other)) {
-        suspects.put(other, Suspicion.SILENT);
+        suspects.put(other, SuspicionReason.SILENT);
       }
     }
     agreement.say(report -> report.withSuspects(suspects), clock());
@@ -194,12 +194,12 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   }
 
   void leave() {
-    if (phase == Report.Phase.STAYS) {
-      run(() -> enter(Report.Phase.LEAVES, 10_000));
+    if (phase == NodeReport.Phase.STAYS) {
+      run(() -> enter(NodeReport.Phase.LEAVES, 10_000));
     }
   }
 
-  private void enter(Report.Phase next, long limit) {
+  private void enter(NodeReport.Phase next, long limit) {
     phase = next;
     phaseEnds = world.now + limit * MILLI;
     agreement.say(report -> report.with(next), clock());
@@ -207,14 +207,15 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
 
   private void goOnLeaving() {
     boolean isLate = world.now > phaseEnds;
-    if (phase == Report.Phase.LEAVES
+    if (phase == NodeReport.Phase.LEAVES
         && (isLate
             || (actors.hasLeft()
                 && !hasVoteToHandOver()
                 && links.values().stream().allMatch(Queue::isEmpty)))) {
       actors.crash();
-      enter(Report.Phase.HAS_LEFT, 2000);
-    } else if (phase == Report.Phase.HAS_LEFT && (isLate || view == null || !view.contains(id))) {
+      enter(NodeReport.Phase.HAS_LEFT, 2000);
+    } else if (phase == NodeReport.Phase.HAS_LEFT
+        && (isLate || view == null || !view.contains(id))) {
       world.log(id + " has left" + (isLate ? ", late" : ""));
       crash();
     }
@@ -251,7 +252,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   }
 
   private void followLock() {
-    Grant grant = isValid() ? Objects.requireNonNull(view).leases().get(LOCK) : null;
+    LeaseGrant grant = isValid() ? Objects.requireNonNull(view).leases().get(LOCK) : null;
     boolean isGranted = grant != null && grant.holder().equals(id) && grant.ticket() == ticket;
     if (isGranted && token == 0) {
       token = grant.token();
@@ -264,9 +265,9 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   // --- the port of the agreement
 
   @Override
-  public void send(NodeId to, Message message) {
+  public void send(NodeId to, AgreementMessage message) {
     messages++;
-    if (message instanceof Message.Found found) {
+    if (message instanceof AgreementMessage.Found found) {
       simulation.founding(found);
     }
     SimulatedNode target = world.find(to).orElse(null);
@@ -286,8 +287,8 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   public void follow(View next) {
     world.log(id + " follows " + brief(next));
     if (view == null && next.number() == 1 && next.voters().equals(List.of(id))) {
-      Standing.Voter alone = new Standing.Voter(id, Optional.empty());
-      simulation.founding(new Message.Found(next.origin(), List.of(alone), false));
+      FoundingStatus.Voter alone = new FoundingStatus.Voter(id, Optional.empty());
+      simulation.founding(new AgreementMessage.Found(next.identity(), List.of(alone), false));
     }
     View known = view;
     if (known != null) { // the frames for removed members are lost
@@ -318,7 +319,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   private static String brief(View view) {
     return "%s/%d %s voters %s"
         .formatted(
-            view.origin().founder(),
+            view.identity().founder(),
             view.number(),
             view.members().stream()
                 .map(m -> m.id() + (m.leaving() ? "-" : "") + (m.suspected() > 0 ? "?" : ""))
@@ -365,7 +366,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   }
 
   @Override
-  public Founders founders() {
+  public FoundingNodes founders() {
     return founders;
   }
 
@@ -418,8 +419,8 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   }
 
   @Override
-  public void report(Set<Arrived> arrived) {
-    later(0, () -> agreement.say(report -> report.with(arrived), clock()));
+  public void report(Set<HandoffReceipt> receipt) {
+    later(0, () -> agreement.say(report -> report.with(receipt), clock()));
   }
 
   @Override

@@ -23,7 +23,7 @@ final class Simulation {
   }
 
   final World world;
-  final Rules rules;
+  final AgreementSettings agreementSettings;
   final Ledger ledger = new Ledger();
   final Invariants invariants;
   final SimulatedStore store;
@@ -34,7 +34,7 @@ final class Simulation {
 
   boolean usesLock = true;
 
-  private final Set<Origin> founded = new HashSet<>();
+  private final Set<ClusterIdentity> founded = new HashSet<>();
   private int runs;
 
   Simulation(Kind kind, long seed, int count) {
@@ -45,12 +45,13 @@ final class Simulation {
   Simulation(Kind kind, long seed, int count, int seedNodes) {
     world = new World(seed);
     Random random = world.random;
-    rules =
-        new Rules(
+    agreementSettings =
+        new AgreementSettings(
             Duration.ofSeconds(3), Duration.ofSeconds(1), 8, kind == Kind.DATABASE || seed % 3 > 0);
     invariants = new Invariants(world, ledger);
     store = new SimulatedStore(world::at, random);
-    database = kind == Kind.DATABASE ? new SimulatedDatabase(world, rules.shards()) : null;
+    database =
+        kind == Kind.DATABASE ? new SimulatedDatabase(world, agreementSettings.shards()) : null;
     seeds =
         seedNodes > 0
             ? seedNodes
@@ -74,12 +75,12 @@ final class Simulation {
     node.tick();
   }
 
-  void founding(Message.Found found) {
-    if (founded.add(found.origin())) {
+  void founding(AgreementMessage.Found found) {
+    if (founded.add(found.identity())) {
       world.log(
-          found.origin().founder()
+          found.identity().founder()
               + " founds with "
-              + found.voters().stream().map(Standing.Voter::id).toList());
+              + found.voters().stream().map(FoundingStatus.Voter::id).toList());
       invariants.founding(found, seeds);
     }
   }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,13 +27,14 @@ class StoreAgreementTest {
 
   private final Queue<Runnable> answers = new ArrayDeque<>();
   private final Map<NodeId, StoreAgreement> nodes = new LinkedHashMap<>();
-  private final List<Message> sent = new ArrayList<>();
-  private Table table = new Table(View.founding(new Origin(1, MEMBER), List.of(), 8), Map.of());
+  private final List<AgreementMessage> sent = new ArrayList<>();
+  private MembershipTable table =
+      new MembershipTable(View.founding(new ClusterIdentity(1, MEMBER), List.of(), 8), Map.of());
   private long now;
 
   private final class Quiet implements Agreement.Port {
     @Override
-    public void send(NodeId to, Message message) {
+    public void send(NodeId to, AgreementMessage message) {
       sent.add(message);
     }
 
@@ -66,8 +67,8 @@ class StoreAgreementTest {
     public void waitsFor(List<String> absent) {}
 
     @Override
-    public Founders founders() {
-      return Founders.alone();
+    public FoundingNodes founders() {
+      return FoundingNodes.alone();
     }
 
     @Override
@@ -77,9 +78,10 @@ class StoreAgreementTest {
   }
 
   private StoreAgreement start(NodeId id, int weight) {
-    Report report =
-        Report.of(
-            new Offer(Versions.KNOWN, Views.ADDRESS, weight, Set.of(), Map.of(), RULES.lease()));
+    NodeReport report =
+        NodeReport.of(
+            new NodeCapabilities(
+                ProtocolVersions.KNOWN, Views.ADDRESS, weight, Set.of(), Map.of(), RULES.lease()));
     StoreAgreement.Calls calls =
         commands ->
             answers.add(
@@ -122,16 +124,16 @@ class StoreAgreementTest {
     StoreAgreement member = start(MEMBER, 1);
     pass(1);
     NodeId old = Views.id("old");
-    var known = Optional.of(new Standing.Known(new Origin(0, old), 7));
-    var standing =
-        new Standing(
-            new Standing.Voter(old, Optional.empty()),
-            Standing.State.ADRIFT,
+    var known = Optional.of(new FoundingStatus.Known(new ClusterIdentity(0, old), 7));
+    var foundingStatus =
+        new FoundingStatus(
+            new FoundingStatus.Voter(old, Optional.empty()),
+            FoundingStatus.State.ADRIFT,
             known,
             true,
             List.of(),
             List.of());
-    member.received(old, new Message.Hello(0, standing), now);
-    assertEquals(List.of(new Message.OtherEngine()), sent);
+    member.received(old, new AgreementMessage.Hello(0, foundingStatus), now);
+    assertEquals(List.of(new AgreementMessage.OtherEngine()), sent);
   }
 }

@@ -2,7 +2,7 @@ package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,10 +13,10 @@ import java.util.Set;
 
 /// Creates members, reports and views for tests.
 public final class Views {
-  static final int SHARDS = Rules.SHARDS;
+  static final int SHARDS = AgreementSettings.SHARDS;
   static final Address ADDRESS = new Address("localhost", 1);
-  public static final Rules RULES =
-      new Rules(Duration.ofSeconds(3), Duration.ofSeconds(1), SHARDS, true);
+  public static final AgreementSettings RULES =
+      new AgreementSettings(Duration.ofSeconds(3), Duration.ofSeconds(1), SHARDS, true);
 
   private Views() {}
 
@@ -38,25 +38,28 @@ public final class Views {
   }
 
   /// {@return the report of a node that has the type `counter`, which is not durable}
-  public static Report report() {
-    return report(Map.of("counter", new Offer.Type("", false)));
+  public static NodeReport report() {
+    return report(Map.of("counter", new NodeCapabilities.Type("", false)));
   }
 
-  static Report report(Map<String, Offer.Type> types, String... roles) {
-    return Report.of(new Offer(Versions.KNOWN, ADDRESS, 1, Set.of(roles), types, RULES.lease()));
+  static NodeReport report(Map<String, NodeCapabilities.Type> types, String... roles) {
+    return NodeReport.of(
+        new NodeCapabilities(
+            ProtocolVersions.KNOWN, ADDRESS, 1, Set.of(roles), types, RULES.lease()));
   }
 
   /// {@return the first view, with the type `counter`}
   public static View view(List<AgreedMember> members) {
-    return view(new Origin(1, members.getFirst().id()), 1, members, List.of("counter"));
+    return view(new ClusterIdentity(1, members.getFirst().id()), 1, members, List.of("counter"));
   }
 
   /// {@return a view without voters, moves and leases, in which all members have all types}
   public static View view(
-      Origin origin, long number, List<AgreedMember> members, Collection<String> types) {
-    var everywhere = new Allocation("", members.stream().map(AgreedMember::id).toList(), Map.of());
-    Map<String, Allocation> all = new HashMap<>();
+      ClusterIdentity identity, long number, List<AgreedMember> members, Collection<String> types) {
+    var everywhere =
+        new ShardAllocation("", members.stream().map(AgreedMember::id).toList(), Map.of());
+    Map<String, ShardAllocation> all = new HashMap<>();
     types.forEach(type -> all.put(type, everywhere));
-    return new View(origin, number, List.of(), members, SHARDS, all, Map.of(), 0);
+    return new View(identity, number, List.of(), members, SHARDS, all, Map.of(), 0);
   }
 }

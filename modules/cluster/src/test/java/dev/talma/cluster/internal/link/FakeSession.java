@@ -50,11 +50,11 @@ public class FakeSession extends StubSession {
   }
 
   /// {@return a pipe that sends its frames through this session}
-  public final Pipe newPipe() {
-    Pipe pipe = new Pipe(peer, 1, new Room(65_536, 64L << 20));
-    assertEquals(Pipe.Fit.FITS, pipe.opened(this));
-    proceed = pipe::proceed;
-    return pipe;
+  public final ReliableChannel newPipe() {
+    ReliableChannel channel = new ReliableChannel(peer, 1, new Room(65_536, 64L << 20));
+    assertEquals(ReliableChannel.Fit.FITS, channel.opened(this));
+    proceed = channel::proceed;
+    return channel;
   }
 
   /// Closes the session, and reports all its frames as lost.
@@ -64,7 +64,7 @@ public class FakeSession extends StubSession {
   }
 
   @Override
-  public Offer offer(Lane lane, Frame frame) {
+  public Offer offer(TrafficClass trafficClass, Frame frame) {
     if (answer == Offer.ACCEPTED || (narrow && isMakingRoom())) {
       taken.add(frame);
       return Offer.ACCEPTED;

@@ -6,19 +6,19 @@ import java.util.Optional;
 
 /// An address book of a node for messages that contain no references. Only the sender of a message
 /// has an address.
-public record Nowhere(NodeId self) implements Addresses {
+public record Nowhere(NodeId self) implements RefResolver {
   @Override
   public Place of(ActorRef<?> ref, Class<?> protocol) {
-    return new Place.At(self, new Target.Single(1, "/somebody"));
+    return new Place.At(self, new RemoteTarget.Single(1, "/somebody"));
   }
 
   @Override
-  public ActorRef<?> named(Target.Named target, Optional<String> role) {
+  public ActorRef<?> named(RemoteTarget.Named target, Optional<String> role) {
     throw new UnsupportedOperationException(target.path());
   }
 
   @Override
-  public ActorRef<?> process(NodeId node, Target.Single target) {
+  public ActorRef<?> process(NodeId node, RemoteTarget.Single target) {
     throw new UnsupportedOperationException(target.path());
   }
 }

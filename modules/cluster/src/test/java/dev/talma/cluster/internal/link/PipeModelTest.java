@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.transport.ChannelResumeState;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
-import dev.talma.cluster.internal.transport.PipeState;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.Session.Offer;
 import java.util.ArrayDeque;
@@ -58,22 +58,22 @@ class PipeModelTest {
 
   /// One end of a session with room for four frames.
   private static final class End extends FakeSession {
-    final PipeState own;
-    final PipeState other;
+    final ChannelResumeState own;
+    final ChannelResumeState other;
     final Deque<Frame> onTheWay = new ArrayDeque<>();
     final Deque<Frame> unconfirmed = new ArrayDeque<>();
     int receivedByOther;
     long confirmed;
     boolean open = true;
 
-    End(NodeId peer, PipeState own, PipeState other) {
+    End(NodeId peer, ChannelResumeState own, ChannelResumeState other) {
       super(peer);
       this.own = own;
       this.other = other;
     }
 
     @Override
-    public Offer offer(Lane lane, Frame frame) {
+    public Offer offer(TrafficClass trafficClass, Frame frame) {
       if (!open || unconfirmed.size() == 4) {
         return open ? Offer.FULL : Offer.CLOSED;
       }
@@ -83,12 +83,12 @@ class PipeModelTest {
     }
 
     @Override
-    public PipeState pipe() {
+    public ChannelResumeState pipe() {
       return own;
     }
 
     @Override
-    public PipeState peerPipe() {
+    public ChannelResumeState peerPipe() {
       return other;
     }
 
@@ -114,41 +114,41 @@ class PipeModelTest {
     final Set<Integer> received = new HashSet<>();
     int last = -1;
     long nextId = ++lastId;
-    Pipe pipe;
+    ReliableChannel channel;
     End end;
 
     Node(String name) {
       id = new NodeId(name, "1");
     }
 
-    PipeState state() {
-      return pipe == null ? new PipeState(nextId, 0, 0) : pipe.state();
+    ChannelResumeState state() {
+      return channel == null ? new ChannelResumeState(nextId, 0, 0) : channel.state();
     }
 
-    /// Does what [Sessions#opened] does. {@return whether the node has accepted the session}
+    /// Does what [PeerLinkRegistry#opened] does. {@return whether the node has accepted the session}
     boolean opened(End next) {
-      if (pipe != null && pipe.isForgotten(next.peerPipe())) {
+      if (channel != null && channel.isForgotten(next.peerPipe())) {
         forget();
-      } else if (pipe == null && next.pipe().peerId() != 0) {
+      } else if (channel == null && next.pipe().peerId() != 0) {
         return false;
       }
-      if (pipe == null) {
-        pipe = new Pipe(next.peer(), next.pipe().id(), new Room(8, 1000));
+      if (channel == null) {
+        channel = new ReliableChannel(next.peer(), next.pipe().id(), new Room(8, 1000));
       }
       end = next;
-      assertEquals(Pipe.Fit.FITS, pipe.opened(next), "the pipes do not agree");
+      assertEquals(ReliableChannel.Fit.FITS, channel.opened(next), "the pipes do not agree");
       return true;
     }
 
     void send(Random random) {
-      if (pipe == null) {
+      if (channel == null) {
         return;
       }
       Numbered frame = new Numbered(accepted.size());
       if (random.nextInt(4) == 0) {
-        pipe.send(frame);
+        channel.send(frame);
         accepted.add(frame);
-      } else if (pipe.offer(frame) == Offer.ACCEPTED) {
+      } else if (channel.offer(frame) == Offer.ACCEPTED) {
         accepted.add(frame);
       }
     }
@@ -156,7 +156,7 @@ class PipeModelTest {
     void receive(End from) {
       Numbered frame = (Numbered) from.onTheWay.remove();
       from.receivedByOther++;
-      pipe.arrived();
+      channel.arrived();
       assertTrue(received.add(frame.number), "received twice: " + frame.number);
       assertTrue(frame.number > last, "out of order: " + frame.number + " after " + last);
       last = frame.number;
@@ -165,20 +165,20 @@ class PipeModelTest {
     void closed() {
       if (end != null) {
         end.open = false;
-        if (pipe != null) {
-          pipe.ended(end, List.copyOf(end.unconfirmed)).report();
+        if (channel != null) {
+          channel.ended(end, List.copyOf(end.unconfirmed)).report();
         }
         end = null;
       }
     }
 
     void forget() {
-      if (pipe != null) {
-        Pipe former = pipe;
+      if (channel != null) {
+        ReliableChannel former = channel;
         nextId = ++lastId;
         former.close("forgotten").report();
         closed();
-        pipe = null;
+        channel = null;
       }
     }
   }
@@ -235,7 +235,7 @@ class PipeModelTest {
   }
 
   private static boolean isBusy(Node node) {
-    return !node.end.unconfirmed.isEmpty() || !node.pipe.isClear(Long.MAX_VALUE);
+    return !node.end.unconfirmed.isEmpty() || !node.channel.isClear(Long.MAX_VALUE);
   }
 
   private static void check(Node from, Node to, boolean forgets) {
@@ -259,8 +259,8 @@ class PipeModelTest {
     if (one.end != null || other.end != null) {
       return;
     }
-    PipeState first = one.state();
-    PipeState second = other.state();
+    ChannelResumeState first = one.state();
+    ChannelResumeState second = other.state();
     boolean both =
         other.opened(new End(one.id, second, first))
             && !half
@@ -282,7 +282,7 @@ class PipeModelTest {
       end.receivedByOther--;
       end.confirmed++;
       var _ = end.unconfirmed.remove();
-      one.pipe.proceed();
+      one.channel.proceed();
     }
   }
 }

@@ -30,7 +30,7 @@ public final class StuckSession extends FakeSession {
   }
 
   @Override
-  public Offer offer(Lane lane, Frame frame) {
+  public Offer offer(TrafficClass trafficClass, Frame frame) {
     if (closed || !open) {
       return closed ? Offer.CLOSED : Offer.FULL;
     }

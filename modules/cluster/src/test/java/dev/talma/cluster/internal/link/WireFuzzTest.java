@@ -11,13 +11,13 @@ import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.cluster.ClusterUnavailableException;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.agreement.Origin;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
 import dev.talma.cluster.internal.placement.PlacementMessage;
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.WireSchema;
 import dev.talma.remote.AskFailure;
-import dev.talma.remote.Parcel;
+import dev.talma.remote.RoutableEnvelope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,33 +51,34 @@ class WireFuzzTest {
 
   private final ActorSystem system = ActorSystem.create("fuzz");
   private final ActorRef<Shop> actor = system.spawn("it", Actor.handler(() -> (_, _) -> {}));
-  private final Link link = link();
+  private final PeerLink link = link();
 
   @AfterEach
   void close() {
     system.close();
   }
 
-  private Link link() {
-    Schema schema = Schema.of(List.of(Shop.class, Detour.class));
-    return new Link(
+  private PeerLink link() {
+    WireSchema schema = WireSchema.of(List.of(Shop.class, Detour.class));
+    return new PeerLink(
         new FakeSession(PEER).newPipe(),
         schema.peer(schema.table(), "node-2"),
         new OneActor(),
-        new SystemMessages(List.of()),
-        new Intake(Long.MAX_VALUE, new AtomicInteger(), _ -> {}));
+        new SystemMessageTypes(List.of()),
+        new InboundFlowControl(Long.MAX_VALUE, new AtomicInteger(), _ -> {}));
   }
 
   @Test
   void validFramesComeBackEqual() {
-    for (Letter letter : letters()) {
-      byte[] frame = Wire.letter(link, letter, THIRD, true, SELF);
-      var read = (Wire.Arrival.OfLetter) Wire.read(link, Input.of(frame));
-      assertEquals(letter.kind(), read.letter().kind());
-      assertEquals(letter.message(), read.letter().message());
-      assertEquals(letter.from(), read.letter().from());
-      assertEquals(letter.ticket().isPresent(), read.letter().ticket().isPresent());
-      if (letter.target() instanceof Target.Named) {
+    for (RemoteEnvelope remoteEnvelope : remoteEnvelopes()) {
+      byte[] frame = MessageFrameCodec.letter(link, remoteEnvelope, THIRD, true, SELF);
+      var read =
+          (MessageFrameCodec.Arrival.OfLetter) MessageFrameCodec.read(link, ByteInput.of(frame));
+      assertEquals(remoteEnvelope.kind(), read.remoteEnvelope().kind());
+      assertEquals(remoteEnvelope.message(), read.remoteEnvelope().message());
+      assertEquals(remoteEnvelope.from(), read.remoteEnvelope().from());
+      assertEquals(remoteEnvelope.askId().isPresent(), read.remoteEnvelope().askId().isPresent());
+      if (remoteEnvelope.target() instanceof RemoteTarget.Named) {
         assertEquals(THIRD, read.source());
         assertTrue(read.moved());
       }
@@ -96,9 +97,9 @@ class WireFuzzTest {
     for (int i = 0; i < ROUNDS; i++) {
       byte[] frame = mutated(corpus.get(random.nextInt(corpus.size())), random);
       try {
-        Wire.Arrival arrival = Wire.read(link, Input.of(frame));
-        if (arrival instanceof Wire.Arrival.OfAnswer(_, Input in)) {
-          Object _ = link.codec().readReply(Shop.Stock.class, in, link.references());
+        MessageFrameCodec.Arrival arrival = MessageFrameCodec.read(link, ByteInput.of(frame));
+        if (arrival instanceof MessageFrameCodec.Arrival.OfAnswer(_, ByteInput in)) {
+          Object _ = link.codec().readReply(Shop.Stock.class, in, link.refCodec());
         }
       } catch (MalformedException e) {
         refused++;
@@ -119,50 +120,55 @@ class WireFuzzTest {
 
   private List<byte[]> corpus() {
     List<byte[]> corpus = new ArrayList<>();
-    for (Letter letter : letters()) {
-      corpus.add(Wire.letter(link, letter, SELF, false, SELF));
-      corpus.add(Wire.letter(link, letter, THIRD, true, SELF));
+    for (RemoteEnvelope remoteEnvelope : remoteEnvelopes()) {
+      corpus.add(MessageFrameCodec.letter(link, remoteEnvelope, SELF, false, SELF));
+      corpus.add(MessageFrameCodec.letter(link, remoteEnvelope, THIRD, true, SELF));
     }
     Object state = new Shop.Stock(Optional.of("x"));
-    corpus.add(Wire.state(link, new Target.Named("shop", "a"), state, true));
-    corpus.add(Wire.state(link, new Target.Named("shop", "a"), state, Shop.class, true));
+    corpus.add(MessageFrameCodec.state(link, new RemoteTarget.Named("shop", "a"), state, true));
+    corpus.add(
+        MessageFrameCodec.state(
+            link, new RemoteTarget.Named("shop", "a"), state, Shop.class, true));
     var wanted = new Detour.Wanted("shop", "a", Optional.of(Set.of("/till:1")));
-    corpus.add(Wire.note(link, new Note.OfDetour(new Detour.Fetch(7, List.of(wanted)))));
-    notes().forEach(note -> corpus.add(Wire.note(link, note)));
+    corpus.add(
+        MessageFrameCodec.note(
+            link, new NodeMessage.OfDetour(new Detour.Fetch(7, List.of(wanted)))));
+    nodeMessages().forEach(nodeMessage -> corpus.add(MessageFrameCodec.note(link, nodeMessage)));
     return corpus;
   }
 
-  private List<Letter> letters() {
-    List<Letter> letters = new ArrayList<>();
-    List<Target> targets = List.of(new Target.Named("shop", "a"), new Target.Single(7, "/x"));
-    for (Target target : targets) {
+  private List<RemoteEnvelope> remoteEnvelopes() {
+    List<RemoteEnvelope> remoteEnvelopes = new ArrayList<>();
+    List<RemoteTarget> targets =
+        List.of(new RemoteTarget.Named("shop", "a"), new RemoteTarget.Single(7, "/x"));
+    for (RemoteTarget target : targets) {
       for (Object message :
           List.of(
               new Shop.Buy("apples", 3, List.of(1.5, 2.5)),
               new Shop.Stock(Optional.of("pears")),
               new Shop.Watch(actor, Duration.ofSeconds(2)))) {
         for (NodeId asker : List.of(SELF, THIRD)) {
-          letters.add(
-              new Letter(
-                  Parcel.Kind.MESSAGE,
+          remoteEnvelopes.add(
+              new RemoteEnvelope(
+                  RoutableEnvelope.Kind.MESSAGE,
                   target,
                   Optional.of(actor),
                   message,
-                  Optional.of(Ticket.of(asker, 1_234_567, 5_000_000_000L)),
+                  Optional.of(RemoteAskId.of(asker, 1_234_567, 5_000_000_000L)),
                   Optional.empty(),
                   Map.of(
                       "traceparent", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01")));
         }
       }
-      for (Parcel.Kind kind :
+      for (RoutableEnvelope.Kind kind :
           List.of(
-              Parcel.Kind.STOP,
-              Parcel.Kind.KILL,
-              Parcel.Kind.LINK,
-              Parcel.Kind.UNLINK,
-              Parcel.Kind.EXIT)) {
-        letters.add(
-            new Letter(
+              RoutableEnvelope.Kind.STOP,
+              RoutableEnvelope.Kind.KILL,
+              RoutableEnvelope.Kind.LINK,
+              RoutableEnvelope.Kind.UNLINK,
+              RoutableEnvelope.Kind.EXIT)) {
+        remoteEnvelopes.add(
+            new RemoteEnvelope(
                 kind,
                 target,
                 Optional.of(actor),
@@ -172,31 +178,31 @@ class WireFuzzTest {
                 Map.of()));
       }
     }
-    return letters;
+    return remoteEnvelopes;
   }
 
-  private static List<Note> notes() {
-    Target named = new Target.Named("shop", "a");
+  private static List<NodeMessage> nodeMessages() {
+    RemoteTarget named = new RemoteTarget.Named("shop", "a");
     ExitReason crashed = ExitReason.crashed(new IllegalStateException("why"));
     return List.of(
-        new Note.Watch(named, true),
-        new Note.Unwatch(new Target.Single(3, "/x"), false),
-        new Note.Ended(named, crashed),
-        new Note.Answer(77, Shop.Stock.class, Map.of("apples", 3)),
-        new Note.Failure(78, new AskFailure.Stopped("it", crashed)),
-        new Note.Failure(79, new AskFailure.NodeLost("it", "gone")),
-        new Note.Failure(83, new AskFailure.NotSent("it", "no way")),
-        new Note.Failure(80, new AskFailure.Refused(new ClusterUnavailableException("few"))),
-        new Note.Failure(81, new AskFailure.Failed(new IllegalStateException("why"))),
-        new Note.AskMoved(82, THIRD),
-        new Note.Placement(new PlacementMessage.Follows(new Origin(5, THIRD), 4)),
-        new Note.Placement(new PlacementMessage.Sent(9, 1, Set.of(1L, -1L, 77L))),
-        new Note.Placement(new PlacementMessage.Received(9, 1)),
-        new Note.Placement(new PlacementMessage.Released(9, 1)));
+        new NodeMessage.Watch(named, true),
+        new NodeMessage.Unwatch(new RemoteTarget.Single(3, "/x"), false),
+        new NodeMessage.Ended(named, crashed),
+        new NodeMessage.Answer(77, Shop.Stock.class, Map.of("apples", 3)),
+        new NodeMessage.Failure(78, new AskFailure.Stopped("it", crashed)),
+        new NodeMessage.Failure(79, new AskFailure.NodeLost("it", "gone")),
+        new NodeMessage.Failure(83, new AskFailure.NotSent("it", "no way")),
+        new NodeMessage.Failure(80, new AskFailure.Refused(new ClusterUnavailableException("few"))),
+        new NodeMessage.Failure(81, new AskFailure.Failed(new IllegalStateException("why"))),
+        new NodeMessage.AskMoved(82, THIRD),
+        new NodeMessage.Placement(new PlacementMessage.Follows(new ClusterIdentity(5, THIRD), 4)),
+        new NodeMessage.Placement(new PlacementMessage.Sent(9, 1, Set.of(1L, -1L, 77L))),
+        new NodeMessage.Placement(new PlacementMessage.Received(9, 1)),
+        new NodeMessage.Placement(new PlacementMessage.Released(9, 1)));
   }
 
   /// An address book that contains only one actor. All references lead to this actor.
-  private final class OneActor implements Addresses {
+  private final class OneActor implements RefResolver {
     @Override
     public NodeId self() {
       return SELF;
@@ -204,16 +210,16 @@ class WireFuzzTest {
 
     @Override
     public Place of(ActorRef<?> ref, Class<?> protocol) {
-      return new Place.At(THIRD, new Target.Single(7, "/it"));
+      return new Place.At(THIRD, new RemoteTarget.Single(7, "/it"));
     }
 
     @Override
-    public ActorRef<?> named(Target.Named target, Optional<String> role) {
+    public ActorRef<?> named(RemoteTarget.Named target, Optional<String> role) {
       return actor;
     }
 
     @Override
-    public ActorRef<?> process(NodeId node, Target.Single target) {
+    public ActorRef<?> process(NodeId node, RemoteTarget.Single target) {
       return actor;
     }
   }

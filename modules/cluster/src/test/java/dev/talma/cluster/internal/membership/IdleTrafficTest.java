@@ -49,11 +49,11 @@ class IdleTrafficTest {
       }
 
       @Override
-      public void received(Session session, Session.Lane lane, ByteBuf frame) {
+      public void received(Session session, Session.TrafficClass trafficClass, ByteBuf frame) {
         if (MemoryFabric.decode(ByteBufUtil.getBytes(frame)) instanceof MemberFrame.Probe probe) {
           probes.add(probe.id());
         }
-        membership.received(session, lane, frame);
+        membership.received(session, trafficClass, frame);
       }
 
       @Override

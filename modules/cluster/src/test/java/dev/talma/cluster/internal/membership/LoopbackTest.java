@@ -2,7 +2,7 @@ package dev.talma.cluster.internal.membership;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.agreement.Suspicion;
+import dev.talma.cluster.internal.agreement.SuspicionReason;
 import dev.talma.cluster.internal.membership.TestNodes.TestNode;
 import dev.talma.cluster.internal.transport.NettyNetwork;
 import dev.talma.cluster.internal.transport.Network;
@@ -53,7 +53,7 @@ class LoopbackTest {
     nodes.awaitTogether(a, b);
     nodes.awaitHandled(a);
     b.network.close();
-    nodes.awaitSuspicions(a, Map.of(b.id(), Suspicion.REFUSED));
+    nodes.awaitSuspicions(a, Map.of(b.id(), SuspicionReason.REFUSED));
     a.follow(2, a);
     nodes.awaitSuspicions(a, Map.of());
   }

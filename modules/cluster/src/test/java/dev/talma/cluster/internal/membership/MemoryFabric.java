@@ -114,7 +114,7 @@ final class MemoryFabric implements AutoCloseable {
 
   static MemberFrame decode(byte[] bytes) {
     try {
-      return MemberFormat.read(bytes);
+      return MemberFrameCodec.read(bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -304,7 +304,7 @@ final class MemoryFabric implements AutoCloseable {
     }
 
     @Override
-    public Offer offer(Lane lane, Frame frame) {
+    public Offer offer(TrafficClass trafficClass, Frame frame) {
       if (pipe.ended) {
         return Offer.CLOSED;
       }
@@ -316,7 +316,7 @@ final class MemoryFabric implements AutoCloseable {
               there.tell(
                   () ->
                       there.listener.received(
-                          pipe.endOf(there), lane, Unpooled.wrappedBuffer(frame.bytes())));
+                          pipe.endOf(there), trafficClass, Unpooled.wrappedBuffer(frame.bytes())));
             }
           });
       return Offer.ACCEPTED;

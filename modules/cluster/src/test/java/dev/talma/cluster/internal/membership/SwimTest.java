@@ -10,7 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Timing;
-import dev.talma.cluster.internal.agreement.Suspicion;
+import dev.talma.cluster.internal.agreement.SuspicionReason;
 import dev.talma.cluster.internal.membership.MemberFrame.Step;
 import dev.talma.cluster.internal.membership.MemoryFabric.Sent;
 import dev.talma.cluster.internal.membership.TestNodes.TestNode;
@@ -58,7 +58,8 @@ class SwimTest {
     TestNode silent = all.getLast();
     List<TestNode> others = all.subList(0, 3);
     fabric.lose(sent -> sent.involves(silent.id()));
-    others.forEach(each -> nodes.awaitSuspicions(each, Map.of(silent.id(), Suspicion.SILENT)));
+    others.forEach(
+        each -> nodes.awaitSuspicions(each, Map.of(silent.id(), SuspicionReason.SILENT)));
     fabric.lose(_ -> false);
     all.forEach(each -> nodes.awaitSuspicions(each, Map.of()));
   }
@@ -68,7 +69,7 @@ class SwimTest {
     List<TestNode> all = form(2);
     TestNode first = all.getFirst();
     fabric.lose(_ -> true);
-    nodes.awaitSuspicions(first, Map.of(all.getLast().id(), Suspicion.SILENT));
+    nodes.awaitSuspicions(first, Map.of(all.getLast().id(), SuspicionReason.SILENT));
     first.follow(2, first);
     nodes.awaitSuspicions(first, Map.of());
   }
@@ -81,12 +82,12 @@ class SwimTest {
     TestNode a = all.get(0);
     TestNode b = all.get(1);
     fabric.lose(sent -> sent.involves(b.id()));
-    nodes.awaitSuspicions(a, Map.of(b.id(), Suspicion.SILENT));
+    nodes.awaitSuspicions(a, Map.of(b.id(), SuspicionReason.SILENT));
     fabric.lose(sent -> sent.isBetween(a.id(), b.id()));
     all.forEach(each -> nodes.awaitSuspicions(each, Map.of()));
     awaitMore("indirect probes", 2, sent -> sent.is(Step.PING_REQUEST));
     all.forEach(each -> nodes.awaitSuspicions(each, Map.of()));
-    assertFalse(a.hasSuspected(b, Suspicion.REFUSED));
+    assertFalse(a.hasSuspected(b, SuspicionReason.REFUSED));
   }
 
   /// Gossip may miss a member, so the node publishes until a rumour arrives.
@@ -130,11 +131,12 @@ class SwimTest {
     fabric.crash(gone.network);
     a.follow(2, a, b);
     nodes.await("forgotten", () -> a.membership.values(gone.id()).isEmpty());
-    var late = new MemberFrame.Rumour(gone.id(), new Published(9, Map.of("zone", "south")));
+    var late =
+        new MemberFrame.Rumour(gone.id(), new VersionedNodeValues(9, Map.of("zone", "south")));
     a.membership.received(
         a.network.session(b.id()).orElseThrow(),
-        Session.Lane.CONTROL,
-        Unpooled.wrappedBuffer(MemberFormat.write(late)));
+        Session.TrafficClass.CONTROL,
+        Unpooled.wrappedBuffer(MemberFrameCodec.write(late)));
     nodes.awaitHandled(a);
     assertEquals(Map.of(), a.membership.values(gone.id()));
   }
@@ -143,18 +145,18 @@ class SwimTest {
   @Tag("C-53")
   void onlyOtherMemberGetsAPingInPlaceOfTheIndirectProbe() {
     NodeId other = form(1).getFirst().id();
-    var loop = new Loop("a");
+    var loop = new MembershipEventLoop("a");
     var pings = new AtomicInteger();
     var pingsAtSuspicion = new CompletableFuture<Integer>();
-    var suspicions = new Suspicions();
+    var suspicions = new LocalSuspicions();
     suspicions.listen(_ -> pingsAtSuspicion.complete(pings.get()));
-    var silences =
-        new Silences(
+    var failedProbes =
+        new FailedProbeTracker(
             loop, Duration.ofMillis(1), Duration.ZERO, _ -> pings.incrementAndGet(), suspicions);
     loop.execute(
         () -> {
-          silences.add(other);
-          silences.unanswered(other);
+          failedProbes.add(other);
+          failedProbes.unanswered(other);
         });
     int sent = pingsAtSuspicion.join();
     loop.end();
@@ -163,7 +165,7 @@ class SwimTest {
 
   @Test
   void errorOfATaskIsLogged() {
-    var loop = new Loop("a");
+    var loop = new MembershipEventLoop("a");
     for (Module other : ModuleLayer.boot().modules()) {
       SwimTest.class.getModule().addReads(other); // its descriptor names only SLF4J
     }

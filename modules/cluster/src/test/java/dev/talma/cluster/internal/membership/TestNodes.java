@@ -4,8 +4,8 @@ import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.agreement.Origin;
-import dev.talma.cluster.internal.agreement.Suspicion;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
+import dev.talma.cluster.internal.agreement.SuspicionReason;
 import dev.talma.cluster.internal.agreement.Views;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.SessionListener;
@@ -46,7 +46,8 @@ final class TestNodes implements AutoCloseable {
   /// A node that records its events.
   static final class TestNode implements Membership.Listener {
     final List<String> events = new CopyOnWriteArrayList<>();
-    final List<Map<NodeId, Suspicion>> suspicions = new CopyOnWriteArrayList<>(List.of(Map.of()));
+    final List<Map<NodeId, SuspicionReason>> suspicions =
+        new CopyOnWriteArrayList<>(List.of(Map.of()));
     final Membership membership;
     final Network network;
 
@@ -81,7 +82,7 @@ final class TestNodes implements AutoCloseable {
     }
 
     /// Returns whether this node has ever suspected the other node for the given reason.
-    boolean hasSuspected(TestNode other, Suspicion why) {
+    boolean hasSuspected(TestNode other, SuspicionReason why) {
       return suspicions.stream().anyMatch(all -> all.get(other.id()) == why);
     }
 
@@ -93,7 +94,7 @@ final class TestNodes implements AutoCloseable {
                   each ->
                       new AgreedMember(each.id(), each.network.address(), 1, Set.of(), 1, false))
               .toList();
-      membership.follow(Views.view(new Origin(1, id()), number, agreed, List.of()));
+      membership.follow(Views.view(new ClusterIdentity(1, id()), number, agreed, List.of()));
     }
 
     @Override
@@ -145,7 +146,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   /// Waits until a node has exactly the given suspicions.
-  void awaitSuspicions(TestNode node, Map<NodeId, Suspicion> expected) {
+  void awaitSuspicions(TestNode node, Map<NodeId, SuspicionReason> expected) {
     await(node.id() + " suspects " + expected, () -> node.suspicions.getLast().equals(expected));
   }
 

@@ -6,7 +6,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.remote.Extension;
 import dev.talma.remote.Gateway;
-import dev.talma.remote.Parcel;
+import dev.talma.remote.RoutableEnvelope;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -16,14 +16,15 @@ import java.util.function.BooleanSupplier;
 ///
 /// @param lease whether the lease of the node is valid
 /// @param onLeft gets the calls of [#left]
-record Alone(Gateway gateway, BooleanSupplier lease, BiConsumer<ActorRef<?>, List<Parcel>> onLeft)
+record Alone(
+    Gateway gateway, BooleanSupplier lease, BiConsumer<ActorRef<?>, List<RoutableEnvelope>> onLeft)
     implements Extension {
   Alone(Gateway gateway) {
     this(gateway, () -> true, (_, _) -> {});
   }
 
   @Override
-  public void left(ActorRef<?> ref, List<Parcel> messages) {
+  public void left(ActorRef<?> ref, List<RoutableEnvelope> messages) {
     onLeft.accept(ref, messages);
   }
 

@@ -12,7 +12,7 @@ import dev.talma.SystemSettings;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.remote.EndListener;
 import dev.talma.remote.Gateway;
-import dev.talma.remote.Parcel;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.List;
@@ -42,13 +42,14 @@ class ByRouteTest {
     gateway.local().close();
   }
 
-  private ActorRef<String> ref(String path, Consumer<Parcel> carrier) {
+  private ActorRef<String> ref(String path, Consumer<RoutableEnvelope> carrier) {
     return gateway.<String>ref(path, new Carrier(carrier)).ref();
   }
 
   private ActorRef<String> routeTo(ActorRef<String> actor) {
     return ref(
-        "/there", parcel -> assertTrue(parcel.passOn(actor), () -> "refused: " + parcel.kind()));
+        "/there",
+        envelope -> assertTrue(envelope.passOn(actor), () -> "refused: " + envelope.kind()));
   }
 
   private Object next() throws InterruptedException {
@@ -90,7 +91,7 @@ class ByRouteTest {
   @Tag("C-15")
   void stopThatWasHeldEndsWaitForRestart() throws Exception {
     ActorRef<String> actor = pausing();
-    ref("/there", parcel -> assertTrue(gateway.deliver(actor, parcel))).stop();
+    ref("/there", envelope -> assertTrue(gateway.deliver(actor, envelope))).stop();
     assertTrue(actor.awaitTermination(SOON));
   }
 
@@ -101,8 +102,11 @@ class ByRouteTest {
   private ActorRef<String> successor() {
     return ref(
         "/next",
-        parcel ->
-            heard.add(parcel.kind() == Parcel.Kind.MESSAGE ? parcel.message() : parcel.kind()));
+        envelope ->
+            heard.add(
+                envelope.kind() == RoutableEnvelope.Kind.MESSAGE
+                    ? envelope.message()
+                    : envelope.kind()));
   }
 
   private ActorRef<String> waiting(CountDownLatch entered, CountDownLatch open) {
@@ -163,7 +167,7 @@ class ByRouteTest {
     open.countDown();
     assertEquals(Optional.of("state"), next());
     assertEquals("waits", next());
-    assertEquals(Parcel.Kind.KILL, next());
+    assertEquals(RoutableEnvelope.Kind.KILL, next());
     assertTrue(ended.await(20, TimeUnit.SECONDS), "the end of the actor is not reported");
   }
 
@@ -172,9 +176,9 @@ class ByRouteTest {
   void killAfterMoveReachesSuccessor() throws Exception {
     ActorRef<String> actor = departed();
     routeTo(actor).kill();
-    assertEquals(Parcel.Kind.KILL, next());
+    assertEquals(RoutableEnvelope.Kind.KILL, next());
     actor.kill();
-    assertEquals(Parcel.Kind.KILL, next());
+    assertEquals(RoutableEnvelope.Kind.KILL, next());
   }
 
   @Test
@@ -214,10 +218,10 @@ class ByRouteTest {
   @Tag("C-19")
   void remoteLinkToMovedActorGivesNormalExit() throws Exception {
     ActorRef<String> actor = departed();
-    ActorRef<String> far = ref("/far", parcel -> heard.add(parcel.reason()));
+    ActorRef<String> far = ref("/far", envelope -> heard.add(envelope.reason()));
     assertTrue(
         gateway.deliver(
-            actor, gateway.signal(Parcel.Kind.LINK, Optional.of(far), Optional.empty())));
+            actor, gateway.signal(RoutableEnvelope.Kind.LINK, Optional.of(far), Optional.empty())));
     assertEquals(ExitReason.normal(), next());
   }
 }

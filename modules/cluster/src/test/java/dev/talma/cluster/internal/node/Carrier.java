@@ -1,14 +1,14 @@
 package dev.talma.cluster.internal.node;
 
-import dev.talma.remote.Parcel;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.remote.Route;
 import java.util.function.Consumer;
 
 /// A route that gives all messages and signals to the test. The route ignores watches.
-record Carrier(Consumer<Parcel> taker) implements Route {
+record Carrier(Consumer<RoutableEnvelope> taker) implements Route {
   @Override
-  public void carry(Parcel parcel) {
-    taker.accept(parcel);
+  public void carry(RoutableEnvelope envelope) {
+    taker.accept(envelope);
   }
 
   @Override

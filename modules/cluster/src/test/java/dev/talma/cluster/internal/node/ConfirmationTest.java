@@ -5,17 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.agreement.Allocation;
-import dev.talma.cluster.internal.agreement.Move;
-import dev.talma.cluster.internal.agreement.Origin;
-import dev.talma.cluster.internal.agreement.Rules;
+import dev.talma.cluster.internal.agreement.AgreementSettings;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
+import dev.talma.cluster.internal.agreement.ShardAllocation;
+import dev.talma.cluster.internal.agreement.ShardMove;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.link.FakeSession;
-import dev.talma.cluster.internal.link.Link;
-import dev.talma.cluster.internal.link.Note;
-import dev.talma.cluster.internal.link.Wire;
+import dev.talma.cluster.internal.link.MessageFrameCodec;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.PeerLink;
 import dev.talma.cluster.internal.placement.PlacementMessage;
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
 import dev.talma.testkit.Await;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConfirmationTest {
   private final OneNode node = new OneNode();
   private final FakeSession session = new FakeSession(OneNode.peer());
-  private Link link;
+  private PeerLink link;
 
   private void receiveActorsWithoutLease(boolean senderIsRelease8, boolean senderLeaves) {
     link = node.connect(session, !senderIsRelease8);
@@ -39,11 +39,14 @@ class ConfirmationTest {
     List<NodeId> ids = List.of(OneNode.SELF, OneNode.peer());
     List<AgreedMember> members =
         List.of(member(OneNode.SELF, false), member(OneNode.peer(), senderLeaves));
-    var move = new Move(OneNode.SELF, Optional.of(OneNode.peer()), 2);
-    var types = Map.of("room", new Allocation("", ids, Map.of(0, move)));
-    var origin = new Origin(1, OneNode.peer());
-    node.mover().follow(new View(origin, 2, List.of(), members, Rules.SHARDS, types, Map.of(), 0));
-    node.mover().received(link, new PlacementMessage.Sent(2, 1, Set.of()));
+    var move = new ShardMove(OneNode.SELF, Optional.of(OneNode.peer()), 2);
+    var types = Map.of("room", new ShardAllocation("", ids, Map.of(0, move)));
+    var identity = new ClusterIdentity(1, OneNode.peer());
+    node.driver()
+        .follow(
+            new View(
+                identity, 2, List.of(), members, AgreementSettings.SHARDS, types, Map.of(), 0));
+    node.driver().received(link, new PlacementMessage.Sent(2, 1, Set.of()));
     Await.until("the node has decided", () -> node.leaseChecks() >= 3 || confirmations() > 0);
   }
 
@@ -53,7 +56,7 @@ class ConfirmationTest {
 
   @AfterEach
   void close() {
-    node.mover().close("the test is over");
+    node.driver().close("the test is over");
     node.close();
   }
 
@@ -61,8 +64,10 @@ class ConfirmationTest {
     return session.taken().stream()
         .filter(
             frame ->
-                Wire.read(link, Input.of(frame.bytes()))
-                    instanceof Wire.Arrival.OfNote(Note.Placement(PlacementMessage.Received _)))
+                MessageFrameCodec.read(link, ByteInput.of(frame.bytes()))
+                    instanceof
+                    MessageFrameCodec.Arrival.OfNote(
+                        NodeMessage.Placement(PlacementMessage.Received _)))
         .count();
   }
 
@@ -80,7 +85,7 @@ class ConfirmationTest {
   void nodeThatShutsDownConfirmsWithoutLease() {
     receiveActorsWithoutLease(false, false);
     assertEquals(0, confirmations());
-    node.mover().leave("the node is shutting down");
+    node.driver().leave("the node is shutting down");
     Await.until("the node confirms", () -> confirmations() == 1);
   }
 

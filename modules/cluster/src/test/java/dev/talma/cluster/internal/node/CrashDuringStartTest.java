@@ -7,9 +7,9 @@ import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Overflow;
 import dev.talma.Request;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.sharding.Item;
+import dev.talma.cluster.internal.link.RemoteTarget;
 import dev.talma.cluster.internal.sharding.NamedRoute;
+import dev.talma.cluster.internal.sharding.ShardEnvelope;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import java.time.Duration;
@@ -92,10 +92,11 @@ class CrashDuringStartTest {
             onOutcome.accept(failure);
           }
         };
-    var parcel =
+    var envelope =
         node.gateway()
             .request(job, Optional.empty(), false, Map.of(), () -> {}, LONG.toNanos(), outcome);
-    NamedRoute to = node.actors().route(new Target.Named(type.name(), "a"));
-    node.actors().arrived(OneNode.peer(), new Item.OfParcel(to, parcel, OneNode.peer()), false);
+    NamedRoute to = node.actors().route(new RemoteTarget.Named(type.name(), "a"));
+    node.actors()
+        .arrived(OneNode.peer(), new ShardEnvelope.OfParcel(to, envelope, OneNode.peer()), false);
   }
 }

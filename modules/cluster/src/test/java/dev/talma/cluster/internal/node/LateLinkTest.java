@@ -8,11 +8,11 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.cluster.internal.link.FakeSession;
-import dev.talma.cluster.internal.link.Letter;
-import dev.talma.cluster.internal.link.Link;
-import dev.talma.cluster.internal.link.Note;
-import dev.talma.cluster.internal.link.Wire;
-import dev.talma.codec.format.types.Input;
+import dev.talma.cluster.internal.link.MessageFrameCodec;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.RemoteEnvelope;
+import dev.talma.codec.format.types.ByteInput;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -37,12 +37,12 @@ class LateLinkTest {
     node.close();
   }
 
-  private void awaitSent(Link link, Predicate<Wire.Arrival> isSent) {
+  private void awaitSent(PeerLink link, Predicate<MessageFrameCodec.Arrival> isSent) {
     Await.until(
         "the frame is sent",
         () ->
             session.taken().stream()
-                .map(frame -> Wire.read(link, Input.of(frame.bytes())))
+                .map(frame -> MessageFrameCodec.read(link, ByteInput.of(frame.bytes())))
                 .anyMatch(isSent));
   }
 
@@ -53,8 +53,8 @@ class LateLinkTest {
     node.formBoth();
     ActorRef<News> watcher = News.watcher(node, heard);
     assertTrue(watcher.ask(new News.Watch(node.ofPeer(type).ref()), LONG));
-    Link link = node.meet(session, String.class);
-    awaitSent(link, each -> each instanceof Wire.Arrival.OfNote(Note.Watch _));
+    PeerLink link = node.meet(session, String.class);
+    awaitSent(link, each -> each instanceof MessageFrameCodec.Arrival.OfNote(NodeMessage.Watch _));
     assertTrue(watcher.ask(new News.Flush(), LONG));
     assertEquals(List.of(), List.copyOf(heard));
   }
@@ -69,18 +69,18 @@ class LateLinkTest {
     }
     assertTrue(node.actor(type, ref.name()).trySend("first"));
     node.formBoth();
-    Link link = node.meet(session, String.class);
+    PeerLink link = node.meet(session, String.class);
     awaitSent(
         link,
         each ->
-            each instanceof Wire.Arrival.OfLetter(Letter letter, _, _)
-                && letter.message().equals("first"));
+            each instanceof MessageFrameCodec.Arrival.OfLetter(RemoteEnvelope remoteEnvelope, _, _)
+                && remoteEnvelope.message().equals("first"));
   }
 
   @Test
   void endOfLinkedActorDoesNotWaitForConnection() throws Exception {
     node.formBoth();
-    Link link = node.connect(session, String.class);
+    PeerLink link = node.connect(session, String.class);
     ActorRef<?> far = node.ofPeer(type).ref();
     ActorRef<String> here =
         node.gateway()
@@ -91,7 +91,7 @@ class LateLinkTest {
                   for (var _ : mailbox) {}
                 });
     Await.until("the link is sent", () -> !session.taken().isEmpty());
-    link.pipe().ended(session, List.of());
+    link.channel().ended(session, List.of());
     here.stop();
     assertTrue(here.awaitTermination(LONG));
   }

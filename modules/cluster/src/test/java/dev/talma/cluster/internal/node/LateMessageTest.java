@@ -7,8 +7,8 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.remote.Parcel;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ class LateMessageTest {
   void nextActorGetsItBeforeLaterMessages() {
     try (OneNode node = new OneNode(NOTES)) {
       node.form();
-      var target = new Target.Named(NOTES.name(), "a");
+      var target = new RemoteTarget.Named(NOTES.name(), "a");
       ActorRef<Note> ref = node.actor(NOTES, target.name());
       assertEquals(List.of(), ref.ask(new Note.Read(), LONG));
       ActorRef<?> first = node.actors().here(target).orElseThrow();
@@ -59,7 +59,7 @@ class LateMessageTest {
           "the next actor runs",
           () -> node.actors().here(target).filter(now -> !now.equals(first)).isPresent());
 
-      Parcel late =
+      RoutableEnvelope late =
           node.gateway().message(new Note.Add(2), Optional.empty(), false, Map.of(), () -> {});
       assertTrue(node.gateway().deliver(first, late));
       ref.send(new Note.Add(3));

@@ -9,7 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.cluster.internal.link.FakeSession;
-import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.PeerLink;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +72,7 @@ class LinksOfOneNodeTest {
   @Test
   @Tag("C-16")
   void linkEndsWithConnectionToItsOriginalNode() throws Exception {
-    Link _ = node.connect(new FakeSession(OneNode.peer()), Job.class);
+    PeerLink _ = node.connect(new FakeSession(OneNode.peer()), Job.class);
     node.formBoth();
     ActorRef<?> ref = node.ofPeer(type).ref();
     ActorRef<Job> former = spawn();

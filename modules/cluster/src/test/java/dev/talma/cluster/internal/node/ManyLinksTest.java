@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
-import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.RemoteTarget;
 import dev.talma.cluster.internal.link.StuckSession;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.sharding.Desk;
-import dev.talma.remote.Parcel;
+import dev.talma.cluster.internal.sharding.EnvelopeDispatcher;
+import dev.talma.remote.RoutableEnvelope;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -41,10 +41,11 @@ class ManyLinksTest {
 
   /// Reports the end of many actors to one linked actor.
   private void tell(ActorRef<?> linked) {
-    ActorRef<?> ended = node.processes().ended(new Target.Single(9, "/ended"));
+    ActorRef<?> ended = node.exportedActors().ended(new RemoteTarget.Single(9, "/ended"));
     for (int i = 0; i < MANY; i++) {
-      Desk.ended(
-          node.gateway().signal(Parcel.Kind.LINK, Optional.of(linked), Optional.empty()), ended);
+      EnvelopeDispatcher.ended(
+          node.gateway().signal(RoutableEnvelope.Kind.LINK, Optional.of(linked), Optional.empty()),
+          ended);
     }
   }
 
@@ -78,15 +79,16 @@ class ManyLinksTest {
   @Test
   @Tag("C-15")
   void exitsToSpawnedActorsWaitForSlowNode() throws Exception {
-    Link _ = node.connect(session, String.class);
-    assertWaitsForIt(this::tell, node.processes().ref(OneNode.peer(), new Target.Single(7, "/x")));
+    PeerLink _ = node.connect(session, String.class);
+    assertWaitsForIt(
+        this::tell, node.exportedActors().ref(OneNode.peer(), new RemoteTarget.Single(7, "/x")));
   }
 
   @Test
   @Tag("C-15")
   void exitsToNamedActorsWaitForSlowNode() throws Exception {
     node.formBoth();
-    Link _ = node.connect(session, String.class);
+    PeerLink _ = node.connect(session, String.class);
     assertWaitsForIt(this::tell, node.ofPeer(type).ref());
   }
 }

@@ -4,20 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.sharding.NamedActors;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.cluster.internal.sharding.NamedActorRouter;
 import dev.talma.remote.Handle;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Tests the route to an actor whose type this node does not know.
 class NamedRouteTest {
-  private static final Target.Named TARGET = new Target.Named("unknown", "a");
+  private static final RemoteTarget.Named TARGET = new RemoteTarget.Named("unknown", "a");
 
   @Test
   void roleFromReferenceCountsEvenAfterEarlierMessage() {
     try (var cluster = DevelopmentCluster.start(1)) {
-      NamedActors actors = ((ClusterNode) cluster.node(0)).parts().actors;
+      NamedActorRouter actors = ((ClusterNode) cluster.node(0)).parts().actors;
       Handle<?> first = actors.handle(TARGET);
       assertEquals("", actors.route(first).key().role());
       Handle<?> then = actors.handle(TARGET, Optional.of("back"));

@@ -13,11 +13,11 @@ import dev.talma.NodeLostException;
 import dev.talma.Request;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.link.FakeSession;
-import dev.talma.cluster.internal.link.Letter;
-import dev.talma.cluster.internal.link.Link;
-import dev.talma.cluster.internal.link.Wire;
+import dev.talma.cluster.internal.link.MessageFrameCodec;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.RemoteEnvelope;
 import dev.talma.cluster.internal.transport.Session;
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class NewOwnerTest {
   private final ActorType<Diary> type = ActorType.of("diary", Diary.class, NewOwnerTest::diary);
   private final OneNode node = new OneNode(type);
   private final FakeSession session = new FakeSession(OneNode.peer());
-  private Link link;
+  private PeerLink link;
   private ActorRef<Diary> diary;
 
   private static Actor<Diary> diary() {
@@ -73,14 +73,14 @@ class NewOwnerTest {
 
   private void breakConnection() {
     session.close("reset");
-    link.pipe().ended(session, session.taken());
+    link.channel().ended(session, session.taken());
   }
 
   /// Does what a node does when the other node is removed, up to the change of the routing.
   private void removePeer() {
     node.actors().removed(OneNode.peer());
-    link.pipe().close("removed").report();
-    node.correlations().lost(OneNode.peer(), "it was removed");
+    link.channel().close("removed").report();
+    node.pendingAsks().lost(OneNode.peer(), "it was removed");
   }
 
   private void add(int from, int to) {
@@ -114,7 +114,7 @@ class NewOwnerTest {
   @Tag("C-21")
   void unsentMessagesGoToThirdNodeInOrder() {
     FakeSession other = new FakeSession(THIRD);
-    Link next = node.connect(other, Diary.class);
+    PeerLink next = node.connect(other, Diary.class);
     breakConnection();
     add(0, 1500);
     node.follow(THIRD);
@@ -125,12 +125,12 @@ class NewOwnerTest {
     assertEquals(numbers(2000), sent(next, other));
   }
 
-  private static List<Integer> sent(Link link, FakeSession session) {
+  private static List<Integer> sent(PeerLink link, FakeSession session) {
     List<Integer> numbers = new ArrayList<>();
     for (Session.Frame frame : session.taken()) {
-      if (Wire.read(link, Input.of(frame.bytes()))
-          instanceof Wire.Arrival.OfLetter(Letter letter, _, _)) {
-        numbers.add(((Diary.Add) letter.message()).number());
+      if (MessageFrameCodec.read(link, ByteInput.of(frame.bytes()))
+          instanceof MessageFrameCodec.Arrival.OfLetter(RemoteEnvelope remoteEnvelope, _, _)) {
+        numbers.add(((Diary.Add) remoteEnvelope.message()).number());
       }
     }
     return numbers;
@@ -172,7 +172,7 @@ class NewOwnerTest {
   @Tag("C-21")
   void askThatHasTimedOutIsNotSentToNewOwner() {
     FakeSession other = new FakeSession(THIRD);
-    Link next = node.connect(other, Diary.class);
+    PeerLink next = node.connect(other, Diary.class);
     breakConnection();
     assertThrows(
         AskTimeoutException.class, () -> diary.ask(new Diary.Read(), Duration.ofMillis(1)));

@@ -12,9 +12,9 @@ import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.link.RemoteTarget;
 import dev.talma.remote.EndListener;
-import dev.talma.remote.Parcel;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,7 +46,7 @@ class NextOfItsNameTest {
   private final Queue<ExitReason> heard = new ConcurrentLinkedQueue<>();
   private final ActorType<Job> type = ActorType.of("job", Job.class, this::job);
   private final OneNode node = new OneNode(type);
-  private final Target.Named target = new Target.Named(type.name(), "a");
+  private final RemoteTarget.Named target = new RemoteTarget.Named(type.name(), "a");
 
   private Actor<Job> job() {
     int run = runs.incrementAndGet();
@@ -85,7 +85,8 @@ class NextOfItsNameTest {
         node.gateway()
             .deliver(
                 local,
-                node.gateway().signal(Parcel.Kind.LINK, Optional.of(other), Optional.empty())));
+                node.gateway()
+                    .signal(RoutableEnvelope.Kind.LINK, Optional.of(other), Optional.empty())));
     Runnable _ =
         node.gateway()
             .watch(

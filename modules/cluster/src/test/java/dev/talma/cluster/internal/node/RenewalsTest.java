@@ -9,12 +9,12 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.cluster.internal.link.FakeSession;
-import dev.talma.cluster.internal.link.Link;
-import dev.talma.cluster.internal.link.Note;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.link.Wire;
+import dev.talma.cluster.internal.link.MessageFrameCodec;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.RemoteTarget;
 import dev.talma.cluster.internal.transport.Session;
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
 import dev.talma.remote.Handle;
 import java.time.Duration;
 import java.util.List;
@@ -57,18 +57,18 @@ class RenewalsTest {
     FakeSession session =
         new FakeSession(OneNode.peer()) {
           @Override
-          public Offer offer(Lane lane, Session.Frame frame) {
+          public Offer offer(TrafficClass trafficClass, Session.Frame frame) {
             if (isSlow.get()) {
               entered.countDown();
               RenewalsTest.await(open);
             }
-            return super.offer(lane, frame);
+            return super.offer(trafficClass, frame);
           }
         };
     ActorType<String> type =
         ActorType.of("type", String.class, () -> Actor.handler(() -> (_, _) -> {}));
     try (var node = new OneNode(type)) {
-      Link link = node.connect(session, String.class);
+      PeerLink link = node.connect(session, String.class);
       node.formBoth();
       Handle<?> handle = node.ofPeer(type);
       ActorRef<News> watcher = News.watcher(node, heard);
@@ -84,15 +84,20 @@ class RenewalsTest {
       assertTrue(watcher.ask(new News.Flush(), LONG));
       assertEquals(List.of(ExitReason.noConnection()), List.copyOf(heard));
       assertFalse(handle.isWatched());
-      List<Note> told =
+      List<NodeMessage> told =
           session.taken().stream()
-              .map(frame -> Wire.read(link, Input.of(frame.bytes())))
-              .filter(Wire.Arrival.OfNote.class::isInstance)
-              .map(arrival -> ((Wire.Arrival.OfNote) arrival).note())
-              .filter(note -> note instanceof Note.Watch || note instanceof Note.Unwatch)
+              .map(frame -> MessageFrameCodec.read(link, ByteInput.of(frame.bytes())))
+              .filter(MessageFrameCodec.Arrival.OfNote.class::isInstance)
+              .map(arrival -> ((MessageFrameCodec.Arrival.OfNote) arrival).nodeMessage())
+              .filter(
+                  nodeMessage ->
+                      nodeMessage instanceof NodeMessage.Watch
+                          || nodeMessage instanceof NodeMessage.Unwatch)
               .toList();
-      Target target = node.actors().route(handle).target();
-      assertEquals(List.of(new Note.Watch(target, true), new Note.Unwatch(target, false)), told);
+      RemoteTarget target = node.actors().route(handle).target();
+      assertEquals(
+          List.of(new NodeMessage.Watch(target, true), new NodeMessage.Unwatch(target, false)),
+          told);
     }
   }
 }

@@ -15,26 +15,26 @@ import dev.talma.SystemSettings;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Outbound;
 import dev.talma.cluster.internal.link.FakeSession;
-import dev.talma.cluster.internal.link.Intake;
-import dev.talma.cluster.internal.link.Link;
-import dev.talma.cluster.internal.link.Links;
+import dev.talma.cluster.internal.link.InboundFlowControl;
+import dev.talma.cluster.internal.link.MessageFrameCodec;
 import dev.talma.cluster.internal.link.Nowhere;
-import dev.talma.cluster.internal.link.SystemMessages;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.link.Ticket;
-import dev.talma.cluster.internal.link.Traffic;
-import dev.talma.cluster.internal.link.Wire;
-import dev.talma.cluster.internal.remoting.Correlations;
-import dev.talma.cluster.internal.remoting.Outgoing;
-import dev.talma.cluster.internal.remoting.Post;
-import dev.talma.cluster.internal.remoting.Reply;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.PeerLinks;
+import dev.talma.cluster.internal.link.RemoteAskId;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.cluster.internal.link.SystemMessageTypes;
+import dev.talma.cluster.internal.link.TrafficCounters;
+import dev.talma.cluster.internal.remoting.FrameSender;
+import dev.talma.cluster.internal.remoting.OutboundEncoder;
+import dev.talma.cluster.internal.remoting.PendingRemoteAsks;
+import dev.talma.cluster.internal.remoting.RemoteReplySender;
 import dev.talma.cluster.internal.transport.Session.Offer;
-import dev.talma.codec.format.types.Input;
-import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.wire.WireSchema;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.Gateway;
-import dev.talma.remote.Parcel;
 import dev.talma.remote.PendingReply;
+import dev.talma.remote.RoutableEnvelope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,26 +62,27 @@ class SharedAskTest {
   }
 
   private final Gateway gateway = Gateway.open("shared", SystemSettings.defaults(), Alone::new);
-  private final Traffic traffic = new Traffic();
-  private final Links links = new Links();
-  private final Correlations correlations = new Correlations();
-  private final Outgoing outgoing =
-      new Outgoing(SELF, links, correlations, new Post(Outbound.defaults(), traffic), traffic);
+  private final TrafficCounters traffic = new TrafficCounters();
+  private final PeerLinks links = new PeerLinks();
+  private final PendingRemoteAsks pendingAsks = new PendingRemoteAsks();
+  private final OutboundEncoder encoder =
+      new OutboundEncoder(
+          SELF, links, pendingAsks, new FrameSender(Outbound.defaults(), traffic), traffic);
   private final FakeSession session = new FakeSession(PEER);
-  private final Link link = link(session);
+  private final PeerLink link = link(session);
   private final BlockingQueue<ReplyTo<String>> rights = new LinkedBlockingQueue<>();
 
   /// The messages that were sent to the other node.
-  private final List<Parcel> parcels = new ArrayList<>();
+  private final List<RoutableEnvelope> envelopes = new ArrayList<>();
 
-  private Link link(FakeSession over) {
-    Schema schema = Schema.of(List.of(Quiz.class));
-    return new Link(
+  private PeerLink link(FakeSession over) {
+    WireSchema schema = WireSchema.of(List.of(Quiz.class));
+    return new PeerLink(
         over.newPipe(),
         schema.peer(schema.table(), "x"),
         new Nowhere(SELF),
-        new SystemMessages(List.of()),
-        new Intake(Long.MAX_VALUE, new AtomicInteger(), _ -> {}));
+        new SystemMessageTypes(List.of()),
+        new InboundFlowControl(Long.MAX_VALUE, new AtomicInteger(), _ -> {}));
   }
 
   @AfterEach
@@ -91,16 +92,16 @@ class SharedAskTest {
 
   /// {@return a reference to an actor of the other node}
   private ActorRef<Quiz> far(boolean atOnce) {
-    Target target = new Target.Single(7, "/far");
+    RemoteTarget target = new RemoteTarget.Single(7, "/far");
     return gateway
         .<Quiz>ref(
             "/far",
             new Carrier(
-                parcel -> {
+                envelope -> {
                   if (atOnce) {
-                    outgoing.send(link, parcel, far(true), target);
+                    encoder.send(link, envelope, far(true), target);
                   }
-                  parcels.add(parcel);
+                  envelopes.add(envelope);
                 }))
         .ref();
   }
@@ -142,8 +143,8 @@ class SharedAskTest {
         forwarder(List.of(far(true), near())).askAsync(new Quiz.Question(), Duration.ofSeconds(50));
     ReplyTo<String> right = right();
     session.lose();
-    correlations.lost(PEER, "it is gone");
-    assertEquals(0, correlations.size());
+    pendingAsks.lost(PEER, "it is gone");
+    assertEquals(0, pendingAsks.size());
     assertTrue(right.isOpen(), "one lost receiver has failed the ask");
     right.reply("here");
     assertEquals("here", answer.get(20, TimeUnit.SECONDS));
@@ -156,7 +157,7 @@ class SharedAskTest {
     CompletableFuture<String> answer =
         forwarder(List.of(far(true), near())).askAsync(new Quiz.Question(), Duration.ofSeconds(50));
     ReplyTo<String> right = right();
-    correlations.lost(PEER, "it is gone");
+    pendingAsks.lost(PEER, "it is gone");
     session.lose();
     assertTrue(right.isOpen(), "one lost receiver has failed the ask");
     right.reply("here");
@@ -173,7 +174,7 @@ class SharedAskTest {
     gateway.local().spawn(Actor.<Quiz>handler(() -> (_, _) -> {}));
     awaitParcels(2);
     session.lose();
-    correlations.lost(PEER, "it is gone");
+    pendingAsks.lost(PEER, "it is gone");
     var thrown = assertThrows(ExecutionException.class, () -> answer.get(20, TimeUnit.SECONDS));
     assertInstanceOf(NodeLostException.class, thrown.getCause());
   }
@@ -190,8 +191,9 @@ class SharedAskTest {
 
   private final BlockingQueue<Object> outcomes = new LinkedBlockingQueue<>();
 
-  private Reply fromAfar() {
-    return new Reply(Ticket.of(ASKER, 4711, 50_000_000_000L), Quiz.Question.class, outgoing);
+  private RemoteReplySender fromAfar() {
+    return new RemoteReplySender(
+        RemoteAskId.of(ASKER, 4711, 50_000_000_000L), Quiz.Question.class, encoder);
   }
 
   /// Sends a request from the third node to an actor. The actor forwards the request to the
@@ -199,7 +201,7 @@ class SharedAskTest {
   private void forwarded(List<ActorRef<Quiz>> targets, PendingReply.Outcome origin)
       throws Exception {
     ActorRef<Quiz> forwarder = forwarder(targets);
-    Parcel request =
+    RoutableEnvelope request =
         gateway.request(
             new Quiz.Question(),
             Optional.empty(),
@@ -214,23 +216,24 @@ class SharedAskTest {
   }
 
   /// {@return the ticket that the other node gets}
-  private Ticket handedOver(Parcel parcel) {
+  private RemoteAskId handedOver(RoutableEnvelope envelope) {
     int before = session.taken().size();
-    Target target = new Target.Named("quiz", "a");
+    RemoteTarget target = new RemoteTarget.Named("quiz", "a");
     assertEquals(
         Offer.ACCEPTED,
-        outgoing.offer(outgoing.write(link, parcel, far(true), target, ASKER, true, false)));
+        encoder.offer(encoder.write(link, envelope, far(true), target, ASKER, true, false)));
     byte[] bytes = session.taken().get(before).bytes();
-    var arrival = (Wire.Arrival.OfLetter) Wire.read(link, Input.of(bytes));
-    return arrival.letter().ticket().orElseThrow();
+    var arrival =
+        (MessageFrameCodec.Arrival.OfLetter) MessageFrameCodec.read(link, ByteInput.of(bytes));
+    return arrival.remoteEnvelope().askId().orElseThrow();
   }
 
   @Test
   void ticketMovesWithAskForwardedToOneActor() throws Exception {
     forwarded(List.of(far(false)), fromAfar());
-    Ticket ticket = handedOver(parcels.getFirst());
-    assertEquals(ASKER, ticket.asker());
-    assertEquals(0, correlations.size());
+    RemoteAskId askId = handedOver(envelopes.getFirst());
+    assertEquals(ASKER, askId.asker());
+    assertEquals(0, pendingAsks.size());
   }
 
   @Test
@@ -249,19 +252,19 @@ class SharedAskTest {
           }
         };
     forwarded(List.of(far(false), far(false)), fromAfar());
-    Ticket first = handedOver(parcels.getFirst());
+    RemoteAskId first = handedOver(envelopes.getFirst());
     // the asker is on the node that wrote the frame, and in this test that node is PEER
     assertEquals(PEER, first.asker());
 
-    assertFalse(parcels.getLast().ask().orElseThrow().isSole());
-    assertEquals(1, correlations.size());
+    assertFalse(envelopes.getLast().ask().orElseThrow().isSole());
+    assertEquals(1, pendingAsks.size());
 
-    parcels.clear();
+    envelopes.clear();
     forwarded(List.of(far(false), near()), origin);
     ReplyTo<String> right = right();
-    Ticket _ = handedOver(parcels.getFirst());
+    RemoteAskId _ = handedOver(envelopes.getFirst());
     session.answer(Offer.CLOSED);
-    correlations.lost(PEER, "it is gone");
+    pendingAsks.lost(PEER, "it is gone");
     assertTrue(outcomes.isEmpty(), "the local receiver can still reply");
     right.reply("here");
     assertEquals("here", outcomes.poll(20, TimeUnit.SECONDS));

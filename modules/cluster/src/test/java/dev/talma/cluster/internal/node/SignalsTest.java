@@ -13,14 +13,14 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Outbound;
 import dev.talma.cluster.Outbound.WhenFull;
 import dev.talma.cluster.internal.link.FakeSession;
-import dev.talma.cluster.internal.link.Letter;
-import dev.talma.cluster.internal.link.Link;
-import dev.talma.cluster.internal.link.Note;
-import dev.talma.cluster.internal.link.Target;
-import dev.talma.cluster.internal.link.Wire;
+import dev.talma.cluster.internal.link.MessageFrameCodec;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.RemoteEnvelope;
+import dev.talma.cluster.internal.link.RemoteTarget;
 import dev.talma.cluster.internal.placement.PlacementMessage;
-import dev.talma.codec.format.types.Input;
-import dev.talma.remote.Parcel;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,7 +35,7 @@ class SignalsTest {
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final NodeId PEER = OneNode.peer();
   private static final NodeId LOST = new NodeId("node-3", "c");
-  private static final Target.Single FAR = new Target.Single(7, "/far");
+  private static final RemoteTarget.Single FAR = new RemoteTarget.Single(7, "/far");
 
   sealed interface Job {
     record Link(ActorRef<?> whom) implements Job, Request<Job, Boolean> {}
@@ -43,7 +43,7 @@ class SignalsTest {
 
   private final FakeSession session = new FakeSession(PEER);
   private OneNode node = new OneNode();
-  private Link link = node.connect(session, Job.class);
+  private PeerLink link = node.connect(session, Job.class);
 
   @AfterEach
   void close() {
@@ -52,12 +52,13 @@ class SignalsTest {
 
   @Test
   void notesThatOnlyKeepNodesInStepDoNotCountAsLost() {
-    link.pipe().close("the other node has left").report();
-    assertTrue(node.outgoing().tell(PEER, new Note.Placement(new PlacementMessage.Received(1, 1))));
-    assertTrue(node.outgoing().tell(PEER, new Note.Unwatch(FAR, false)));
-    assertEquals(0, node.desk().traffic().counters().lost());
-    assertTrue(node.outgoing().tell(PEER, new Note.Ended(FAR, ExitReason.noProcess())));
-    assertEquals(1, node.desk().traffic().counters().lost());
+    link.channel().close("the other node has left").report();
+    assertTrue(
+        node.encoder().tell(PEER, new NodeMessage.Placement(new PlacementMessage.Received(1, 1))));
+    assertTrue(node.encoder().tell(PEER, new NodeMessage.Unwatch(FAR, false)));
+    assertEquals(0, node.dispatcher().traffic().counters().lost());
+    assertTrue(node.encoder().tell(PEER, new NodeMessage.Ended(FAR, ExitReason.noProcess())));
+    assertEquals(1, node.dispatcher().traffic().counters().lost());
   }
 
   private void open(WhenFull whenFull) {
@@ -82,17 +83,18 @@ class SignalsTest {
   }
 
   private ActorRef<?> far() {
-    return node.processes().ref(PEER, FAR);
+    return node.exportedActors().ref(PEER, FAR);
   }
 
   /// {@return the letter in a frame for the other node}
-  private Letter next(int index) {
+  private RemoteEnvelope next(int index) {
     Await.until("a frame is sent", () -> session.taken().size() > index);
     byte[] bytes = session.taken().get(index).bytes();
-    return ((Wire.Arrival.OfLetter) Wire.read(link, Input.of(bytes))).letter();
+    return ((MessageFrameCodec.Arrival.OfLetter) MessageFrameCodec.read(link, ByteInput.of(bytes)))
+        .remoteEnvelope();
   }
 
-  private Parcel parcel(Parcel.Kind kind, ActorRef<?> from) {
+  private RoutableEnvelope parcel(RoutableEnvelope.Kind kind, ActorRef<?> from) {
     return node.gateway().signal(kind, Optional.of(from), Optional.empty());
   }
 
@@ -103,11 +105,11 @@ class SignalsTest {
     open(whenFull);
     ActorRef<Job> here = spawn();
     assertTrue(here.ask(new Job.Link(far()), LONG));
-    assertEquals(Parcel.Kind.LINK, next(0).kind());
+    assertEquals(RoutableEnvelope.Kind.LINK, next(0).kind());
     session.beNarrow();
     here.stop(ExitReason.shutdown("enough"));
-    Letter told = next(1);
-    assertEquals(Parcel.Kind.EXIT, told.kind());
+    RemoteEnvelope told = next(1);
+    assertEquals(RoutableEnvelope.Kind.EXIT, told.kind());
     assertEquals(ExitReason.shutdown("enough"), told.reason().orElseThrow());
   }
 
@@ -121,16 +123,16 @@ class SignalsTest {
     open(WhenFull.DROP);
     far().stop();
     far().kill();
-    assertEquals(Parcel.Kind.STOP, next(0).kind());
-    assertEquals(Parcel.Kind.KILL, next(1).kind());
+    assertEquals(RoutableEnvelope.Kind.STOP, next(0).kind());
+    assertEquals(RoutableEnvelope.Kind.KILL, next(1).kind());
   }
 
   @Test
   @Tag("C-16")
   void linkFromActorOfLostNodeEndsAtOnce() throws Exception {
     ActorRef<Job> here = spawn();
-    ActorRef<?> from = node.processes().ref(LOST, FAR);
-    assertTrue(node.desk().deliver(parcel(Parcel.Kind.LINK, from), here, LOST));
+    ActorRef<?> from = node.exportedActors().ref(LOST, FAR);
+    assertTrue(node.dispatcher().deliver(parcel(RoutableEnvelope.Kind.LINK, from), here, LOST));
     assertTrue(here.awaitTermination(LONG));
     assertEquals(ExitReason.noConnection(), here.exitReason().orElseThrow());
   }
@@ -139,8 +141,8 @@ class SignalsTest {
   @Tag("C-16")
   void linkFromNamedActorEndsWithConnectionToItsNode() throws Exception {
     ActorRef<Job> here = spawn();
-    ActorRef<?> from = node.actors().handle(new Target.Named("job", "a")).ref();
-    assertTrue(node.desk().deliver(parcel(Parcel.Kind.LINK, from), here, PEER));
+    ActorRef<?> from = node.actors().handle(new RemoteTarget.Named("job", "a")).ref();
+    assertTrue(node.dispatcher().deliver(parcel(RoutableEnvelope.Kind.LINK, from), here, PEER));
     node.disconnect(); // by now, the name of the linked actor may belong to another node
     assertTrue(here.awaitTermination(LONG));
     assertEquals(ExitReason.noConnection(), here.exitReason().orElseThrow());
@@ -150,7 +152,7 @@ class SignalsTest {
   @Tag("C-16")
   void linkFromActorOfConnectedNodeStays() {
     ActorRef<Job> here = spawn();
-    assertTrue(node.desk().deliver(parcel(Parcel.Kind.LINK, far()), here, PEER));
+    assertTrue(node.dispatcher().deliver(parcel(RoutableEnvelope.Kind.LINK, far()), here, PEER));
     assertTrue(here.ask(new Job.Link(far()), LONG));
     assertTrue(here.isAlive());
   }

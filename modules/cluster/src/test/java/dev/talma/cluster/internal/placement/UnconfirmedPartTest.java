@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.agreement.Allocation;
-import dev.talma.cluster.internal.agreement.Move;
-import dev.talma.cluster.internal.agreement.Origin;
-import dev.talma.cluster.internal.agreement.Rules;
+import dev.talma.cluster.internal.agreement.AgreementSettings;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
+import dev.talma.cluster.internal.agreement.ShardAllocation;
+import dev.talma.cluster.internal.agreement.ShardMove;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.agreement.Views;
 import java.util.List;
@@ -25,63 +25,65 @@ import org.junit.jupiter.api.Test;
 class UnconfirmedPartTest {
   private final NodeId self = Views.id("self");
   private final NodeId peer = Views.id("peer");
-  private final Origin origin = new Origin(1, self);
-  private final Step step = new Step(peer, 3);
+  private final ClusterIdentity identity = new ClusterIdentity(1, self);
+  private final ShardTransfer transfer = new ShardTransfer(peer, 3);
   private final Placement placement = new Placement(self, 1);
 
   @BeforeEach
   void sendFirstPart() {
-    List<Action> _ = placement.follow(view(3, Map.of(0, new Move(peer, Optional.of(self), 3))));
-    List<Action> _ = placement.received(peer, new PlacementMessage.Follows(origin, 3));
-    assertEquals(List.of(send(1)), placement.ready(step));
+    List<PlacementAction> _ =
+        placement.follow(view(3, Map.of(0, new ShardMove(peer, Optional.of(self), 3))));
+    List<PlacementAction> _ = placement.received(peer, new PlacementMessage.Follows(identity, 3));
+    assertEquals(List.of(send(1)), placement.ready(transfer));
   }
 
-  private View view(long number, Map<Integer, Move> moves) {
+  private View view(long number, Map<Integer, ShardMove> moves) {
     List<NodeId> ids = List.of(self, peer);
     List<AgreedMember> members =
         ids.stream()
             .map(id -> new AgreedMember(id, new Address("x", 1), 1, Set.of(), 1, false))
             .toList();
-    var types = Map.of("room", new Allocation("", ids, moves));
-    return new View(origin, number, List.of(), members, Rules.SHARDS, types, Map.of(), 0);
+    var types = Map.of("room", new ShardAllocation("", ids, moves));
+    return new View(
+        identity, number, List.of(), members, AgreementSettings.SHARDS, types, Map.of(), 0);
   }
 
-  private Action send(int part) {
-    return new Action.Send(step, part);
+  private PlacementAction send(int part) {
+    return new PlacementAction.Send(transfer, part);
   }
 
-  private Action drop(int part) {
-    return new Action.Drop(step, part);
+  private PlacementAction drop(int part) {
+    return new PlacementAction.Drop(transfer, part);
   }
 
-  private Action release(int part) {
-    return new Action.Tell(peer, new PlacementMessage.Released(3, part));
+  private PlacementAction release(int part) {
+    return new PlacementAction.Tell(peer, new PlacementMessage.Released(3, part));
   }
 
-  private List<Action> confirm(int part) {
+  private List<PlacementAction> confirm(int part) {
     return placement.received(peer, new PlacementMessage.Received(3, part));
   }
 
   private void sendSecondPartEarly() {
-    assertEquals(List.of(), placement.ready(step));
-    assertEquals(List.of(send(2)), placement.stopWaitingFor(step, 1));
+    assertEquals(List.of(), placement.ready(transfer));
+    assertEquals(List.of(send(2)), placement.stopWaitingFor(transfer, 1));
   }
 
   @Test
   @Tag("C-38")
   void nextPartWaitsForConfirmation() {
-    assertEquals(List.of(), placement.ready(step));
-    assertTrue(placement.waitsFor(step, 1));
+    assertEquals(List.of(), placement.ready(transfer));
+    assertTrue(placement.waitsFor(transfer, 1));
     assertEquals(List.of(drop(1), release(1), send(2)), confirm(1));
-    assertFalse(placement.waitsFor(step, 1));
+    assertFalse(placement.waitsFor(transfer, 1));
   }
 
   @Test
   @Tag("C-38")
   void allPartsAreSentWithoutConfirmationAndNoCopyIsDropped() {
     sendSecondPartEarly();
-    assertEquals(List.of(), placement.stopWaitingFor(step, 2));
-    assertEquals(List.of(send(3)), placement.ready(step));
+    assertEquals(List.of(), placement.stopWaitingFor(transfer, 2));
+    assertEquals(List.of(send(3)), placement.ready(transfer));
   }
 
   @Test
@@ -98,8 +100,8 @@ class UnconfirmedPartTest {
   @Tag("C-38")
   void noPartOvertakesPartThatIsNotOnLinkYet() {
     sendSecondPartEarly();
-    assertEquals(List.of(), placement.ready(step));
-    assertEquals(List.of(), placement.stopWaitingFor(step, 1));
+    assertEquals(List.of(), placement.ready(transfer));
+    assertEquals(List.of(), placement.stopWaitingFor(transfer, 1));
     assertEquals(List.of(drop(1), release(1)), confirm(1));
     assertEquals(List.of(drop(2), release(2), send(3)), confirm(2));
   }
@@ -108,8 +110,8 @@ class UnconfirmedPartTest {
   @Tag("C-38")
   void cancelledStepDropsNoCopy() {
     sendSecondPartEarly();
-    assertTrue(placement.follow(view(4, Map.of())).contains(new Action.Cancel(step)));
-    assertEquals(List.of(), placement.stopWaitingFor(step, 2));
+    assertTrue(placement.follow(view(4, Map.of())).contains(new PlacementAction.Cancel(transfer)));
+    assertEquals(List.of(), placement.stopWaitingFor(transfer, 2));
     assertEquals(List.of(), confirm(2));
   }
 }

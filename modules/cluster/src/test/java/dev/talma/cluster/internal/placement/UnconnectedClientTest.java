@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.agreement.Allocation;
-import dev.talma.cluster.internal.agreement.Move;
-import dev.talma.cluster.internal.agreement.Origin;
-import dev.talma.cluster.internal.agreement.Rules;
+import dev.talma.cluster.internal.agreement.AgreementSettings;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
+import dev.talma.cluster.internal.agreement.ShardAllocation;
+import dev.talma.cluster.internal.agreement.ShardMove;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.agreement.Views;
 import java.util.List;
@@ -24,20 +24,21 @@ class UnconnectedClientTest {
   private final NodeId self = Views.id("self");
   private final NodeId peer = Views.id("peer");
   private final NodeId client = Views.id("client");
-  private final Origin origin = new Origin(1, self);
-  private final Step step = new Step(peer, 3);
-  private final List<Action> send = List.of(new Action.Send(step, 1));
+  private final ClusterIdentity identity = new ClusterIdentity(1, self);
+  private final ShardTransfer transfer = new ShardTransfer(peer, 3);
+  private final List<PlacementAction> send = List.of(new PlacementAction.Send(transfer, 1));
   private final Placement placement = new Placement(self, 1);
 
   @BeforeEach
   void form() {
-    List<Action> _ = placement.follow(view(2, Map.of()));
+    List<PlacementAction> _ = placement.follow(view(2, Map.of()));
   }
 
-  private View view(long number, Map<Integer, Move> moves) {
+  private View view(long number, Map<Integer, ShardMove> moves) {
     var members = List.of(member(self, 1), member(peer, 1), member(client, 0));
-    var types = Map.of("room", new Allocation("", List.of(self, peer), moves));
-    return new View(origin, number, List.of(), members, Rules.SHARDS, types, Map.of(), 0);
+    var types = Map.of("room", new ShardAllocation("", List.of(self, peer), moves));
+    return new View(
+        identity, number, List.of(), members, AgreementSettings.SHARDS, types, Map.of(), 0);
   }
 
   private static AgreedMember member(NodeId id, int weight) {
@@ -45,10 +46,11 @@ class UnconnectedClientTest {
   }
 
   /// {@return what the node does when only the client may still be unaware of a move}
-  private List<Action> move() {
-    List<Action> _ = placement.follow(view(3, Map.of(0, new Move(peer, Optional.of(self), 3))));
-    List<Action> _ = placement.received(peer, new PlacementMessage.Follows(origin, 3));
-    return placement.ready(step);
+  private List<PlacementAction> move() {
+    List<PlacementAction> _ =
+        placement.follow(view(3, Map.of(0, new ShardMove(peer, Optional.of(self), 3))));
+    List<PlacementAction> _ = placement.received(peer, new PlacementMessage.Follows(identity, 3));
+    return placement.ready(transfer);
   }
 
   @Test
@@ -71,13 +73,13 @@ class UnconnectedClientTest {
     assertEquals(List.of(), placement.neverConnected(client));
     placement.connected(client);
     assertEquals(List.of(), move());
-    assertEquals(send, placement.received(client, new PlacementMessage.Follows(origin, 3)));
+    assertEquals(send, placement.received(client, new PlacementMessage.Follows(identity, 3)));
   }
 
   @Test
   @Tag("C-59")
   void moveWaitsForClientThatHasLostItsLink() {
-    List<Action> _ = placement.received(client, new PlacementMessage.Follows(origin, 2));
+    List<PlacementAction> _ = placement.received(client, new PlacementMessage.Follows(identity, 2));
     assertEquals(List.of(), move());
     assertEquals(List.of(), placement.neverConnected(client));
   }

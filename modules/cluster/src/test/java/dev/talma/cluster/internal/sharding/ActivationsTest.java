@@ -9,7 +9,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.link.RemoteTarget;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,12 +19,12 @@ class ActivationsTest {
   /// Otherwise an actor would not recognize its own name during its first message.
   @Test
   void actorIsFoundWhileItGetsTheMessagesThatHaveWaitedForItsStart() {
-    var name = new Target.Named("cart", "ann");
+    var name = new RemoteTarget.Named("cart", "ann");
     var route =
         new NamedRoute(/* actors= */ null, ActorType.of("cart", String.class, () -> IDLE), name);
     var activations = new Activations(/* desk= */ null, /* relatives= */ null);
     Activation activation = activations.enter(route);
-    Item waiting = new Item.OfState(route, "one lamp");
+    ShardEnvelope waiting = new ShardEnvelope.OfState(route, "one lamp");
     assertEquals(
         Activation.Taken.KEPT, activation.take(waiting, /* open= */ true, /* patient= */ false));
     assertTrue(activation.claim(/* wanted= */ true));

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
-import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Many threads send frames while the session is closed. Each frame of [Lane#MESSAGES] must be
+/// Many threads send frames while the session is closed. Each frame of [TrafficClass#MESSAGES] must be
 /// refused, must arrive, or must be reported as lost before the end of the session.
 /// `-Dtalma.seed=N` repeats a run.
 @Tag("long")
@@ -40,11 +40,11 @@ final class ConservationTest {
     }
 
     @Override
-    public void received(Session session, Lane lane, ByteBuf frame) {
+    public void received(Session session, TrafficClass trafficClass, ByteBuf frame) {
       if (!received.add(frame.getInt(frame.readerIndex()))) {
         ears.faults.add("received twice");
       }
-      if (lane == Lane.MESSAGES) {
+      if (trafficClass == TrafficClass.MESSAGES) {
         session.handled(frame.readableBytes());
       }
     }
@@ -133,10 +133,12 @@ final class ConservationTest {
     Offer offer = Offer.ACCEPTED;
     for (int i = 0; i < EACH && offer != Offer.CLOSED; i++) {
       byte[] bytes = new byte[4 + (large ? dice.nextInt(60_000) : 100)];
-      Lane lane = dice.nextInt(8) == 0 ? Lane.CONTROL : Lane.MESSAGES;
-      ByteBuffer.wrap(bytes).putInt(lane == Lane.CONTROL ? -1 - first - i : first + i);
+      TrafficClass trafficClass =
+          dice.nextInt(8) == 0 ? TrafficClass.CONTROL : TrafficClass.MESSAGES;
+      ByteBuffer.wrap(bytes)
+          .putInt(trafficClass == TrafficClass.CONTROL ? -1 - first - i : first + i);
       var frame = new TestFrame(bytes);
-      offer = Nodes.offer(session, lane, frame, dice.nextInt(2) == 0 ? 0 : 1_000_000);
+      offer = Nodes.offer(session, trafficClass, frame, dice.nextInt(2) == 0 ? 0 : 1_000_000);
       if (offer == Offer.ACCEPTED) {
         mine.add(frame);
       }

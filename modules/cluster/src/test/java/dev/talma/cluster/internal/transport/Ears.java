@@ -2,8 +2,8 @@ package dev.talma.cluster.internal.transport;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ final class Ears implements SessionListener {
   sealed interface Heard {
     record Opened(Session session) implements Heard {}
 
-    record Received(Session session, Lane lane, String text) implements Heard {}
+    record Received(Session session, TrafficClass trafficClass, String text) implements Heard {}
 
     record Closed(Session session, String why) implements Heard {}
   }
@@ -54,7 +54,7 @@ final class Ears implements SessionListener {
   }
 
   @Override
-  public void received(Session session, Lane lane, ByteBuf frame) {
+  public void received(Session session, TrafficClass trafficClass, ByteBuf frame) {
     if (!"open".equals(state.get(session))) {
       faults.add("a frame while " + state.get(session) + ": " + session);
     }
@@ -62,8 +62,8 @@ final class Ears implements SessionListener {
         frame.readableBytes() > 200
             ? frame.readableBytes() + " bytes"
             : new String(ByteBufUtil.getBytes(frame), StandardCharsets.UTF_8);
-    heard.add(new Heard.Received(session, lane, text));
-    if (lane == Lane.MESSAGES) {
+    heard.add(new Heard.Received(session, trafficClass, text));
+    if (trafficClass == TrafficClass.MESSAGES) {
       session.handled(frame.readableBytes());
     }
   }
@@ -85,7 +85,7 @@ final class Ears implements SessionListener {
 
   /// Offers a frame. If there is no room, this method waits until the session reports room.
   synchronized Offer offer(Session session, Session.Frame frame) {
-    Offer offer = session.offer(Lane.MESSAGES, frame);
+    Offer offer = session.offer(TrafficClass.MESSAGES, frame);
     while (offer == Offer.FULL) {
       long begin = System.nanoTime();
       try {
@@ -96,7 +96,7 @@ final class Ears implements SessionListener {
       if (System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(20)) {
         throw new AssertionError("The session has not reported room in time");
       }
-      offer = session.offer(Lane.MESSAGES, frame);
+      offer = session.offer(TrafficClass.MESSAGES, frame);
     }
     return offer;
   }

@@ -16,11 +16,16 @@ import org.junit.jupiter.api.Test;
 final class HelloTest {
   private static Hello hello(int min, int max) {
     return new Hello(
-        new Versions(min, max), "test", new NodeId("nöde", "1"), new Address("::1", 65_535), 4096);
+        new ProtocolVersions(min, max),
+        "test",
+        new NodeId("nöde", "1"),
+        new Address("::1", 65_535),
+        4096);
   }
 
   private static Hello read(byte[] frame) throws Malformed {
-    return Hello.read(Unpooled.wrappedBuffer(frame, Wire.HEADER, frame.length - Wire.HEADER));
+    return Hello.read(
+        Unpooled.wrappedBuffer(frame, WireFormat.HEADER, frame.length - WireFormat.HEADER));
   }
 
   @Test
@@ -39,10 +44,10 @@ final class HelloTest {
 
   @Test
   void newestCommonVersionIsSpoken() {
-    assertEquals(3, new Versions(1, 3).common(new Versions(2, 5)));
-    assertEquals(3, new Versions(2, 5).common(new Versions(1, 3)));
-    assertEquals(0, new Versions(1, 2).common(new Versions(3, 4)));
-    assertEquals(0, new Versions(3, 4).common(new Versions(1, 2)));
+    assertEquals(3, new ProtocolVersions(1, 3).common(new ProtocolVersions(2, 5)));
+    assertEquals(3, new ProtocolVersions(2, 5).common(new ProtocolVersions(1, 3)));
+    assertEquals(0, new ProtocolVersions(1, 2).common(new ProtocolVersions(3, 4)));
+    assertEquals(0, new ProtocolVersions(3, 4).common(new ProtocolVersions(1, 2)));
   }
 
   @Test
@@ -53,7 +58,7 @@ final class HelloTest {
     var random = new Random(seed);
     byte[] good = hello(1, 1).frame();
     for (int i = 0; i < 100_000; i++) {
-      byte[] bad = Arrays.copyOf(good, Wire.HEADER + random.nextInt(good.length));
+      byte[] bad = Arrays.copyOf(good, WireFormat.HEADER + random.nextInt(good.length));
       for (int flips = random.nextInt(4); flips >= 0; flips--) {
         bad[random.nextInt(bad.length)] = (byte) random.nextInt();
       }

@@ -11,7 +11,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.Ears.Heard;
-import dev.talma.cluster.internal.transport.Session.Lane;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,8 +39,8 @@ final class HostileTest {
     return new RawPeer(node.network().address());
   }
 
-  private static void counted(Nodes.Node node, Refusal kind) {
-    Nodes.until("counted: " + kind, () -> node.network().entrance().refused().containsKey(kind));
+  private static void counted(Nodes.Node node, HandshakeRejection kind) {
+    Nodes.until("counted: " + kind, () -> node.network().acceptor().refused().containsKey(kind));
   }
 
   @Test
@@ -50,13 +50,13 @@ final class HostileTest {
       raw.sayHello(RawPeer.hello("another", new NodeId("x", "1")));
       raw.readMagic();
       var answer = raw.read();
-      assertEquals(Wire.REFUSED, answer.type());
-      assertEquals(Refusal.FOREIGN_CLUSTER.code(), answer.payload()[0]);
+      assertEquals(WireFormat.REFUSED, answer.type());
+      assertEquals(HandshakeRejection.FOREIGN_CLUSTER.code(), answer.payload()[0]);
       assertEquals(
           a.id() + " belongs to the cluster \"test\" and x#1 to \"another\"", answer.sentence());
       assertTrue(raw.isClosedByPeer());
     }
-    counted(a, Refusal.FOREIGN_CLUSTER);
+    counted(a, HandshakeRejection.FOREIGN_CLUSTER);
     var b = nodes.start("b", NetworkSettings.of(new Address("127.0.0.1", 0), "other"));
     var e = assertThrows(ExecutionException.class, () -> b.connect(a));
     assertTrue(e.getCause().getMessage().contains("belongs to the cluster"), e.getMessage());
@@ -79,7 +79,7 @@ final class HostileTest {
         raw.sayHello(RawPeer.hello("test", new NodeId("x", "1")));
         raw.readMagic();
       }
-      counted(a, Refusal.BROKEN_OFF);
+      counted(a, HandshakeRejection.BROKEN_OFF);
     } finally {
       log.detachAppender(warnings);
       log.setLevel(null);
@@ -97,10 +97,11 @@ final class HostileTest {
     var a = nodes.start("a");
     try (var raw = raw(a)) {
       var hello = RawPeer.hello("test", new NodeId("x", "1"));
-      raw.sayHello(new Hello(new Versions(7, 9), "test", hello.node(), hello.address(), 4096));
+      raw.sayHello(
+          new Hello(new ProtocolVersions(7, 9), "test", hello.node(), hello.address(), 4096));
       raw.readMagic();
       var answer = raw.read();
-      assertEquals(Refusal.VERSION.code(), answer.payload()[0]);
+      assertEquals(HandshakeRejection.VERSION.code(), answer.payload()[0]);
       assertEquals(
           "%s knows the protocol between nodes up to version 6, and x#1 needs at least version 7, so %s is too old for x#1. To upgrade, stop all nodes, then start the new ones. To upgrade without a stop, give all nodes each release in between"
               .formatted(a.id(), a.id()),
@@ -128,7 +129,7 @@ final class HostileTest {
       try (var raw = raw(a)) {
         int variant = i % 4;
         if (variant == 1) {
-          raw.out.writeInt(Wire.MAGIC);
+          raw.out.writeInt(WireFormat.MAGIC);
         } else if (variant == 2) {
           raw.sayHello(RawPeer.hello("test", new NodeId("x" + i, "1")));
         } else if (variant == 3) {
@@ -143,7 +144,7 @@ final class HostileTest {
       }
     }
     Nodes.until("no session", () -> a.ears().open() == 0);
-    Nodes.until("no handshake", () -> a.network().entrance().handshakes() == 0);
+    Nodes.until("no handshake", () -> a.network().acceptor().handshakes() == 0);
     var b = nodes.start("b");
     assertEquals(a.id(), b.connect(a).peer());
     assertEquals(List.of(), a.ears().faults);
@@ -155,13 +156,13 @@ final class HostileTest {
     var a = nodes.start("a");
     try (var raw = raw(a).joined("x")) {
       raw.out.writeInt(1 << 30);
-      raw.out.writeByte(Wire.MESSAGES);
+      raw.out.writeByte(WireFormat.MESSAGES);
       String why = a.ears().nextClosed();
       assertTrue(why.contains("a frame of 1073741824 bytes, where 1048576 is the limit"), why);
       assertTrue(raw.isClosedByPeer());
     }
     try (var raw = raw(a).joined("x")) {
-      raw.send(Wire.LONG, new byte[] {127, 0, 0, 0});
+      raw.send(WireFormat.LONG, new byte[] {127, 0, 0, 0});
       String why = a.ears().nextClosed();
       assertTrue(why.contains("a long frame of 2130706432 bytes, where 4194304 is"), why);
     }
@@ -171,7 +172,7 @@ final class HostileTest {
   void confirmationOfFramesThatWereNotSentEndsSession() throws Exception {
     var a = nodes.start("a");
     try (var raw = raw(a).joined("x")) {
-      raw.send(Wire.CONFIRM, new byte[] {0, 0, 0, 1});
+      raw.send(WireFormat.CONFIRM, new byte[] {0, 0, 0, 1});
       String why = a.ears().nextClosed();
       assertTrue(why.contains("a confirmation of 1 frames, where 0 were sent"), why);
     }
@@ -182,11 +183,11 @@ final class HostileTest {
     var a = nodes.start("a");
     try (var raw = raw(a).joined("x")) {
       Session session = a.ears().next(Heard.Opened.class).session();
-      session.offer(Lane.MESSAGES, new TestFrame(new byte[4 << 20]));
-      assertEquals(Wire.LONG, raw.read().type());
-      session.offer(Lane.CONTROL, TestFrame.of("urgent"));
+      session.offer(TrafficClass.MESSAGES, new TestFrame(new byte[4 << 20]));
+      assertEquals(WireFormat.LONG, raw.read().type());
+      session.offer(TrafficClass.CONTROL, TestFrame.of("urgent"));
       int bytes = 0;
-      for (var got = raw.read(); got.type() != Wire.CONTROL; got = raw.read()) {
+      for (var got = raw.read(); got.type() != WireFormat.CONTROL; got = raw.read()) {
         bytes += got.payload().length;
       }
       assertTrue(bytes < 4 << 20, "the control frame came last");
@@ -207,7 +208,7 @@ final class HostileTest {
   void silentPeerIsDisconnected() throws Exception {
     var a = nodes.start("a", Nodes.hasty());
     try (var raw = raw(a).joined("x")) {
-      assertEquals(Wire.PING, raw.read().type());
+      assertEquals(WireFormat.PING, raw.read().type());
       String why = a.ears().nextClosed();
       assertTrue(why.startsWith("the peer has sent nothing for"), why);
       assertTrue(raw.isClosedByPeer());
@@ -222,12 +223,12 @@ final class HostileTest {
     try (var probed = raw(a).joined("x")) {
       Session session = a.ears().next(Heard.Opened.class).session();
       session.probed(true);
-      session.offer(Lane.CONTROL, new AnswerFrame(new byte[1]));
+      session.offer(TrafficClass.CONTROL, new ControlReplyFrame(new byte[1]));
       try (var other = raw(nodes.start("b", Nodes.hasty())).joined("y")) {
         assertTrue(other.isClosedByPeer());
       }
       assertTrue(session.isOpen());
-      session.offer(Lane.CONTROL, new ControlFrame(new byte[1]));
+      session.offer(TrafficClass.CONTROL, new ControlFrame(new byte[1]));
       assertTrue(probed.isClosedByPeer());
     }
   }
@@ -241,7 +242,7 @@ final class HostileTest {
       List<TestFrame> frames = new ArrayList<>();
       for (int i = 0; i < 12; i++) {
         frames.add(new TestFrame(new byte[4 << 20]));
-        session.offer(Lane.MESSAGES, frames.getLast());
+        session.offer(TrafficClass.MESSAGES, frames.getLast());
       }
       var talker =
           Thread.ofVirtual()
@@ -249,7 +250,7 @@ final class HostileTest {
                   () -> {
                     try {
                       while (session.isOpen()) {
-                        raw.send(Wire.PONG, new byte[0]);
+                        raw.send(WireFormat.PONG, new byte[0]);
                         java.util.concurrent.locks.LockSupport.parkNanos(50_000_000);
                       }
                     } catch (java.io.IOException e) {
@@ -278,7 +279,7 @@ final class HostileTest {
                     java.time.Duration.ofSeconds(2))));
     Session session = a.connect(b); // b sends no pings, but answers them
     try (var raw = raw(a).joined("x")) {
-      assertEquals(Wire.PING, raw.read().type());
+      assertEquals(WireFormat.PING, raw.read().type());
       a.ears().nextClosed(); // the session with x ends, because x answers no pings
     }
     assertTrue(session.isOpen());
@@ -292,14 +293,14 @@ final class HostileTest {
     byte[] hello = RawPeer.hello("test", new NodeId("x", "1")).frame();
     try (var raw = raw(a);
         var mute = raw(a)) {
-      raw.out.writeInt(Wire.MAGIC);
+      raw.out.writeInt(WireFormat.MAGIC);
       raw.out.write(hello, 0, hello.length - 1);
-      Nodes.until("two inside", () -> a.network().entrance().handshakes() == 2);
+      Nodes.until("two inside", () -> a.network().acceptor().handshakes() == 2);
       assertTrue(raw.isClosedByPeer());
       assertTrue(mute.isClosedByPeer());
     }
-    assertEquals(2, a.network().entrance().refused().get(Refusal.LATE));
-    assertEquals(0, a.network().entrance().handshakes());
+    assertEquals(2, a.network().acceptor().refused().get(HandshakeRejection.LATE));
+    assertEquals(0, a.network().acceptor().handshakes());
   }
 
   @Test
@@ -311,7 +312,7 @@ final class HostileTest {
       for (int i = 0; i < 128; i++) {
         crowd.add(raw(a));
       }
-      Nodes.until("a crowd", () -> a.network().entrance().handshakes() == 128);
+      Nodes.until("a crowd", () -> a.network().acceptor().handshakes() == 128);
       try (var late = raw(a)) {
         late.readMagic();
         assertEquals("too many connections are in their handshake", late.read().sentence());
@@ -321,7 +322,7 @@ final class HostileTest {
         peer.close();
       }
     }
-    Nodes.until("no handshake is open", () -> a.network().entrance().handshakes() == 0);
+    Nodes.until("no handshake is open", () -> a.network().acceptor().handshakes() == 0);
     assertEquals(a.id(), nodes.start("b").connect(a).peer());
   }
 
@@ -358,7 +359,8 @@ final class HostileTest {
           }
 
           @Override
-          public void received(Session session, Lane lane, io.netty.buffer.ByteBuf frame) {
+          public void received(
+              Session session, TrafficClass trafficClass, io.netty.buffer.ByteBuf frame) {
             throw new IllegalStateException("broken");
           }
 
@@ -370,7 +372,7 @@ final class HostileTest {
     try (var b =
         NettyNetwork.start(Nodes.settings(), new NodeId("b", "1"), _ -> new byte[0], failing)) {
       Session session = a.network().connect(b.address()).get(20, TimeUnit.SECONDS);
-      session.offer(Lane.MESSAGES, TestFrame.of("x"));
+      session.offer(TrafficClass.MESSAGES, TestFrame.of("x"));
       assertEquals("internal error", failing.ears.nextClosed());
       assertEquals("the peer has closed: internal error", a.ears().nextClosed());
     }
@@ -389,7 +391,7 @@ final class HostileTest {
             "test",
             Optional.empty(),
             true,
-            Versions.KNOWN,
+            ProtocolVersions.KNOWN,
             everywhere.limits(),
             everywhere.times());
     var e2 = assertThrows(IllegalArgumentException.class, () -> nodes.start("a", unnamed));

@@ -6,8 +6,8 @@ import dev.talma.cluster.Tls;
 import dev.talma.cluster.internal.transport.NetworkSettings.Limits;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
 import dev.talma.cluster.internal.transport.NetworkSettings.Times;
-import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -48,14 +48,15 @@ final class Nodes implements AutoCloseable {
   }
 
   static NetworkSettings with(Times times) {
-    return with(settings().tls(), Versions.KNOWN, settings().limits(), times);
+    return with(settings().tls(), ProtocolVersions.KNOWN, settings().limits(), times);
   }
 
   static NetworkSettings with(Tls tls) {
-    return with(Optional.of(tls), Versions.KNOWN, settings().limits(), NetworkSettings.TIMES);
+    return with(
+        Optional.of(tls), ProtocolVersions.KNOWN, settings().limits(), NetworkSettings.TIMES);
   }
 
-  static NetworkSettings with(Versions versions) {
+  static NetworkSettings with(ProtocolVersions versions) {
     return with(Optional.empty(), versions, settings().limits(), NetworkSettings.TIMES);
   }
 
@@ -63,11 +64,11 @@ final class Nodes implements AutoCloseable {
   /// control frames}
   static NetworkSettings withRoom(Room messages, Room control) {
     Limits limits = new Limits(1 << 20, messages, control);
-    return with(Optional.empty(), Versions.KNOWN, limits, NetworkSettings.TIMES);
+    return with(Optional.empty(), ProtocolVersions.KNOWN, limits, NetworkSettings.TIMES);
   }
 
   private static NetworkSettings with(
-      Optional<Tls> tls, Versions versions, Limits limits, Times times) {
+      Optional<Tls> tls, ProtocolVersions versions, Limits limits, Times times) {
     return new NetworkSettings(
         settings().bind(), Optional.empty(), "test", tls, false, versions, limits, times);
   }
@@ -89,12 +90,12 @@ final class Nodes implements AutoCloseable {
   }
 
   /// Offers a frame again and again while the session has no room.
-  static Offer offer(Session session, Lane lane, Session.Frame frame, long nanos) {
+  static Offer offer(Session session, TrafficClass trafficClass, Session.Frame frame, long nanos) {
     long begin = System.nanoTime();
-    Offer offer = session.offer(lane, frame);
+    Offer offer = session.offer(trafficClass, frame);
     while (offer == Offer.FULL && System.nanoTime() - begin < nanos) {
       java.util.concurrent.locks.LockSupport.parkNanos(100_000);
-      offer = session.offer(lane, frame);
+      offer = session.offer(trafficClass, frame);
     }
     return offer;
   }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.Ears.Heard;
-import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -51,7 +51,8 @@ final class RaceTest {
       }
       // Both sides have the same connection: a frame that one side sends arrives on the other side.
       Session mine = a.network().session(b.id()).orElseThrow();
-      assertEquals(Offer.ACCEPTED, mine.offer(Lane.MESSAGES, TestFrame.of("round " + round)));
+      assertEquals(
+          Offer.ACCEPTED, mine.offer(TrafficClass.MESSAGES, TestFrame.of("round " + round)));
       Heard.Received got = b.ears().next(Heard.Received.class);
       assertEquals("round " + round, got.text());
       got.session().close("next");
@@ -59,7 +60,7 @@ final class RaceTest {
           "both closed, round " + round, () -> a.ears().open() == 0 && b.ears().open() == 0);
       Nodes.until(
           "no handshake left",
-          () -> a.network().entrance().handshakes() + b.network().entrance().handshakes() == 0);
+          () -> a.network().acceptor().handshakes() + b.network().acceptor().handshakes() == 0);
     }
     assertEquals(List.of(), a.ears().faults);
     assertEquals(List.of(), b.ears().faults);
@@ -98,7 +99,7 @@ final class RaceTest {
         Session fresh = z.ears().next(Heard.Opened.class).session();
         assertNotSame(old, fresh);
         assertTrue(first.isClosedByPeer());
-        second.send(Wire.MESSAGES, "hi".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        second.send(WireFormat.MESSAGES, "hi".getBytes(java.nio.charset.StandardCharsets.UTF_8));
         assertEquals("hi", z.ears().nextText());
       }
     }
@@ -116,7 +117,7 @@ final class RaceTest {
         again.readMagic();
         again.read();
         again.sayHeard();
-        assertEquals(Refusal.BUSY.code(), again.read().payload()[0]);
+        assertEquals(HandshakeRejection.BUSY.code(), again.read().payload()[0]);
       }
       assertTrue(a.ears().nextClosed().startsWith("no answer to a ping within"));
       assertTrue(stuck.isClosedByPeer());
@@ -137,7 +138,7 @@ final class RaceTest {
         fresh.readMagic();
         fresh.read();
         fresh.sayHeard();
-        assertEquals(Wire.OPEN, fresh.read().type());
+        assertEquals(WireFormat.OPEN, fresh.read().type());
         var closed = a.ears().next(Heard.Closed.class);
         assertEquals("raw", closed.session().peer().incarnation());
         assertTrue(old.isClosedByPeer());
@@ -179,7 +180,8 @@ final class RaceTest {
 
     try (var raw = new RawPeer(a.network().address()).joined("zz")) {
       Session stuck = a.network().session(new NodeId("zz", "raw")).orElseThrow();
-      while (stuck.offer(Lane.MESSAGES, new TestFrame(new byte[1 << 20])) == Offer.ACCEPTED) {}
+      while (stuck.offer(TrafficClass.MESSAGES, new TestFrame(new byte[1 << 20]))
+          == Offer.ACCEPTED) {}
       var waiting = new CompletableFuture<Offer>();
       Thread.ofVirtual()
           .start(() -> waiting.complete(a.ears().offer(stuck, new TestFrame(new byte[1 << 20]))));

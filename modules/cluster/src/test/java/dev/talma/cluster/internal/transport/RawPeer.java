@@ -35,16 +35,16 @@ final class RawPeer implements AutoCloseable {
   }
 
   static Hello hello(String cluster, NodeId node) {
-    return new Hello(Versions.KNOWN, cluster, node, new Address("127.0.0.1", 1), 4 << 20);
+    return new Hello(ProtocolVersions.KNOWN, cluster, node, new Address("127.0.0.1", 1), 4 << 20);
   }
 
   void sayHello(Hello hello) throws IOException {
-    out.writeInt(Wire.MAGIC);
+    out.writeInt(WireFormat.MAGIC);
     out.write(hello.frame());
   }
 
   void sayHeard() throws IOException {
-    send(Wire.HEARD, new byte[0]);
+    send(WireFormat.HEARD, new byte[0]);
   }
 
   void send(byte type, byte[] payload) throws IOException {
@@ -55,7 +55,7 @@ final class RawPeer implements AutoCloseable {
 
   void readMagic() throws IOException {
     int magic = in.readInt();
-    if (magic != Wire.MAGIC) {
+    if (magic != WireFormat.MAGIC) {
       throw new IOException("no magic, but " + Integer.toHexString(magic));
     }
   }
@@ -67,9 +67,10 @@ final class RawPeer implements AutoCloseable {
   }
 
   private void sendOpening(byte type) throws IOException {
-    Opening opening =
-        new Opening(PipeState.NONE, Nodes.settings().limits().messages(), new byte[0]);
-    out.write(opening.frame(type).array());
+    HandshakeCompletion completion =
+        new HandshakeCompletion(
+            ChannelResumeState.NONE, Nodes.settings().limits().messages(), new byte[0]);
+    out.write(completion.frame(type).array());
   }
 
   /// Completes the handshake. If the name of this peer is lower than the name of the node, this
@@ -80,16 +81,16 @@ final class RawPeer implements AutoCloseable {
     Hello node = Hello.read(Unpooled.wrappedBuffer(read().payload()));
     boolean leads = name.compareTo(node.node().name()) < 0;
     if (leads) {
-      sendOpening(Wire.OPEN);
+      sendOpening(WireFormat.OPEN);
     } else {
       sayHeard();
     }
     Got answer = read();
-    if (answer.type() != (leads ? Wire.OPENED : Wire.OPEN)) {
+    if (answer.type() != (leads ? WireFormat.OPENED : WireFormat.OPEN)) {
       throw new IOException("no session, but " + answer.type());
     }
     if (!leads) {
-      sendOpening(Wire.OPENED);
+      sendOpening(WireFormat.OPENED);
     }
     return this;
   }

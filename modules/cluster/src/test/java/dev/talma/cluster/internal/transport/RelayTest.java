@@ -9,8 +9,8 @@ import dev.talma.cluster.Certificates;
 import dev.talma.cluster.Tls;
 import dev.talma.cluster.internal.transport.Ears.Heard;
 import dev.talma.cluster.internal.transport.NetworkSettings.Times;
-import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import dev.talma.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,15 +85,16 @@ final class RelayTest {
     int[] lengths = {0, 1, 16_379, 16_384, 65_531, 1 << 20, 4 << 20, 4 << 20, 4 << 20, 100};
     for (int length : lengths) {
       var frame = new TestFrame(new byte[length]);
-      assertEquals(Offer.ACCEPTED, Nodes.offer(there, Lane.MESSAGES, frame, 1L << 40));
-      assertEquals(Offer.ACCEPTED, Nodes.offer(there, Lane.MESSAGES, TestFrame.of("x"), 1L << 40));
+      assertEquals(Offer.ACCEPTED, Nodes.offer(there, TrafficClass.MESSAGES, frame, 1L << 40));
+      assertEquals(
+          Offer.ACCEPTED, Nodes.offer(there, TrafficClass.MESSAGES, TestFrame.of("x"), 1L << 40));
     }
     for (int length : lengths) {
       String text = b.ears().nextText();
       assertTrue(length <= 200 || text.equals(length + " bytes"), text);
       assertEquals("x", b.ears().nextText());
     }
-    back.offer(Lane.CONTROL, TestFrame.of("back"));
+    back.offer(TrafficClass.CONTROL, TestFrame.of("back"));
     assertEquals("back", a.ears().nextText());
     back.close("enough");
     assertEquals("the peer has closed: enough", a.ears().nextClosed());
@@ -127,7 +128,7 @@ final class RelayTest {
     var raw = new RawPeer(to.network().address());
     raw.sayHello(RawPeer.hello("test", from.id()));
     raw.readMagic();
-    assertEquals(Wire.HELLO, raw.read().type());
+    assertEquals(WireFormat.HELLO, raw.read().type());
     return raw;
   }
 
@@ -140,8 +141,8 @@ final class RelayTest {
     relay.ears().members.add(b.network().address());
     Session relayed = connect(a, b, relay);
     unanswered(b, a).close();
-    Nodes.until("the handshake has ended", () -> a.network().entrance().handshakes() == 0);
-    assertEquals(Offer.ACCEPTED, relayed.offer(Lane.MESSAGES, TestFrame.of("still there")));
+    Nodes.until("the handshake has ended", () -> a.network().acceptor().handshakes() == 0);
+    assertEquals(Offer.ACCEPTED, relayed.offer(TrafficClass.MESSAGES, TestFrame.of("still there")));
     var _ = b.ears().next(Heard.Opened.class);
     assertEquals("still there", b.ears().nextText());
   }
@@ -186,7 +187,7 @@ final class RelayTest {
     assertTrue(why.contains("not both of them are members"), why);
     Await.until(
         "the refusal is counted",
-        () -> relay.network().entrance().refused().containsKey(Refusal.NOT_FORWARDED));
+        () -> relay.network().acceptor().refused().containsKey(HandshakeRejection.NOT_FORWARDED));
   }
 
   @Test

@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.Ears.Heard;
-import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,7 +38,7 @@ final class SessionTest {
   @Test
   @Tag("C-50")
   void nodeOfVersion3AndNewNodeRefuseEachOtherWithOneSentence() throws Exception {
-    var old = nodes.start("old", Nodes.with(new Versions(1, 3)));
+    var old = nodes.start("old", Nodes.with(new ProtocolVersions(1, 3)));
     var fresh = nodes.start("new", Nodes.settings());
     for (var pair : List.of(List.of(old, fresh), List.of(fresh, old))) {
       Throwable refused =
@@ -48,15 +48,16 @@ final class SessionTest {
               .formatted(old.id(), fresh.id(), old.id(), fresh.id()),
           refused.getMessage());
       Nodes.until(
-          "refused", () -> pair.get(1).network().entrance().refused().containsKey(Refusal.VERSION));
+          "refused",
+          () -> pair.get(1).network().acceptor().refused().containsKey(HandshakeRejection.VERSION));
     }
   }
 
   @Test
   @Tag("C-50")
   void sessionHasNewestVersionThatBothNodesKnow() throws Exception {
-    var old = nodes.start("old", Nodes.with(new Versions(1, 4)));
-    var fresh = nodes.start("new", Nodes.with(new Versions(3, 7)));
+    var old = nodes.start("old", Nodes.with(new ProtocolVersions(1, 4)));
+    var fresh = nodes.start("new", Nodes.with(new ProtocolVersions(3, 7)));
     assertEquals(4, old.connect(fresh).version());
     assertEquals(4, fresh.ears().next(Heard.Opened.class).session().version());
   }
@@ -65,11 +66,11 @@ final class SessionTest {
   @CsvSource({"a, true", "a, false", "z, true", "z, false"})
   @Tag("C-50")
   void nodeOfVersion4AndNewNodeGetSession(String oldName, boolean oldOpens) throws Exception {
-    var old = nodes.start(oldName, Nodes.with(new Versions(4, 4)));
+    var old = nodes.start(oldName, Nodes.with(new ProtocolVersions(4, 4)));
     var fresh = nodes.start("new");
     Session session = oldOpens ? old.connect(fresh) : fresh.connect(old);
     assertEquals(4, session.version());
-    session.offer(Lane.MESSAGES, TestFrame.of("hello"));
+    session.offer(TrafficClass.MESSAGES, TestFrame.of("hello"));
     Ears other = (oldOpens ? fresh : old).ears();
     var _ = other.next(Heard.Opened.class);
     assertEquals("hello", other.nextText());
@@ -88,18 +89,19 @@ final class SessionTest {
     assertArrayEquals("greetings from b".getBytes(StandardCharsets.UTF_8), there.greeting());
     assertArrayEquals("greetings from a".getBytes(StandardCharsets.UTF_8), back.greeting());
 
-    assertEquals(Offer.ACCEPTED, there.offer(Lane.MESSAGES, TestFrame.of("ping")));
+    assertEquals(Offer.ACCEPTED, there.offer(TrafficClass.MESSAGES, TestFrame.of("ping")));
     Heard.Received ping = b.ears().next(Heard.Received.class);
-    assertEquals(new Heard.Received(back, Lane.MESSAGES, "ping"), ping);
-    assertEquals(Offer.ACCEPTED, back.offer(Lane.CONTROL, TestFrame.of("pong")));
+    assertEquals(new Heard.Received(back, TrafficClass.MESSAGES, "ping"), ping);
+    assertEquals(Offer.ACCEPTED, back.offer(TrafficClass.CONTROL, TestFrame.of("pong")));
     assertEquals(
-        new Heard.Received(there, Lane.CONTROL, "pong"), a.ears().next(Heard.Received.class));
+        new Heard.Received(there, TrafficClass.CONTROL, "pong"),
+        a.ears().next(Heard.Received.class));
 
     assertSame(back, b.connect(a), "the session is used from both ends");
     assertSame(there, a.connect(b));
     assertSame(there, a.network().session(b.id()).orElseThrow());
     Nodes.until("confirmed", () -> there.confirmed() == 1);
-    assertEquals(0, a.network().entrance().handshakes());
+    assertEquals(0, a.network().acceptor().handshakes());
     assertEquals(List.of(), a.ears().faults);
   }
 
@@ -112,10 +114,11 @@ final class SessionTest {
     for (int i = 0; i < 3 * lengths.length; i++) {
       byte[] bytes = new byte[lengths[i % lengths.length]];
       assertEquals(
-          Offer.ACCEPTED, Nodes.offer(there, Lane.MESSAGES, new TestFrame(bytes), Long.MAX_VALUE));
+          Offer.ACCEPTED,
+          Nodes.offer(there, TrafficClass.MESSAGES, new TestFrame(bytes), Long.MAX_VALUE));
       assertEquals(
           Offer.ACCEPTED,
-          Nodes.offer(there, Lane.MESSAGES, TestFrame.of("after " + i), Long.MAX_VALUE));
+          Nodes.offer(there, TrafficClass.MESSAGES, TestFrame.of("after " + i), Long.MAX_VALUE));
     }
     for (int i = 0; i < 3 * lengths.length; i++) {
       int length = lengths[i % lengths.length];
@@ -138,7 +141,7 @@ final class SessionTest {
     assertEquals("enough", a.ears().nextClosed());
     assertFalse(there.isOpen());
     assertFalse(back.isOpen());
-    assertEquals(Offer.CLOSED, there.offer(Lane.MESSAGES, TestFrame.of("late")));
+    assertEquals(Offer.CLOSED, there.offer(TrafficClass.MESSAGES, TestFrame.of("late")));
     assertTrue(a.network().session(b.id()).isEmpty());
     assertEquals(b.id(), a.connect(b).peer(), "a new session can be opened");
     assertEquals(List.of(), b.ears().faults);
@@ -184,7 +187,9 @@ final class SessionTest {
     var b = nodes.start("b");
     Session there = a.connect(b);
     var long4 = new TestFrame(new byte[(4 << 20) + 1]);
-    var e = assertThrows(IllegalArgumentException.class, () -> there.offer(Lane.MESSAGES, long4));
+    var e =
+        assertThrows(
+            IllegalArgumentException.class, () -> there.offer(TrafficClass.MESSAGES, long4));
     assertTrue(e.getMessage().contains("4194305 bytes is too long for " + b.id()), e.getMessage());
     assertTrue(there.isOpen());
   }

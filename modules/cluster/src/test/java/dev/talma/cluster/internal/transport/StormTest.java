@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.talma.cluster.internal.transport.Session.Lane;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -44,7 +44,7 @@ final class StormTest {
       switch (random.nextInt(5)) {
         case 0 -> session.ifPresent(s -> s.close("storm"));
         case 1 -> session.ifPresent(s -> ((TcpSession) s).giveUp("storm"));
-        case 2 -> session.ifPresent(s -> s.offer(Lane.MESSAGES, TestFrame.of("x")));
+        case 2 -> session.ifPresent(s -> s.offer(TrafficClass.MESSAGES, TestFrame.of("x")));
         default -> {
           if (other != node) {
             var _ = node.network().connect(other.network().address());
@@ -63,7 +63,7 @@ final class StormTest {
         () -> {
           assertDoesNotThrow(() -> reachAll(all, where));
           return all.stream()
-              .allMatch(it -> it.network().entrance().handshakes() == 0 && it.ears().open() == 2);
+              .allMatch(it -> it.network().acceptor().handshakes() == 0 && it.ears().open() == 2);
         });
     for (Nodes.Node node : all) {
       assertEquals(List.of(), node.ears().faults, where);

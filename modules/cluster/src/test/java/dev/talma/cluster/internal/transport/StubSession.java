@@ -21,12 +21,12 @@ public abstract class StubSession implements Session {
   }
 
   @Override
-  public PipeState pipe() {
-    return PipeState.NONE;
+  public ChannelResumeState pipe() {
+    return ChannelResumeState.NONE;
   }
 
   @Override
-  public PipeState peerPipe() {
-    return PipeState.NONE;
+  public ChannelResumeState peerPipe() {
+    return ChannelResumeState.NONE;
   }
 }

@@ -8,8 +8,8 @@ import dev.talma.cluster.Address;
 import dev.talma.cluster.Certificates;
 import dev.talma.cluster.Tls;
 import dev.talma.cluster.internal.transport.Ears.Heard;
-import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -92,15 +92,16 @@ final class TlsTest {
     for (int length : lengths) {
       assertEquals(
           Offer.ACCEPTED,
-          Nodes.offer(there, Lane.MESSAGES, new TestFrame(new byte[length]), 1L << 40));
-      assertEquals(Offer.ACCEPTED, Nodes.offer(there, Lane.MESSAGES, TestFrame.of("x"), 1L << 40));
+          Nodes.offer(there, TrafficClass.MESSAGES, new TestFrame(new byte[length]), 1L << 40));
+      assertEquals(
+          Offer.ACCEPTED, Nodes.offer(there, TrafficClass.MESSAGES, TestFrame.of("x"), 1L << 40));
     }
     for (int length : lengths) {
       String text = two.ears().nextText();
       assertTrue(length <= 200 || text.equals(length + " bytes"), text);
       assertEquals("x", two.ears().nextText());
     }
-    back.offer(Lane.CONTROL, TestFrame.of("back"));
+    back.offer(TrafficClass.CONTROL, TestFrame.of("back"));
     assertEquals("back", one.ears().nextText());
     back.close("enough");
     assertEquals("the peer has closed: enough", one.ears().nextClosed());
@@ -120,7 +121,8 @@ final class TlsTest {
     String in = failure(foreign, one);
     assertTrue(in.contains("TLS failed: Path does not chain with"), in);
     Nodes.until(
-        "counted", () -> one.network().entrance().refused().containsKey(Refusal.TLS_FAILED));
+        "counted",
+        () -> one.network().acceptor().refused().containsKey(HandshakeRejection.TLS_FAILED));
   }
 
   /// The log and the exception of each side name the file that the other side does not accept.
@@ -167,7 +169,8 @@ final class TlsTest {
           });
     }
     Nodes.until(
-        "counted", () -> one.network().entrance().refused().containsKey(Refusal.TLS_FAILED));
+        "counted",
+        () -> one.network().acceptor().refused().containsKey(HandshakeRejection.TLS_FAILED));
   }
 
   private static final class TrustsAll implements X509TrustManager {
@@ -208,8 +211,12 @@ final class TlsTest {
     Nodes.until(
         "counted",
         () ->
-            safe.network().entrance().refused().containsKey(Refusal.TLS_REQUIRED)
-                && plain.network().entrance().refused().containsKey(Refusal.TLS_NOT_SPOKEN));
+            safe.network().acceptor().refused().containsKey(HandshakeRejection.TLS_REQUIRED)
+                && plain
+                    .network()
+                    .acceptor()
+                    .refused()
+                    .containsKey(HandshakeRejection.TLS_NOT_SPOKEN));
     try (var raw = new RawPeer(safe.network().address())) {
       raw.out.write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       assertTrue(raw.isClosedByPeer());
@@ -343,7 +350,7 @@ final class TlsTest {
 
   @Test
   void forwarderWithoutRoomReadsOnlyToTheEndOfARecord() {
-    var source = new TlsSource(a, with(a));
+    var source = new TlsHandlerFactory(a, with(a));
     var reads = new AtomicInteger();
     var counter =
         new ChannelOutboundHandlerAdapter() {

@@ -1,6 +1,6 @@
 package dev.talma.codec.format.copy;
 
-import dev.talma.codec.format.types.Writers;
+import dev.talma.codec.format.types.ValueWriterFactory;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -206,14 +206,14 @@ final class ContainerCopiers {
 
     @Override
     public Object copyParts(Object value, @Nullable Object former, Pass pass) {
-      Object inner = Writers.held(value);
-      Object copy = held.copy(inner, former == null ? null : Writers.held(former), pass);
+      Object inner = ValueWriterFactory.held(value);
+      Object copy = held.copy(inner, former == null ? null : ValueWriterFactory.held(former), pass);
       return copy == inner ? value : Optional.ofNullable(copy);
     }
 
     @Override
     public boolean hasSameParts(Object value, Object copy) {
-      return held.isSame(Writers.held(value), Writers.held(copy));
+      return held.isSame(ValueWriterFactory.held(value), ValueWriterFactory.held(copy));
     }
   }
 }

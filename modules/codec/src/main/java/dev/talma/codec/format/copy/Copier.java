@@ -52,22 +52,22 @@ public interface Copier {
     return value == copy || (value != null && copy != null && hasSameParts(value, copy));
   }
 
-  /// The records of one copy. `Succession` follows records by their identity, so an unchanged
+  /// The records of one copy. `RecordPredecessors` follows records by their identity, so an unchanged
   /// record has to keep its copy.
   ///
   /// @param earlier the copy of each record in the pass before
   /// @param copies the copy of each record in this pass
-  /// @param reporting null if no listener wants to hear of changes
+  /// @param tracking null if no listener wants to hear of changes
   record Pass(
       IdentityHashMap<Object, Object> earlier,
       IdentityHashMap<Object, Object> copies,
-      @Nullable Reporting reporting) {
+      @Nullable ChangeTracking tracking) {
     public Pass(IdentityHashMap<Object, Object> earlier) {
       this(earlier, new IdentityHashMap<>(earlier.size()), null);
     }
 
-    public Pass(Reporting reporting) {
-      this(new IdentityHashMap<>(0), new IdentityHashMap<>(0), reporting);
+    public Pass(ChangeTracking tracking) {
+      this(new IdentityHashMap<>(0), new IdentityHashMap<>(0), tracking);
     }
 
     public Pass() {
@@ -76,14 +76,14 @@ public interface Copier {
 
     /// Called for each part that can change by itself.
     void meets(Object part) {
-      if (reporting != null) {
-        reporting.meets(part);
+      if (tracking != null) {
+        tracking.meets(part);
       }
     }
 
     /// {@return the collection or map to use for a new copy}
     Object made(Object copy) {
-      return reporting == null ? copy : reporting.made(copy);
+      return tracking == null ? copy : tracking.made(copy);
     }
   }
 }

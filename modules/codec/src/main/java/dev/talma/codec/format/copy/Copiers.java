@@ -1,6 +1,5 @@
 package dev.talma.codec.format.copy;
 
-import dev.talma.codec.format.types.Conversion;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
@@ -12,10 +11,11 @@ import dev.talma.codec.format.types.JavaType.RefType;
 import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.JdkValues;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.LocalShape;
+import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
 import dev.talma.codec.format.types.Scalar;
-import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.SubstituteConversion;
+import dev.talma.codec.format.types.TypeNormalizer;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates a [Copier] for each type.
 public final class Copiers {
-  private final Map<LocalShape, Copier> shapes = new HashMap<>();
+  private final Map<LocalTypeDescriptor, Copier> shapes = new HashMap<>();
 
   /// {@return the copier for whole values of a type} These need no comparison if they are
   /// immutable.
@@ -43,9 +43,9 @@ public final class Copiers {
       case MapType(_, JavaType key, JavaType value) ->
           new ContainerCopiers.OfMap(of(key), of(value));
       case OptionalType(_, JavaType value) -> new ContainerCopiers.OfOptional(of(value));
-      case ConvertedType(Conversion conversion, JavaType substitute) ->
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           new OfConverted(conversion, of(substitute), canChange(type, new HashSet<>()));
-      case ShapeType(LocalShape shape) -> {
+      case ShapeType(LocalTypeDescriptor shape) -> {
         Copier known = shapes.get(shape);
         yield known != null ? known : create(shape, canChange(type, new HashSet<>()));
       }
@@ -53,7 +53,7 @@ public final class Copiers {
   }
 
   /// A copier is known before its parts, because a part may refer to it.
-  private Copier create(LocalShape shape, boolean canChange) {
+  private Copier create(LocalTypeDescriptor shape, boolean canChange) {
     if (shape instanceof LocalRecord record) {
       var copier = new RecordCopier(record, canChange);
       shapes.put(shape, copier);
@@ -65,17 +65,17 @@ public final class Copiers {
       shapes.put(shape, copier);
       union
           .members()
-          .forEach(it -> copier.members.put(TypeNames.raw(it.type), of(new ShapeType(it))));
+          .forEach(it -> copier.members.put(TypeNormalizer.raw(it.type), of(new ShapeType(it))));
       return copier;
     }
     return Copier.IMMUTABLE;
   }
 
-  private static boolean canChange(JavaType type, Set<LocalShape> seen) {
+  private static boolean canChange(JavaType type, Set<LocalTypeDescriptor> seen) {
     return switch (type) {
       case CollectionType _, ArrayType _, MapType _ -> true;
       case OptionalType(_, JavaType value) -> canChange(value, seen);
-      case ConvertedType(Conversion conversion, _) ->
+      case ConvertedType(SubstituteConversion conversion, _) ->
           conversion.isJson || !isImmutable(conversion.type);
       case ShapeType(LocalRecord record) ->
           seen.add(record)
@@ -115,7 +115,7 @@ public final class Copiers {
     }
   }
 
-  private record OfConverted(Conversion conversion, Copier substitute, boolean canChange)
+  private record OfConverted(SubstituteConversion conversion, Copier substitute, boolean canChange)
       implements Copier {
     @Override
     public Object copyParts(Object value, @Nullable Object former, Pass pass) {
@@ -126,7 +126,7 @@ public final class Copiers {
 
     @Override
     public boolean hasSameParts(Object value, Object copy) {
-      if ((conversion.isJson || conversion.isRandom()) && SameFields.test(value, copy, 0)) {
+      if ((conversion.isJson || conversion.isRandom()) && FieldEquality.test(value, copy, 0)) {
         return true;
       }
       Object present = conversion.toSubstitute(value);
@@ -139,7 +139,7 @@ public final class Copiers {
       }
       conversion.markRandom();
       // The way back drops what is not stored, such as a cached hash.
-      return SameFields.test(
+      return FieldEquality.test(
           conversion.fromSubstitute(present), conversion.fromSubstitute(former), 0);
     }
   }

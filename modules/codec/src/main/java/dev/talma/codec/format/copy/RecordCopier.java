@@ -2,8 +2,8 @@ package dev.talma.codec.format.copy;
 
 import dev.talma.codec.format.types.KotlinClass;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.Reflection;
-import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.OptionalLibraryReflection;
+import dev.talma.codec.format.types.TypeNormalizer;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -31,7 +31,7 @@ final class RecordCopier implements Copier {
   /// @param getter has the type (Object)Object
   private record Part(MethodHandle getter, Copier copier) {
     @Nullable Object of(Object value) {
-      return Reflection.get(getter, value);
+      return OptionalLibraryReflection.get(getter, value);
     }
 
     /// {@return how many more elements the copy has in this part}
@@ -42,7 +42,7 @@ final class RecordCopier implements Copier {
 
   RecordCopier(LocalRecord record, boolean canChange) {
     this.record = record;
-    this.type = TypeNames.raw(record.type);
+    this.type = TypeNormalizer.raw(record.type);
     this.canChange = canChange;
     this.isKotlin = !type.isRecord() && KotlinClass.of(type).isPresent();
     this.hasVariables = record.hasVariables();
@@ -105,7 +105,7 @@ final class RecordCopier implements Copier {
     }
     Object copy = pass.earlier().get(value);
     if (copy == null || !hasSameParts(value, copy)) {
-      copy = Objects.requireNonNull(Reflection.get(constructor, arguments));
+      copy = Objects.requireNonNull(OptionalLibraryReflection.get(constructor, arguments));
       if (!keepSizes(value, copy, pass)) {
         return value;
       }
@@ -152,7 +152,9 @@ final class RecordCopier implements Copier {
   private boolean growsAgain(Part part, Object copy) {
     @Nullable Object[] arguments =
         parts.stream().map(it -> it.copier.copy(it.of(copy), null, new Pass())).toArray();
-    return part.growth(copy, Objects.requireNonNull(Reflection.get(constructor, arguments))) > 0;
+    return part.growth(
+            copy, Objects.requireNonNull(OptionalLibraryReflection.get(constructor, arguments)))
+        > 0;
   }
 
   @SuppressWarnings("unchecked") // both are values of the same component

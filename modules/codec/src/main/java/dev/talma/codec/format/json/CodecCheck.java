@@ -3,10 +3,10 @@ package dev.talma.codec.format.json;
 import dev.talma.codec.format.types.IgnoredFields;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.LocalShape;
-import dev.talma.codec.format.types.Refusal;
-import dev.talma.codec.format.types.TypeWalk;
-import dev.talma.codec.format.wire.ValueTransfer;
+import dev.talma.codec.format.types.LocalTypeDescriptor;
+import dev.talma.codec.format.types.TypeGraphWalker;
+import dev.talma.codec.format.types.UnsupportedTypeErrors;
+import dev.talma.codec.format.wire.RoundTripSimulator;
 import dev.talma.spi.ClassCheck;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -21,12 +21,12 @@ public final class CodecCheck implements ClassCheck {
 
   @Override
   public Optional<Transfer> transfer(Type type) {
-    return Optional.of(new ValueTransfer(type));
+    return Optional.of(new RoundTripSimulator(type));
   }
 
   @Override
   public List<String> check(Type type, String place, boolean isStored) {
-    TypeWalk walk = new TypeWalk(UnaryOperator.identity(), !isStored);
+    TypeGraphWalker walk = new TypeGraphWalker(UnaryOperator.identity(), !isStored);
     try {
       JavaType found = walk.type(type, place);
       if (!isStored) {
@@ -34,10 +34,10 @@ public final class CodecCheck implements ClassCheck {
       }
       var _ = new JsonConverters(new KnownSchemas.NoReferences()).of(found, place);
     } catch (IllegalArgumentException e) {
-      throw Refusal.in(place, e);
+      throw UnsupportedTypeErrors.in(place, e);
     }
     List<String> warnings = new ArrayList<>(walk.warnings);
-    for (LocalShape each : walk.shapes().values()) {
+    for (LocalTypeDescriptor each : walk.shapes().values()) {
       if (each instanceof LocalRecord record) {
         IgnoredFields.of(record).forEach(warnings::add);
       }

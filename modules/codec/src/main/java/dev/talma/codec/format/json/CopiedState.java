@@ -1,7 +1,7 @@
 package dev.talma.codec.format.json;
 
+import dev.talma.codec.format.copy.ChangeTracking;
 import dev.talma.codec.format.copy.Copier;
-import dev.talma.codec.format.copy.Reporting;
 import dev.talma.durable.Translator.Snapshot;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param records the copy of each record in `state` that can change
 record CopiedState(
-    Json.Kind kind,
+    ActorJsonCodec.Kind kind,
     Object state,
     Object copy,
     IdentityHashMap<Object, Object> records,
@@ -19,30 +19,35 @@ record CopiedState(
     implements Snapshot {
 
   /// {@return the snapshot of a state that the program has not got yet} The program gets the copy.
-  static CopiedState beginningWith(Json.Kind kind, Object stored) {
+  static CopiedState beginningWith(ActorJsonCodec.Kind kind, Object stored) {
     return beginningWith(kind, stored, new Copier.Pass());
   }
 
-  private static CopiedState beginningWith(Json.Kind kind, Object stored, Copier.Pass pass) {
+  private static CopiedState beginningWith(
+      ActorJsonCodec.Kind kind, Object stored, Copier.Pass pass) {
     Object state = kind.copy(stored, null, pass);
     var records = new IdentityHashMap<Object, Object>(pass.copies().size());
     pass.copies().forEach((original, copied) -> records.put(copied, original));
     return new CopiedState(kind, state, stored, records, false);
   }
 
-  static CopiedState of(Json.Kind kind, Object state, @Nullable Object former, Copier.Pass pass) {
+  static CopiedState of(
+      ActorJsonCodec.Kind kind, Object state, @Nullable Object former, Copier.Pass pass) {
     return new CopiedState(kind, state, kind.copy(state, former, pass), pass.copies(), false);
   }
 
   /// A constructor may replace a reporting collection. So only a further pass over the state of the
   /// program shows whether all its parts report.
-  static CopiedState reporting(Json.Kind kind, Object value, boolean isLoaded, Runnable listener) {
+  static CopiedState reporting(
+      ActorJsonCodec.Kind kind, Object value, boolean isLoaded, Runnable listener) {
     CopiedState loaded =
-        isLoaded ? beginningWith(kind, value, new Copier.Pass(Reporting.adding(listener))) : null;
+        isLoaded
+            ? beginningWith(kind, value, new Copier.Pass(ChangeTracking.adding(listener)))
+            : null;
     if (loaded != null && loaded.state == value) {
       return loaded;
     }
-    Reporting check = Reporting.checking(listener);
+    ChangeTracking check = ChangeTracking.checking(listener);
     CopiedState checked =
         of(kind, loaded == null ? value : loaded.state, null, new Copier.Pass(check));
     CopiedState first = loaded == null ? checked : loaded;
@@ -70,7 +75,7 @@ record CopiedState(
 
   @Override
   public List<Object> changeableParts() {
-    Reporting check = Reporting.checking(() -> {});
+    ChangeTracking check = ChangeTracking.checking(() -> {});
     Object _ = kind.copy(state, null, new Copier.Pass(check));
     return check.silent;
   }

@@ -1,7 +1,7 @@
 package dev.talma.codec.format.json;
 
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.TypeNormalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 ///
 /// *Threading*: immutable.
 public final class DroppedFields {
-  private final Json json;
+  private final ActorJsonCodec json;
   private final SchemaHistory history;
 
   /// If the classes have never changed, no text needs to be read.
@@ -22,8 +22,8 @@ public final class DroppedFields {
   /// Compares the current classes with the schemas of a store.
   ///
   /// @param json the current classes
-  /// @param storedSchemas as for [Json#history]
-  public DroppedFields(Json json, List<String> storedSchemas) {
+  /// @param storedSchemas as for [ActorJsonCodec#history]
+  public DroppedFields(ActorJsonCodec json, List<String> storedSchemas) {
     this.json = json;
     this.history = json.history(storedSchemas);
     this.hasOtherVersions = !Set.of(json.schema()).containsAll(storedSchemas);
@@ -46,7 +46,8 @@ public final class DroppedFields {
     return find(json.messages(), text, (_, _) -> true);
   }
 
-  private Set<String> find(Json.Kind kind, String text, BiPredicate<LocalRecord, String> drops) {
+  private Set<String> find(
+      ActorJsonCodec.Kind kind, String text, BiPredicate<LocalRecord, String> drops) {
     Set<String> found = new TreeSet<>();
     if (hasOtherVersions) {
       var from = new JsonConverter.From(null);
@@ -55,7 +56,7 @@ public final class DroppedFields {
               fields.forEach(
                   (field, value) -> {
                     if (isValue(value) && drops.test(record, field)) {
-                      found.add(TypeNames.simple(record.name) + "." + field);
+                      found.add(TypeNormalizer.simple(record.name) + "." + field);
                     }
                   });
       Object _ = kind.read(text, from);

@@ -1,7 +1,7 @@
 package dev.talma.codec.format.json;
 
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.Writing;
+import dev.talma.codec.format.types.WriteContext;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +25,18 @@ interface JsonConverter {
     final JsonGenerator out;
 
     /// Gets each record that is written; null if the value has no unknown fields.
-    final @Nullable Sites sites;
+    final @Nullable RecordLocations locations;
 
     private int depth;
 
-    To(JsonGenerator out, @Nullable Sites sites) {
+    To(JsonGenerator out, @Nullable RecordLocations locations) {
       this.out = out;
-      this.sites = sites;
+      this.locations = locations;
     }
 
     void enter(String what) {
-      if (++depth > Writing.DEPTH) {
-        throw Writing.tooDeep(what);
+      if (++depth > WriteContext.DEPTH) {
+        throw WriteContext.tooDeep(what);
       }
     }
 
@@ -101,8 +101,8 @@ interface JsonConverter {
     }
 
     void enter() {
-      if (++depth > Writing.DEPTH) {
-        throw new JsonMisfit("the value is nested more than " + Writing.DEPTH + " deep");
+      if (++depth > WriteContext.DEPTH) {
+        throw new JsonMisfit("the value is nested more than " + WriteContext.DEPTH + " deep");
       }
     }
 

@@ -3,7 +3,6 @@ package dev.talma.codec.format.json;
 import dev.talma.ActorRef;
 import dev.talma.codec.format.json.JsonNode.Items;
 import dev.talma.codec.format.json.JsonNode.Text;
-import dev.talma.codec.format.types.Conversion;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
@@ -15,15 +14,16 @@ import dev.talma.codec.format.types.JavaType.RefType;
 import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.LocalShape;
+import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
 import dev.talma.codec.format.types.LocalValue;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Refusal;
 import dev.talma.codec.format.types.Scalar;
+import dev.talma.codec.format.types.SubstituteConversion;
+import dev.talma.codec.format.types.UnsupportedTypeErrors;
 import dev.talma.codec.format.types.UnwritableException;
-import dev.talma.codec.format.types.Writers;
-import dev.talma.codec.format.types.Writing;
+import dev.talma.codec.format.types.ValueWriterFactory;
+import dev.talma.codec.format.types.WriteContext;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.References;
 import java.lang.reflect.Array;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates a [JsonConverter] for each type.
 final class JsonConverters {
   private final References references;
-  private final Map<LocalShape, JsonConverter> shapes = new HashMap<>();
+  private final Map<LocalTypeDescriptor, JsonConverter> shapes = new HashMap<>();
 
   /// @param references converts references to named actors into their type and name, and back
   JsonConverters(References references) {
@@ -57,7 +57,7 @@ final class JsonConverters {
           JsonFailures.causes(of(JsonFailures.CAUSE, where));
       case PlainType(Scalar kind, _) when kind == Scalar.EXIT_REASON ->
           JsonFailures.reasons(of(JsonFailures.REASON, where));
-      case PlainType(Scalar kind, _) -> new JsonScalar(kind);
+      case PlainType(Scalar kind, _) -> new JsonScalarConverter(kind);
       case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
           collection(kind, of(element, "an element of " + where), where);
       case ArrayType(Class<?> component, JavaType element) ->
@@ -65,25 +65,25 @@ final class JsonConverters {
               ? bytes()
               : array(component, of(element, "an element of " + where), where);
       case MapType(boolean sorted, JavaType key, JavaType value) ->
-          new JsonMap(
+          new JsonMapConverter(
               sorted,
               of(key, "a key of " + where),
               of(value, "a value of " + where),
               text(key),
               needsProgram(key),
               where);
-      case ConvertedType(Conversion conversion, JavaType substitute) ->
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           mapped(
-              conversion.isJson ? new JsonBean(conversion) : of(substitute, where),
+              conversion.isJson ? new JacksonValueConverter(conversion) : of(substitute, where),
               conversion.isOfProgram(),
               conversion::toSubstitute,
               it -> restore(conversion, it));
       case OptionalType optional ->
-          new JsonOptional(
+          new JsonOptionalConverter(
               optional, of(optional.value(), where), optional.value() instanceof OptionalType);
       case RefType _ -> ofText(text(type), "a reference such as \"account:alice\"");
       case ShapeType(LocalEnum constants) -> ofText(text(type), "a constant of " + constants.name);
-      case ShapeType(LocalShape shape) -> of(shape);
+      case ShapeType(LocalTypeDescriptor shape) -> of(shape);
     };
   }
 
@@ -102,7 +102,7 @@ final class JsonConverters {
       @Override
       public void write(Object value, To to) {
         if (isOfProgram) {
-          BoundedText.beforeConverter(to);
+          BoundedJsonWriter.beforeConverter(to);
         }
         other.write(there.apply(value), to);
       }
@@ -115,19 +115,19 @@ final class JsonConverters {
   }
 
   private static boolean needsProgram(JavaType type) {
-    return type instanceof ConvertedType(Conversion conversion, JavaType substitute)
+    return type instanceof ConvertedType(SubstituteConversion conversion, JavaType substitute)
         && (conversion.isOfProgram() || needsProgram(substitute));
   }
 
-  private static Object restore(Conversion conversion, Object substitute) {
+  private static Object restore(SubstituteConversion conversion, Object substitute) {
     try {
       return conversion.fromSubstitute(substitute);
     } catch (MalformedException e) {
-      throw new JsonMisfit(JsonFit.lower(String.valueOf(e.getMessage())), e);
+      throw new JsonMisfit(SchemaCompatibility.lower(String.valueOf(e.getMessage())), e);
     }
   }
 
-  private JsonConverter of(LocalShape shape) {
+  private JsonConverter of(LocalTypeDescriptor shape) {
     JsonConverter known = shapes.get(shape);
     if (known != null) {
       return known;
@@ -135,7 +135,7 @@ final class JsonConverters {
     return switch (shape) {
       case LocalRecord record -> record(record);
       case LocalUnion union -> {
-        JsonUnion converter = new JsonUnion(union);
+        JsonSealedTypeConverter converter = new JsonSealedTypeConverter(union);
         shapes.put(shape, converter);
         converter.link(this);
         yield converter;
@@ -144,11 +144,11 @@ final class JsonConverters {
     };
   }
 
-  JsonRecord record(LocalRecord record) {
-    if (shapes.get(record) instanceof JsonRecord known) {
+  JsonRecordConverter record(LocalRecord record) {
+    if (shapes.get(record) instanceof JsonRecordConverter known) {
       return known;
     }
-    JsonRecord converter = new JsonRecord(record);
+    JsonRecordConverter converter = new JsonRecordConverter(record);
     shapes.put(record, converter); // before link(), because a field may refer to this record
     converter.link(this);
     return converter;
@@ -167,7 +167,7 @@ final class JsonConverters {
   private @Nullable TextConverter text(JavaType type) {
     return switch (type) {
       case PlainType(Scalar kind, _) when kind != Scalar.CAUSE && kind != Scalar.EXIT_REASON -> {
-        JsonScalar scalar = new JsonScalar(kind);
+        JsonScalarConverter scalar = new JsonScalarConverter(kind);
         yield new TextConverter(
             kind == Scalar.STRING || kind == Scalar.CHAR, scalar::text, scalar::value);
       }
@@ -175,7 +175,7 @@ final class JsonConverters {
       case ShapeType(LocalEnum constants) ->
           new TextConverter(
               false, value -> nameOf(constants, value), text -> constant(constants, text));
-      case ConvertedType(Conversion conversion, JavaType substitute) -> {
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) -> {
         TextConverter inner = text(substitute);
         yield inner == null
             ? null
@@ -257,7 +257,7 @@ final class JsonConverters {
     return new JsonConverter() {
       @Override
       public void write(Object value, To to) {
-        BoundedText.beforeWriting(((byte[]) value).length, to);
+        BoundedJsonWriter.beforeWriting(((byte[]) value).length, to);
         to.out.writeString(Base64.getEncoder().encodeToString((byte[]) value));
       }
 
@@ -305,7 +305,7 @@ final class JsonConverters {
       @Override
       public void write(Object value, To to) {
         if (value instanceof SortedSet<?> sorted) {
-          Writers.checkOrder(sorted.comparator(), where);
+          ValueWriterFactory.checkOrder(sorted.comparator(), where);
         }
         items((Collection<?>) value, element, where, to);
       }
@@ -336,7 +336,7 @@ final class JsonConverters {
   static void write(
       JsonConverter converter, @Nullable Object value, String where, JsonConverter.To to) {
     if (value == null) {
-      throw Writing.missing(where);
+      throw WriteContext.missing(where);
     }
     try {
       converter.write(value, to);
@@ -344,7 +344,7 @@ final class JsonConverters {
       throw e;
     } catch (RuntimeException e) {
       throw new UnwritableException(
-          Refusal.atStart(where) + " cannot be written: " + e.getMessage(), e);
+          UnsupportedTypeErrors.atStart(where) + " cannot be written: " + e.getMessage(), e);
     }
   }
 

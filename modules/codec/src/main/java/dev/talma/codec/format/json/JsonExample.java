@@ -6,7 +6,6 @@ import dev.talma.codec.format.json.JsonNode.Flag;
 import dev.talma.codec.format.json.JsonNode.Items;
 import dev.talma.codec.format.json.JsonNode.Null;
 import dev.talma.codec.format.json.JsonNode.Text;
-import dev.talma.codec.format.types.Conversion;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
@@ -18,11 +17,12 @@ import dev.talma.codec.format.types.JavaType.RefType;
 import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.LocalShape;
+import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
 import dev.talma.codec.format.types.LocalValue;
 import dev.talma.codec.format.types.Scalar;
-import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.SubstituteConversion;
+import dev.talma.codec.format.types.TypeNormalizer;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ import java.util.Set;
 /// constructor has checked it.
 final class JsonExample {
   /// The records around the present value. Within itself, a record is left out.
-  private final Set<LocalShape> open = new HashSet<>();
+  private final Set<LocalTypeDescriptor> open = new HashSet<>();
 
   JsonNode of(JavaType type) {
     return switch (type) {
@@ -45,10 +45,10 @@ final class JsonExample {
       case OptionalType(_, OptionalType inner) -> list(of(inner));
       case OptionalType(_, JavaType value) -> of(value);
       case RefType _ -> new Text("type:name");
-      case ConvertedType(Conversion conversion, JavaType substitute) ->
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           conversion.isJson
               ? new Fields(Map.of())
-              : TextForms.example(conversion).orElseGet(() -> of(substitute));
+              : SqlStringFormats.example(conversion).orElseGet(() -> of(substitute));
       case ShapeType(LocalRecord record) -> record(record, false);
       case ShapeType(LocalEnum constants) -> constant(constants);
       case ShapeType(LocalUnion union) ->
@@ -80,12 +80,12 @@ final class JsonExample {
     return constants.names().isEmpty() ? Null.NULL : new Text(constants.names().getFirst());
   }
 
-  private JsonNode part(LocalShape part) {
+  private JsonNode part(LocalTypeDescriptor part) {
     if (part instanceof LocalRecord record) {
       return record(record, true);
     }
     Map<String, JsonNode> fields = new LinkedHashMap<>();
-    fields.put(JsonRecord.TYPE, new Text(TypeNames.simple(part.name)));
+    fields.put(JsonRecordConverter.TYPE, new Text(TypeNormalizer.simple(part.name)));
     fields.put("value", constant((LocalEnum) part));
     return new Fields(fields);
   }
@@ -96,10 +96,10 @@ final class JsonExample {
     }
     Map<String, JsonNode> fields = new LinkedHashMap<>();
     if (isPart) {
-      fields.put(JsonRecord.TYPE, new Text(TypeNames.simple(record.name)));
+      fields.put(JsonRecordConverter.TYPE, new Text(TypeNormalizer.simple(record.name)));
     }
     for (LocalRecord.Component each : record.components()) {
-      fields.put(isPart ? JsonRecord.inUnion(each.name()) : each.name(), of(each.type()));
+      fields.put(isPart ? JsonRecordConverter.inUnion(each.name()) : each.name(), of(each.type()));
     }
     open.remove(record);
     return new Fields(fields);

@@ -2,9 +2,9 @@ package dev.talma.codec.format.json;
 
 import dev.talma.ExitReason;
 import dev.talma.codec.RemoteCause;
-import dev.talma.codec.format.types.Causes;
 import dev.talma.codec.format.types.JavaType;
-import dev.talma.codec.format.types.TypeWalk;
+import dev.talma.codec.format.types.ThrowableCodec;
+import dev.talma.codec.format.types.TypeGraphWalker;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class JsonFailures {
   private JsonFailures() {}
 
   private static JavaType type(Class<?> type) {
-    return new TypeWalk(UnaryOperator.identity(), false).type(type, type.getName());
+    return new TypeGraphWalker(UnaryOperator.identity(), false).type(type, type.getName());
   }
 
   /// Contains the data of an exception.
@@ -41,7 +41,7 @@ final class JsonFailures {
       List<Cause> suppressed) {
 
     private static Cause of(Throwable thrown) {
-      return ofCopy(Causes.copy(thrown));
+      return ofCopy(ThrowableCodec.copy(thrown));
     }
 
     private static Cause ofCopy(RemoteCause thrown) {
@@ -106,7 +106,7 @@ final class JsonFailures {
       return switch (reason) {
         case ExitReason.Normal() -> new Normal();
         case ExitReason.Shutdown(Optional<Object> detail) ->
-            new Shutdown(detail.map(it -> String.valueOf(Causes.said(it, it::toString))));
+            new Shutdown(detail.map(it -> String.valueOf(ThrowableCodec.said(it, it::toString))));
         case ExitReason.Killed() -> new Killed();
         case ExitReason.Crashed(Throwable cause) -> new Crashed(Cause.of(cause));
         case ExitReason.NoProcess() -> new NoProcess();

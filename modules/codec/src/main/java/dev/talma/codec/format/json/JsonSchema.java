@@ -3,7 +3,6 @@ package dev.talma.codec.format.json;
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.json.JsonNode.Items;
 import dev.talma.codec.format.json.JsonNode.Text;
-import dev.talma.codec.format.types.Conversion;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
@@ -15,11 +14,12 @@ import dev.talma.codec.format.types.JavaType.RefType;
 import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.LocalShape;
+import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
 import dev.talma.codec.format.types.LocalValue;
 import dev.talma.codec.format.types.Scalar;
-import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.SubstituteConversion;
+import dev.talma.codec.format.types.TypeNormalizer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Describes the types of states, messages and replies as JSON. [JsonFit] reads this description,
+/// Describes the types of states, messages and replies as JSON. [SchemaCompatibility] reads this description,
 /// and people who look into a store can read it, too. An example:
 ///
 /// ```json
@@ -63,9 +63,9 @@ final class JsonSchema {
   static final String ACTOR = "actor";
   static final String CONVERTED = "converted";
 
-  private final Map<LocalShape, String> names = new LinkedHashMap<>();
+  private final Map<LocalTypeDescriptor, String> names = new LinkedHashMap<>();
   private final Set<String> taken = new HashSet<>(Set.of(BYTES));
-  private final Deque<LocalShape> open = new ArrayDeque<>();
+  private final Deque<LocalTypeDescriptor> open = new ArrayDeque<>();
 
   private JsonSchema() {}
 
@@ -82,7 +82,7 @@ final class JsonSchema {
     state.ifPresent(it -> all.put(STATE, type(it)));
     all.put(MESSAGES, type(messages));
     Map<String, JsonNode> types = new LinkedHashMap<>();
-    for (LocalShape next = open.poll(); next != null; next = open.poll()) {
+    for (LocalTypeDescriptor next = open.poll(); next != null; next = open.poll()) {
       types.put(name(next), shape(next));
     }
     all.put(TYPES, new Fields(types));
@@ -99,10 +99,10 @@ final class JsonSchema {
           field(MAP, new Items(List.of(type(key), type(value))));
       case OptionalType(_, JavaType value) -> field(OPTIONAL, type(value));
       case RefType(Class<?> protocol) ->
-          field(ACTOR, new Text(TypeNames.simple(TypeNames.name(protocol))));
-      case ConvertedType(Conversion conversion, JavaType substitute) ->
+          field(ACTOR, new Text(TypeNormalizer.simple(TypeNormalizer.name(protocol))));
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           field(CONVERTED, new Items(List.of(new Text(conversion.name()), type(substitute))));
-      case ShapeType(LocalShape shape) -> new Text(name(shape));
+      case ShapeType(LocalTypeDescriptor shape) -> new Text(name(shape));
     };
   }
 
@@ -110,7 +110,7 @@ final class JsonSchema {
     return new Fields(Map.of(name, value));
   }
 
-  private JsonNode shape(LocalShape shape) {
+  private JsonNode shape(LocalTypeDescriptor shape) {
     return switch (shape) {
       case LocalRecord record -> {
         Map<String, JsonNode> fields = new LinkedHashMap<>();
@@ -142,12 +142,12 @@ final class JsonSchema {
 
   /// {@return the name of a type in the description} The name in the description is the simple name
   /// of the class. If another type already has the simple name, the full name of the class is used.
-  private String name(LocalShape shape) {
+  private String name(LocalTypeDescriptor shape) {
     String known = names.get(shape);
     if (known != null) {
       return known;
     }
-    String simple = TypeNames.simple(shape.name);
+    String simple = TypeNormalizer.simple(shape.name);
     String name = Scalar.of(simple) == null && taken.add(simple) ? simple : shape.name;
     taken.add(name);
     names.put(shape, name);

@@ -7,7 +7,7 @@ import dev.talma.codec.format.json.JsonNode.Items;
 import dev.talma.codec.format.json.JsonNode.Null;
 import dev.talma.codec.format.json.JsonNode.Text;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Surrogates;
+import dev.talma.codec.format.types.Utf16Surrogates;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class JsonText {
   /// its length.
   static final int MAX_DIGITS = 100_000;
 
-  /// The greatest depth of nested objects and arrays. A value with `Writing.DEPTH` levels of
+  /// The greatest depth of nested objects and arrays. A value with `WriteContext.DEPTH` levels of
   /// nesting stays below this depth.
   private static final int MAX_DEPTH = 1_000;
 
@@ -116,13 +116,13 @@ final class JsonText {
   /// Escapes single halves of surrogate pairs, because UTF-8 cannot represent them. Single halves
   /// of surrogate pairs appear only within strings, where JSON allows an escape.
   private static String withoutHalfPairs(String text) {
-    int half = Surrogates.halfPair(text, 0);
+    int half = Utf16Surrogates.halfPair(text, 0);
     if (half < 0) {
       return text;
     }
     StringBuilder escaped = new StringBuilder();
     int copied = 0;
-    for (; half >= 0; half = Surrogates.halfPair(text, copied)) {
+    for (; half >= 0; half = Utf16Surrogates.halfPair(text, copied)) {
       escaped
           .append(text, copied, half)
           .append("\\u")

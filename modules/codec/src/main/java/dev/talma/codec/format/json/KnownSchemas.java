@@ -30,7 +30,7 @@ public final class KnownSchemas {
   /// @param text the content of the file
   /// @throws MalformedException if the text is no JSON object
   public KnownSchemas(String text) {
-    this.types = new TreeMap<>(JsonFit.fields(JsonText.parse(text)));
+    this.types = new TreeMap<>(SchemaCompatibility.fields(JsonText.parse(text)));
   }
 
   /// {@return whether a version was added}
@@ -57,7 +57,7 @@ public final class KnownSchemas {
     Map<String, JsonNode> present = new LinkedHashMap<>();
     Optional<String> problem = Optional.empty();
     if (type.isDurable()) {
-      Json json = new Json(type, new NoReferences());
+      ActorJsonCodec json = new ActorJsonCodec(type, new NoReferences());
       present.put(STORE, JsonText.parse(json.schema()));
       problem = storeProblem(json, versions);
       if (type.companion().isEmpty()) { // the messages of a workflow's actor are not the program's
@@ -71,7 +71,8 @@ public final class KnownSchemas {
     }
     boolean isKnown =
         versions.stream()
-            .anyMatch(it -> JsonFit.fields(it).entrySet().containsAll(present.entrySet()));
+            .anyMatch(
+                it -> SchemaCompatibility.fields(it).entrySet().containsAll(present.entrySet()));
     if (problem.isEmpty() && !isKnown && !present.isEmpty()) {
       List<JsonNode> all = new ArrayList<>(versions);
       all.add(new Fields(present));
@@ -81,11 +82,11 @@ public final class KnownSchemas {
     return problem.map(why -> "Actor type \"" + type.name() + "\": " + why);
   }
 
-  private static Optional<String> storeProblem(Json json, List<JsonNode> versions) {
+  private static Optional<String> storeProblem(ActorJsonCodec json, List<JsonNode> versions) {
     List<String> schemas = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
     for (int i = 0; i < versions.size(); i++) {
-      JsonNode schema = JsonFit.fields(versions.get(i)).get(STORE);
+      JsonNode schema = SchemaCompatibility.fields(versions.get(i)).get(STORE);
       if (schema != null && !schemas.contains(JsonText.write(schema))) {
         schemas.add(JsonText.write(schema));
         numbers.add(i + 1);
@@ -102,9 +103,11 @@ public final class KnownSchemas {
 
   /// Compares new classes with the latest version alone. So a removal is reported once, and classes
   /// that are in the file already keep passing.
-  private static Optional<String> removal(Json json, List<JsonNode> versions) {
+  private static Optional<String> removal(ActorJsonCodec json, List<JsonNode> versions) {
     List<JsonNode> schemas =
-        versions.stream().flatMap(it -> Stream.ofNullable(JsonFit.fields(it).get(STORE))).toList();
+        versions.stream()
+            .flatMap(it -> Stream.ofNullable(SchemaCompatibility.fields(it).get(STORE)))
+            .toList();
     return schemas.isEmpty() || schemas.contains(JsonText.parse(json.schema()))
         ? Optional.empty()
         : json.removal(schemas.getLast());
@@ -112,7 +115,7 @@ public final class KnownSchemas {
 
   private static Optional<String> nodeProblem(NodeSchema present, List<JsonNode> versions) {
     for (int i = 0; i < versions.size(); i++) {
-      JsonNode older = JsonFit.fields(versions.get(i)).get(NODES);
+      JsonNode older = SchemaCompatibility.fields(versions.get(i)).get(NODES);
       Optional<String> misfit =
           older == null ? Optional.empty() : present.misfit(NodeSchema.read(older));
       if (misfit.isPresent()) {

@@ -3,13 +3,13 @@ package dev.talma.codec.format.json;
 import dev.talma.ActorType;
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.json.JsonNode.Text;
-import dev.talma.codec.format.types.Compatibility;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Shape;
+import dev.talma.codec.format.types.TypeCompatibility;
+import dev.talma.codec.format.types.TypeDescriptor;
 import dev.talma.codec.format.types.TypeTable;
 import dev.talma.codec.format.types.WireType;
-import dev.talma.codec.format.wire.Schema;
 import dev.talma.codec.format.wire.TableFormat;
+import dev.talma.codec.format.wire.WireSchema;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -31,30 +31,31 @@ record NodeSchema(String protocol, String state, TypeTable table) {
   static NodeSchema of(ActorType<?> type) {
     List<Type> roots = new ArrayList<>(List.of(type.protocol()));
     type.stateType().ifPresent(roots::add);
-    TypeTable table = Schema.of(roots).shapes(TypeTable.VERSION_WITH_NULLS);
+    TypeTable table = WireSchema.of(roots).shapes(TypeTable.VERSION_WITH_NULLS);
     return new NodeSchema(
-        Schema.nameOf(type.protocol()),
-        type.state().filter(_ -> !type.isDurable()).map(Schema::nameOf).orElse("none"),
-        new TypeTable(table.shapes().stream().map(NodeSchema::sorted).toList(), table.version));
+        WireSchema.nameOf(type.protocol()),
+        type.state().filter(_ -> !type.isDurable()).map(WireSchema::nameOf).orElse("none"),
+        new TypeTable(
+            table.descriptors().stream().map(NodeSchema::sorted).toList(), table.version));
   }
 
   /// Reflection lists constructors in no fixed order, and the file must not change with it.
-  private static Shape sorted(Shape shape) {
+  private static TypeDescriptor sorted(TypeDescriptor descriptor) {
     Comparator<List<Integer>> order = Comparator.comparing(List::toString);
-    return shape instanceof Shape.OfRecord it
-        ? new Shape.OfRecord(
+    return descriptor instanceof TypeDescriptor.OfRecord it
+        ? new TypeDescriptor.OfRecord(
             it.name(),
             it.fields(),
             it.constructors().stream().sorted(order).toList(),
             it.guessed().stream().sorted(order).toList(),
             it.removed(),
             it.reply())
-        : shape;
+        : descriptor;
   }
 
   /// @throws MalformedException if the JSON is no result of [#json()]
   static NodeSchema read(JsonNode json) {
-    Map<String, JsonNode> fields = JsonFit.fields(json);
+    Map<String, JsonNode> fields = SchemaCompatibility.fields(json);
     try {
       byte[] table = Base64.getDecoder().decode(text(fields, "table"));
       int version = Integer.parseInt(text(fields, "format"));
@@ -66,7 +67,7 @@ record NodeSchema(String protocol, String state, TypeTable table) {
   }
 
   private static String text(Map<String, JsonNode> fields, String name) {
-    if (JsonFit.get(fields, name) instanceof Text(String text)) {
+    if (SchemaCompatibility.get(fields, name) instanceof Text(String text)) {
       return text;
     }
     throw new MalformedException("the field \"" + name + "\" is no text");
@@ -103,14 +104,14 @@ record NodeSchema(String protocol, String state, TypeTable table) {
 
   private static Optional<String> misfit(
       TypeTable writer, TypeTable reader, String from, String to) {
-    Compatibility compatibility = new Compatibility(writer, reader, from, to);
+    TypeCompatibility compatibility = new TypeCompatibility(writer, reader, from, to);
     for (int i = 0; i < writer.size(); i++) {
-      Shape partner = compatibility.partner(i);
+      TypeDescriptor partner = compatibility.partner(i);
       if (partner != null && compatibility.problem(i) != null) {
         return compatibility.misfit(i);
       }
-      if (writer.shape(i) instanceof Shape.OfRecord ours
-          && partner instanceof Shape.OfRecord theirs) {
+      if (writer.shape(i) instanceof TypeDescriptor.OfRecord ours
+          && partner instanceof TypeDescriptor.OfRecord theirs) {
         Optional<WireType> written = ours.reply();
         Optional<WireType> read = theirs.reply();
         if (read.isPresent()

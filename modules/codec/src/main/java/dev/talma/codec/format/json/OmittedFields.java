@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param given the values, by the index of their component
 record OmittedFields(
-    LocalRecord record, Map<Integer, @Nullable Object> given, JsonRecord converter) {
+    LocalRecord record, Map<Integer, @Nullable Object> given, JsonRecordConverter converter) {
   /// {@return the components that a caller has to give for a constructor}
   static List<Integer> needs(LocalRecord record, Creator constructor) {
     return constructor.places().stream()

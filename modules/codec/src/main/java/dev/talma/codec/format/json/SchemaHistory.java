@@ -1,10 +1,10 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.types.Compatibility;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.Shape;
-import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.TypeCompatibility;
+import dev.talma.codec.format.types.TypeDescriptor;
+import dev.talma.codec.format.types.TypeNormalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +53,7 @@ public final class SchemaHistory {
     for (int i = 0; i < schemas.size(); i++) {
       int schema = i;
       Optional<String> misfit =
-          JsonFit.problem(
+          SchemaCompatibility.problem(
               schemas.get(i),
               state,
               messages,
@@ -114,7 +114,7 @@ public final class SchemaHistory {
       LocalRecord record, List<Version> stored, int accepted) {
     return stored.stream()
         .filter(each -> each.schema < accepted)
-        .flatMap(each -> Compatibility.constructor(each.fields, record.shape()).stream())
+        .flatMap(each -> TypeCompatibility.constructor(each.fields, record.descriptor()).stream())
         .collect(Collectors.toSet());
   }
 
@@ -192,12 +192,12 @@ public final class SchemaHistory {
   }
 
   private void checkConstructors(LocalRecord record, List<Version> stored) {
-    Shape.OfRecord shape = record.shape();
+    TypeDescriptor.OfRecord shape = record.descriptor();
     for (Version each : stored) {
-      Compatibility.constructor(each.fields, shape)
+      TypeCompatibility.constructor(each.fields, shape)
           .filter(shape.guessed()::contains)
           .ifPresent(
-              it -> refuse(each.schema, simple(record) + " " + Compatibility.guess(shape, it)));
+              it -> refuse(each.schema, simple(record) + " " + TypeCompatibility.guess(shape, it)));
     }
   }
 
@@ -222,6 +222,6 @@ public final class SchemaHistory {
   }
 
   private static String simple(LocalRecord record) {
-    return TypeNames.simple(record.name);
+    return TypeNormalizer.simple(record.name);
   }
 }

@@ -1,6 +1,6 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.json.Sites.Site;
+import dev.talma.codec.format.json.RecordLocations.Site;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.durable.Translator.StateWriter;
 import dev.talma.durable.Translator.WrittenState;
@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the states of one actor together with the stored fields that its classes lack. Newer
 /// classes have written these fields, and need them again after a rolling deploy or a rollback.
-/// [Succession] decides which record of the next state gets which fields.
+/// [RecordPredecessors] decides which record of the next state gets which fields.
 ///
 /// *Threading*: immutable.
 final class UnknownFields implements StateWriter {
-  private final Json.Kind kind;
+  private final ActorJsonCodec.Kind kind;
 
   /// The records of the stored state.
   private final List<Site> last;
@@ -46,14 +46,14 @@ final class UnknownFields implements StateWriter {
 
   private record Entry(LocalRecord record, Map<String, JsonNode> unknown) {}
 
-  private UnknownFields(Json.Kind kind, List<Site> last, @Nullable String problem) {
+  private UnknownFields(ActorJsonCodec.Kind kind, List<Site> last, @Nullable String problem) {
     this.kind = kind;
     this.last = last;
     this.problem = problem;
   }
 
   /// {@return the writer for the state that follows a state that was read}
-  static StateWriter after(Json.Kind kind, Object state, Found found) {
+  static StateWriter after(ActorJsonCodec.Kind kind, Object state, Found found) {
     if (found.entries.isEmpty()) {
       return plain(kind);
     }
@@ -69,7 +69,7 @@ final class UnknownFields implements StateWriter {
     return new UnknownFields(kind, sites, left.isEmpty() ? null : giveToEqualRecords(left, sites));
   }
 
-  private static StateWriter plain(Json.Kind kind) {
+  private static StateWriter plain(ActorJsonCodec.Kind kind) {
     return state -> new WrittenState(kind.write(state), plain(kind));
   }
 
@@ -82,17 +82,17 @@ final class UnknownFields implements StateWriter {
     for (Map.Entry<Object, Entry> each : replaced.entrySet()) {
       List<Site> equal = byValue.getOrDefault(each.getKey(), List.of());
       if (equal.size() != 1 || !equal.getFirst().unknown.isEmpty()) {
-        return Succession.ambiguity(each.getValue().record, each.getValue().unknown);
+        return RecordPredecessors.ambiguity(each.getValue().record, each.getValue().unknown);
       }
       equal.getFirst().unknown = each.getValue().unknown;
     }
     return null;
   }
 
-  private static List<Site> sites(Json.Kind kind, Object state) {
-    Sites sites = new Sites(List.of());
-    String _ = kind.write(state, sites);
-    return sites.list();
+  private static List<Site> sites(ActorJsonCodec.Kind kind, Object state) {
+    RecordLocations locations = new RecordLocations(List.of());
+    String _ = kind.write(state, locations);
+    return locations.list();
   }
 
   /// @throws UnwritableException if the place of an unknown field in this state is ambiguous
@@ -102,11 +102,11 @@ final class UnknownFields implements StateWriter {
       throw kind.refusal(problem);
     }
     List<Site> next = sites(kind, state);
-    String ambiguity = new Succession(last, next).handOver();
+    String ambiguity = new RecordPredecessors(last, next).handOver();
     if (ambiguity != null) {
       throw kind.refusal(ambiguity);
     }
-    String text = kind.write(state, new Sites(next));
+    String text = kind.write(state, new RecordLocations(next));
     boolean isPlain = next.stream().allMatch(site -> site.unknown.isEmpty());
     return new WrittenState(text, isPlain ? plain(kind) : new UnknownFields(kind, next, null));
   }

@@ -1,5 +1,5 @@
 /// Writes and reads values as JSON for stores, and decides whether changed classes fit the stored data.
-/// Begin at `Json`. This package may use all other packages of the format.
+/// Begin at `ActorJsonCodec`. This package may use all other packages of the format.
 @NullMarked
 package dev.talma.codec.format.json;
 

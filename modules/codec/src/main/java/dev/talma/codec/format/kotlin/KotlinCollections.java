@@ -1,8 +1,8 @@
 package dev.talma.codec.format.kotlin;
 
 import dev.talma.codec.format.types.JavaType;
-import dev.talma.codec.format.types.TypeNames;
-import dev.talma.codec.format.types.Writers;
+import dev.talma.codec.format.types.TypeNormalizer;
+import dev.talma.codec.format.types.ValueWriterFactory;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,9 +26,9 @@ final class KotlinCollections {
   private final List<Boolean> levels = new ArrayList<>();
 
   KotlinCollections(Type type, List<Boolean> nullableElements) {
-    Type level = TypeNames.normal(type, Map.of());
+    Type level = TypeNormalizer.normal(type, Map.of());
     while (levels.size() < nullableElements.size()
-        && level instanceof TypeNames.Generic(Class<?> raw, List<Type> arguments)
+        && level instanceof TypeNormalizer.Generic(Class<?> raw, List<Type> arguments)
         && (JavaType.CollectionKind.of(raw) != null || JavaType.MapType.is(raw))
         && arguments.getLast() != Object.class) { // Jackson converts such a map as a whole
       levels.add(nullableElements.get(levels.size()));
@@ -42,14 +42,14 @@ final class KotlinCollections {
 
   /// {@return the type that the codec sees}
   Type type(Type normal, int level) {
-    if (level == levels.size() || !(normal instanceof TypeNames.Generic generic)) {
+    if (level == levels.size() || !(normal instanceof TypeNormalizer.Generic generic)) {
       return normal;
     }
     List<Type> arguments = new ArrayList<>(generic.arguments());
     Type element = type(arguments.removeLast(), level + 1);
     arguments.add(
-        levels.get(level) ? new TypeNames.Generic(Optional.class, List.of(element)) : element);
-    return new TypeNames.Generic(generic.raw(), arguments);
+        levels.get(level) ? new TypeNormalizer.Generic(Optional.class, List.of(element)) : element);
+    return new TypeNormalizer.Generic(generic.raw(), arguments);
   }
 
   @Nullable Object toCodec(@Nullable Object value, int level) {
@@ -74,7 +74,10 @@ final class KotlinCollections {
       return value;
     }
     return copy(
-        value, it -> toKotlin(levels.get(level) && it != null ? Writers.held(it) : it, level + 1));
+        value,
+        it ->
+            toKotlin(
+                levels.get(level) && it != null ? ValueWriterFactory.held(it) : it, level + 1));
   }
 
   @SuppressWarnings("unchecked") // the comparators get their own keys

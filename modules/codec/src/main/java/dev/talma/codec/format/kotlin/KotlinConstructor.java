@@ -2,7 +2,7 @@ package dev.talma.codec.format.kotlin;
 
 import dev.talma.codec.format.types.KotlinClass;
 import dev.talma.codec.format.types.LocalRecord;
-import dev.talma.codec.format.types.Reflection;
+import dev.talma.codec.format.types.OptionalLibraryReflection;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -52,7 +52,7 @@ final class KotlinConstructor {
         signature.defaults().isEmpty() ? plain : findWithDefaults(kotlin, plain, names.size());
     this.box =
         plain instanceof Method it
-            ? Reflection.method(kotlin.type, "box-impl", it.getReturnType())
+            ? OptionalLibraryReflection.method(kotlin.type, "box-impl", it.getReturnType())
             : null;
     this.sources = names.stream().mapToInt(given::indexOf).toArray();
     // In a plain class, a property may differ from the parameter with its name.
@@ -63,7 +63,8 @@ final class KotlinConstructor {
             .toArray();
     for (int i : later) {
       if (!properties.get(i).field.trySetAccessible()) {
-        throw Reflection.unreachable(kotlin.type, new IllegalAccessException(given.get(i)));
+        throw OptionalLibraryReflection.unreachable(
+            kotlin.type, new IllegalAccessException(given.get(i)));
       }
     }
     for (int i = 0; i < sources.length; i++) {
@@ -81,7 +82,9 @@ final class KotlinConstructor {
         .filter(it -> descriptor.startsWith("(" + descriptor(it) + ")"))
         .findFirst()
         .orElseThrow(
-            () -> Reflection.unreachable(kotlin.type, new NoSuchMethodException(descriptor)));
+            () ->
+                OptionalLibraryReflection.unreachable(
+                    kotlin.type, new NoSuchMethodException(descriptor)));
   }
 
   private static Executable findWithDefaults(KotlinClass kotlin, Executable plain, int count) {
@@ -99,7 +102,9 @@ final class KotlinConstructor {
                                 || isValue(it.getParameterTypes()[i])))
         .findFirst()
         .orElseThrow(
-            () -> Reflection.unreachable(kotlin.type, new NoSuchMethodException("default values")));
+            () ->
+                OptionalLibraryReflection.unreachable(
+                    kotlin.type, new NoSuchMethodException("default values")));
   }
 
   private static boolean isValue(Class<?> type) {
@@ -171,11 +176,12 @@ final class KotlinConstructor {
       arguments[sources.length + i] = masks[i];
     }
     Object result =
-        Reflection.call(chosen, null, Arrays.copyOf(arguments, chosen.getParameterCount()));
+        OptionalLibraryReflection.call(
+            chosen, null, Arrays.copyOf(arguments, chosen.getParameterCount()));
     if (later.length > 0) {
       setBody(result, values);
     }
-    return box == null ? result : Reflection.call(box, null, result);
+    return box == null ? result : OptionalLibraryReflection.call(box, null, result);
   }
 
   /// Two `val`s to which the class gives one mutable collection go on sharing it.

@@ -1,9 +1,9 @@
 package dev.talma.codec.format.kotlin;
 
-import dev.talma.codec.format.types.Access;
 import dev.talma.codec.format.types.KotlinClass;
-import dev.talma.codec.format.types.Reflection;
-import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.ModuleAccess;
+import dev.talma.codec.format.types.OptionalLibraryReflection;
+import dev.talma.codec.format.types.TypeNormalizer;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -57,15 +57,15 @@ final class KotlinProperty {
                 it ->
                     new Boxing(
                         it.type,
-                        Reflection.method(it.type, "box-impl", field.getType()),
-                        Reflection.method(it.type, "unbox-impl")))
+                        OptionalLibraryReflection.method(it.type, "box-impl", field.getType()),
+                        OptionalLibraryReflection.method(it.type, "unbox-impl")))
             .orElse(null);
   }
 
   /// {@return the stored properties of a class, those of the primary constructor first}
   static List<KotlinProperty> of(KotlinClass kotlin) {
     Map<String, KotlinProperty> others = new TreeMap<>(); // reflection has no fixed order
-    for (Field each : Reflection.fields(kotlin.type)) {
+    for (Field each : OptionalLibraryReflection.fields(kotlin.type)) {
       if (!each.getName().endsWith("$delegate")
           || !each.getType().getName().equals("kotlin.Lazy")) {
         // An override comes first. A private property has no getter, and cannot be overridden.
@@ -95,7 +95,10 @@ final class KotlinProperty {
 
   private static boolean hasGetter(Field field) {
     return Stream.of(field.getDeclaringClass().getDeclaredMethods())
-        .anyMatch(it -> !Modifier.isFinal(it.getModifiers()) && Reflection.isGetter(it, field));
+        .anyMatch(
+            it ->
+                !Modifier.isFinal(it.getModifiers())
+                    && OptionalLibraryReflection.isGetter(it, field));
   }
 
   String name() {
@@ -104,17 +107,17 @@ final class KotlinProperty {
 
   Type type(Map<TypeVariable<?>, Type> known) {
     return boxing == null
-        ? collections.type(TypeNames.normal(field.getGenericType(), known), 0)
+        ? collections.type(TypeNormalizer.normal(field.getGenericType(), known), 0)
         : boxing.type;
   }
 
   /// {@return a handle that returns the property of a given object}
   MethodHandle accessor() {
     Class<?> owner = field.getDeclaringClass();
-    MethodHandles.Lookup lookup = Access.to(owner);
+    MethodHandles.Lookup lookup = ModuleAccess.to(owner);
     try {
       Optional<Method> getter =
-          field.trySetAccessible() ? Optional.empty() : Reflection.getter(field);
+          field.trySetAccessible() ? Optional.empty() : OptionalLibraryReflection.getter(field);
       MethodHandle plain =
           getter.isPresent() ? lookup.unreflect(getter.get()) : lookup.unreflectGetter(field);
       return boxing == null && !collections.hasNulls()
@@ -123,7 +126,7 @@ final class KotlinProperty {
               plain.asType(MethodType.genericMethodType(1)),
               MethodHandles.lookup().bind(this, "value", MethodType.genericMethodType(1)));
     } catch (ReflectiveOperationException e) {
-      throw Reflection.unreachable(owner, e);
+      throw OptionalLibraryReflection.unreachable(owner, e);
     }
   }
 
@@ -134,7 +137,7 @@ final class KotlinProperty {
     }
     return content == null && declared.takesNull()
         ? content
-        : Reflection.call(boxing.box, null, content);
+        : OptionalLibraryReflection.call(boxing.box, null, content);
   }
 
   /// {@return the content of the field for a value that the codec has read}
@@ -142,7 +145,9 @@ final class KotlinProperty {
     if (value == null) {
       return null;
     }
-    return boxing == null ? collections.toKotlin(value, 0) : Reflection.call(boxing.unbox, value);
+    return boxing == null
+        ? collections.toKotlin(value, 0)
+        : OptionalLibraryReflection.call(boxing.unbox, value);
   }
 
   /// {@return the mutable collection in a `val`; null for any other property}
@@ -167,7 +172,7 @@ final class KotlinProperty {
     try {
       return field.get(owner);
     } catch (IllegalAccessException e) {
-      throw Reflection.unreachable(field.getDeclaringClass(), e);
+      throw OptionalLibraryReflection.unreachable(field.getDeclaringClass(), e);
     }
   }
 
@@ -175,7 +180,7 @@ final class KotlinProperty {
     try {
       field.set(owner, content);
     } catch (IllegalAccessException e) {
-      throw Reflection.unreachable(field.getDeclaringClass(), e);
+      throw OptionalLibraryReflection.unreachable(field.getDeclaringClass(), e);
     }
   }
 }

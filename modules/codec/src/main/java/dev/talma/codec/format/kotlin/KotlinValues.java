@@ -1,9 +1,9 @@
 package dev.talma.codec.format.kotlin;
 
 import dev.talma.Request;
-import dev.talma.codec.format.types.Conversion;
 import dev.talma.codec.format.types.KotlinClass;
-import dev.talma.codec.format.types.Reflection;
+import dev.talma.codec.format.types.OptionalLibraryReflection;
+import dev.talma.codec.format.types.SubstituteConversion;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class KotlinValues {
   private KotlinValues() {}
 
-  public static @Nullable Conversion of(Class<?> type) {
+  public static @Nullable SubstituteConversion of(Class<?> type) {
     return switch (type.getName()) {
       case "kotlin.UByte" -> unsigned(type, byte.class, BigInteger::byteValue);
       case "kotlin.UShort" -> unsigned(type, short.class, BigInteger::shortValue);
@@ -36,7 +36,7 @@ public final class KotlinValues {
   }
 
   /// A substitute cannot be null, and has no reply. Such value classes are records.
-  private static @Nullable Conversion underlying(KotlinClass kotlin) {
+  private static @Nullable SubstituteConversion underlying(KotlinClass kotlin) {
     KotlinProperty only = KotlinProperty.of(kotlin).getFirst();
     if (only.declared.takesNull() || Request.class.isAssignableFrom(kotlin.type)) {
       return null;
@@ -45,24 +45,24 @@ public final class KotlinValues {
     var constructor =
         new KotlinConstructor(
             kotlin, kotlin.primary().orElseThrow(), List.of(only.name()), List.of(only));
-    return new Conversion(
+    return new SubstituteConversion(
         kotlin.type,
         only.type(Map.of()),
         false,
-        value -> Reflection.get(getter, value),
+        value -> OptionalLibraryReflection.get(getter, value),
         value -> constructor.create(new Object[] {value}));
   }
 
-  private static Conversion unsigned(
+  private static SubstituteConversion unsigned(
       Class<?> type, Class<?> signed, Function<BigInteger, Object> bits) {
-    Method box = Reflection.method(type, "box-impl", signed);
-    return new Conversion(
+    Method box = OptionalLibraryReflection.method(type, "box-impl", signed);
+    return new SubstituteConversion(
         type,
         BigInteger.class,
         false,
         value -> new BigInteger(value.toString()),
         number -> {
-          Object value = Reflection.call(box, null, bits.apply((BigInteger) number));
+          Object value = OptionalLibraryReflection.call(box, null, bits.apply((BigInteger) number));
           if (!value.toString().equals(number.toString())) {
             throw new ArithmeticException(number + " is out of range");
           }
@@ -70,29 +70,35 @@ public final class KotlinValues {
         });
   }
 
-  private static Conversion duration(Class<?> type) {
-    Object companion = Reflection.constant(type, "Companion");
+  private static SubstituteConversion duration(Class<?> type) {
+    Object companion = OptionalLibraryReflection.constant(type, "Companion");
     // The suffix is the hash of the result's type, and a part of Kotlin's binary interface.
-    Method parse = Reflection.method(companion.getClass(), "parseIsoString-UwyO8pc", String.class);
-    Method print = Reflection.method(type, "toIsoString-impl", long.class);
-    Method box = Reflection.method(type, "box-impl", long.class);
-    Method unbox = Reflection.method(type, "unbox-impl");
-    return new Conversion(
+    Method parse =
+        OptionalLibraryReflection.method(
+            companion.getClass(), "parseIsoString-UwyO8pc", String.class);
+    Method print = OptionalLibraryReflection.method(type, "toIsoString-impl", long.class);
+    Method box = OptionalLibraryReflection.method(type, "box-impl", long.class);
+    Method unbox = OptionalLibraryReflection.method(type, "unbox-impl");
+    return new SubstituteConversion(
         type,
         String.class,
         false,
-        value -> Reflection.call(print, null, Reflection.call(unbox, value)),
-        text -> Reflection.call(box, null, Reflection.call(parse, companion, text)));
+        value ->
+            OptionalLibraryReflection.call(
+                print, null, OptionalLibraryReflection.call(unbox, value)),
+        text ->
+            OptionalLibraryReflection.call(
+                box, null, OptionalLibraryReflection.call(parse, companion, text)));
   }
 
-  private static Conversion parsed(Class<?> type, Class<?> parameter) {
-    Object companion = Reflection.constant(type, "Companion");
-    Method parse = Reflection.method(companion.getClass(), "parse", parameter);
-    return new Conversion(
+  private static SubstituteConversion parsed(Class<?> type, Class<?> parameter) {
+    Object companion = OptionalLibraryReflection.constant(type, "Companion");
+    Method parse = OptionalLibraryReflection.method(companion.getClass(), "parse", parameter);
+    return new SubstituteConversion(
         type,
         String.class,
         false,
         Object::toString,
-        text -> Reflection.call(parse, companion, text));
+        text -> OptionalLibraryReflection.call(parse, companion, text));
   }
 }

@@ -1,5 +1,5 @@
 /// Takes the data classes and value classes of Kotlin apart, without Kotlin's library for reflection.
-/// Begin at `KotlinParts`. This package may use `types`.
+/// Begin at `KotlinDeconstructor`. This package may use `types`.
 @NullMarked
 package dev.talma.codec.format.kotlin;
 

@@ -36,15 +36,15 @@ public final class IgnoredFields {
   private static boolean hasAnnotation(Field field) {
     Class<?> owner = field.getDeclaringClass();
     List<AnnotatedElement> places = new ArrayList<>(List.of(field));
-    Reflection.getter(field).ifPresent(places::add);
+    OptionalLibraryReflection.getter(field).ifPresent(places::add);
     if (owner.isRecord()) {
-      places.add(Reflection.method(owner, field.getName()));
+      places.add(OptionalLibraryReflection.method(owner, field.getName()));
     }
     return places.stream()
-            .flatMap(it -> Reflection.annotation(it, IGNORE).stream())
-            .anyMatch(it -> Reflection.element(it, "value").equals(true))
-        || Reflection.annotation(owner, IGNORE + "Properties").stream()
-            .flatMap(it -> Stream.of((String[]) Reflection.element(it, "value")))
+            .flatMap(it -> OptionalLibraryReflection.annotation(it, IGNORE).stream())
+            .anyMatch(it -> OptionalLibraryReflection.element(it, "value").equals(true))
+        || OptionalLibraryReflection.annotation(owner, IGNORE + "Properties").stream()
+            .flatMap(it -> Stream.of((String[]) OptionalLibraryReflection.element(it, "value")))
             .anyMatch(field.getName()::equals);
   }
 }

@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 /// Finds out before the first value whether Jackson can read a class. Jackson reports a missing
 /// constructor only when it reads, so the probe lets it read an empty object in each place.
 final class JacksonProbe {
-  private final Conversion conversion;
+  private final SubstituteConversion conversion;
   private final String where;
   private final Consumer<String> warnings;
   private final Set<Class<?>> seen = new HashSet<>();
 
-  private JacksonProbe(Conversion conversion, String where, Consumer<String> warnings) {
+  private JacksonProbe(SubstituteConversion conversion, String where, Consumer<String> warnings) {
     this.conversion = conversion;
     this.where = where;
     this.warnings = warnings;
@@ -27,7 +27,7 @@ final class JacksonProbe {
 
   /// @param warnings gets a sentence for each class with fields that Jackson does not seem to see
   /// @throws IllegalArgumentException if Jackson cannot read or write the class
-  static void check(Conversion conversion, String where, Consumer<String> warnings) {
+  static void check(SubstituteConversion conversion, String where, Consumer<String> warnings) {
     new JacksonProbe(conversion, where, warnings)
         .visit(conversion.type, conversion.type.getSimpleName(), "", "");
   }
@@ -35,8 +35,9 @@ final class JacksonProbe {
   /// @param before the JSON before a value in this place
   /// @param after the JSON after it
   private void visit(Type type, String path, String before, String after) {
-    Class<?> raw = TypeNames.raw(type);
-    if (type instanceof TypeNames.Generic(_, List<Type> arguments) && !Jackson.isBean(raw)) {
+    Class<?> raw = TypeNormalizer.raw(type);
+    if (type instanceof TypeNormalizer.Generic(_, List<Type> arguments)
+        && !JacksonBridge.isBean(raw)) {
       if (Collection.class.isAssignableFrom(raw)) {
         visit(arguments.getLast(), path, before + "[", "]" + after);
       } else if (Map.class.isAssignableFrom(raw)) {
@@ -44,12 +45,12 @@ final class JacksonProbe {
       }
     } else if (seen.add(raw)) {
       String written = rewrite(before + "{}" + after, path);
-      if (Jackson.isBean(raw)) {
+      if (JacksonBridge.isBean(raw)) {
         checkFields(raw, path, written);
-        for (Field each : Reflection.fields(raw)) {
+        for (Field each : OptionalLibraryReflection.fields(raw)) {
           if (!IgnoredFields.isIgnored(each) && !isHidden(each)) {
             visit(
-                TypeNames.normal(each.getGenericType(), ReplyType.arguments(type)),
+                TypeNormalizer.normal(each.getGenericType(), ReplyType.arguments(type)),
                 path + "." + each.getName(),
                 before + "{\"" + each.getName() + "\":",
                 "}" + after);
@@ -75,7 +76,7 @@ final class JacksonProbe {
 
   private void checkFields(Class<?> type, String path, String written) {
     List<String> hidden =
-        Reflection.fields(type).stream()
+        OptionalLibraryReflection.fields(type).stream()
             .filter(it -> isHidden(it) && !written.contains('"' + it.getName() + '"'))
             .map(Field::getName)
             .toList();
@@ -83,7 +84,7 @@ final class JacksonProbe {
       return;
     }
     String names = String.join(", ", hidden);
-    if (written.equals("{}") && hidden.size() == Reflection.fields(type).size()) {
+    if (written.equals("{}") && hidden.size() == OptionalLibraryReflection.fields(type).size()) {
       throw refusal(path, "it sees none of the fields " + names);
     }
     warnings.accept(
@@ -94,18 +95,18 @@ final class JacksonProbe {
   static boolean isHidden(Field field) {
     return !Modifier.isPublic(field.getModifiers())
         && !field.getDeclaringClass().isRecord()
-        && Reflection.getter(field).isEmpty()
+        && OptionalLibraryReflection.getter(field).isEmpty()
         && Stream.of(field.getAnnotations())
             .noneMatch(it -> it.annotationType().getName().contains(".jackson."));
   }
 
   private IllegalArgumentException refusal(String path, String why) {
     String advice =
-        Refusal.converterOfSupertype(conversion.type)
+        UnsupportedTypeErrors.converterOfSupertype(conversion.type)
             .orElse(
                 "Give the class getters, and a constructor without parameters or a @JsonCreator. "
-                    + Refusal.REGISTER);
-    return Refusal.of(
+                    + UnsupportedTypeErrors.REGISTER);
+    return UnsupportedTypeErrors.of(
         "is of type %s, and Jackson cannot convert %s: %s. %s"
             .formatted(conversion.type.getName(), path, why, advice),
         where);

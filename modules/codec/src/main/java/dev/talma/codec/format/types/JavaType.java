@@ -167,7 +167,7 @@ public sealed interface JavaType {
   record RefType(Class<?> protocol) implements JavaType {
     @Override
     public WireType wire() {
-      return new WireType.Reference(TypeNames.name(protocol));
+      return new WireType.Reference(TypeNormalizer.name(protocol));
     }
   }
 
@@ -175,7 +175,7 @@ public sealed interface JavaType {
   ///
   /// @param conversion converts the values
   /// @param substitute the type that is sent and stored
-  record ConvertedType(Conversion conversion, JavaType substitute) implements JavaType {
+  record ConvertedType(SubstituteConversion conversion, JavaType substitute) implements JavaType {
     @Override
     public WireType wire() {
       return new WireType.Converted(conversion.name(), substitute.wire());
@@ -185,7 +185,7 @@ public sealed interface JavaType {
   /// A record, an enum or a sealed type.
   ///
   /// @param shape the record, enum or sealed type
-  record ShapeType(LocalShape shape) implements JavaType {
+  record ShapeType(LocalTypeDescriptor shape) implements JavaType {
     @Override
     public WireType wire() {
       return new WireType.Named(shape.number);

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /// The conversions for the immutable values of the JDK that are no [Scalar]. Stored data contain
 /// the substitutes, so never change one.
 public final class JdkValues {
-  private static final Map<Class<?>, Conversion> ALL =
+  private static final Map<Class<?>, SubstituteConversion> ALL =
       Stream.of(
               text(Currency.class, Currency::getCurrencyCode, Currency::getInstance),
-              new Conversion(Year.class, Integer.class, Year::getValue, Year::of),
+              new SubstituteConversion(Year.class, Integer.class, Year::getValue, Year::of),
               text(YearMonth.class, YearMonth::toString, JdkValues::yearMonth),
               text(MonthDay.class, MonthDay::toString, MonthDay::parse),
               text(OffsetTime.class, OffsetTime::toString, OffsetTime::parse),
@@ -30,7 +30,7 @@ public final class JdkValues {
               text(Runtime.Version.class, Runtime.Version::toString, Runtime.Version::parse),
               // ofLiteral never asks a name server.
               text(InetAddress.class, InetAddress::getHostAddress, InetAddress::ofLiteral),
-              new Conversion(
+              new SubstituteConversion(
                   Pattern.class,
                   Regex.class,
                   it -> new Regex(it.pattern(), it.flags()),
@@ -41,13 +41,13 @@ public final class JdkValues {
 
   private JdkValues() {}
 
-  public static @Nullable Conversion of(Class<?> type) {
+  public static @Nullable SubstituteConversion of(Class<?> type) {
     return ALL.get(type);
   }
 
-  private static <T> Conversion text(
+  private static <T> SubstituteConversion text(
       Class<T> type, Function<T, String> write, Function<String, T> read) {
-    return new Conversion(type, String.class, write, read);
+    return new SubstituteConversion(type, String.class, write, read);
   }
 
   /// `YearMonth.parse` refuses the result of `toString` for a year after 9999.

@@ -48,8 +48,11 @@ public final class KotlinClass {
       new ClassValue<>() {
         @Override
         protected Optional<KotlinClass> computeValue(Class<?> type) {
-          return Reflection.annotation(type, "kotlin.Metadata")
-              .filter(it -> Reflection.element(it, "k").equals(1)) // no lambda, and no file
+          return OptionalLibraryReflection.annotation(type, "kotlin.Metadata")
+              .filter(
+                  it ->
+                      OptionalLibraryReflection.element(it, "k")
+                          .equals(1)) // no lambda, and no file
               .map(it -> new KotlinClass(type, it));
         }
       };
@@ -81,19 +84,19 @@ public final class KotlinClass {
 
   private KotlinClass(Class<?> type, Annotation metadata) {
     this.type = type;
-    this.texts = (String[]) Reflection.element(metadata, "d2");
-    String data = String.join("", (String[]) Reflection.element(metadata, "d1"));
+    this.texts = (String[]) OptionalLibraryReflection.element(metadata, "d2");
+    String data = String.join("", (String[]) OptionalLibraryReflection.element(metadata, "d1"));
     try {
-      Input in = Input.of(data.getBytes(StandardCharsets.ISO_8859_1));
+      ByteInput in = ByteInput.of(data.getBytes(StandardCharsets.ISO_8859_1));
       if (in.u8() != 0) {
         throw new MalformedException("their encoding is not known");
       }
       byte[] _ = in.bytes(); // converts the texts to Kotlin's names, but the JVM's are needed
-      Protobuf root = new Protobuf(in);
+      ProtobufMessage root = new ProtobufMessage(in);
       this.flags = root.number(FLAGS, 0);
       this.subclasses = root.packedNumbers(CLASS_SUBCLASSES);
       this.constructors = root.messages(CLASS_CONSTRUCTORS).stream().map(this::signature).toList();
-      for (Protobuf each : root.messages(CLASS_PROPERTIES)) {
+      for (ProtobufMessage each : root.messages(CLASS_PROPERTIES)) {
         if (each.messages(PROPERTY_RECEIVER).isEmpty()) {
           properties.put(text(each, NAME), declared(each));
         }
@@ -110,13 +113,13 @@ public final class KotlinClass {
     return type.isEnum() ? Optional.empty() : KNOWN.get(type);
   }
 
-  private String text(Protobuf message, int field) {
+  private String text(ProtobufMessage message, int field) {
     int index = message.number(field, -1);
     return index < 0 ? "" : texts[index];
   }
 
-  private Signature signature(Protobuf constructor) {
-    List<Protobuf> parameters = constructor.messages(CONSTRUCTOR_PARAMETERS);
+  private Signature signature(ProtobufMessage constructor) {
+    List<ProtobufMessage> parameters = constructor.messages(CONSTRUCTOR_PARAMETERS);
     return new Signature(
         (constructor.number(FLAGS, 0) & SECONDARY) == 0,
         parameters.stream().map(it -> text(it, NAME)).toList(),
@@ -129,8 +132,8 @@ public final class KotlinClass {
             .collect(Collectors.joining()));
   }
 
-  private Declared declared(Protobuf property) {
-    Protobuf declared = property.message(TYPE);
+  private Declared declared(ProtobufMessage property) {
+    ProtobufMessage declared = property.message(TYPE);
     boolean isNullable = declared.number(TYPE_NULLABLE, 0) != 0;
     boolean isVariable = declared.number(TYPE_CLASS, -1) < 0;
     boolean isFromJava = !declared.messages(TYPE_UPPER_BOUND).isEmpty();
@@ -142,11 +145,12 @@ public final class KotlinClass {
         nullableElements(declared));
   }
 
-  private static List<Boolean> nullableElements(Protobuf declared) {
+  private static List<Boolean> nullableElements(ProtobufMessage declared) {
     List<Boolean> levels = new ArrayList<>();
-    List<Protobuf> arguments = declared.messages(TYPE_ARGUMENTS);
+    List<ProtobufMessage> arguments = declared.messages(TYPE_ARGUMENTS);
     if (!arguments.isEmpty()) {
-      for (Protobuf element : arguments.getLast().messages(ARGUMENT_TYPE)) { // none for a star
+      for (ProtobufMessage element :
+          arguments.getLast().messages(ARGUMENT_TYPE)) { // none for a star
         levels.add(element.number(TYPE_NULLABLE, 0) != 0);
         levels.addAll(nullableElements(element));
       }
@@ -182,14 +186,15 @@ public final class KotlinClass {
   /// Whether the codec treats the class as a record: its properties are all that it consists of.
   boolean isRecord() {
     if (Throwable.class.isAssignableFrom(type)
-        || Reflection.lineage(type)
-            .anyMatch(it -> of(it).isEmpty() && !Reflection.fields(it).isEmpty())) {
+        || OptionalLibraryReflection.lineage(type)
+            .anyMatch(it -> of(it).isEmpty() && !OptionalLibraryReflection.fields(it).isEmpty())) {
       return false;
     }
     if (isObject() || isData() || isValue()) {
       return true;
     }
-    List<String> fields = Reflection.fields(type).stream().map(Field::getName).toList();
+    List<String> fields =
+        OptionalLibraryReflection.fields(type).stream().map(Field::getName).toList();
     return Modifier.isFinal(type.getModifiers())
         && !type.getName().startsWith("kotlin") // the private fields of a library may change
         && primary().filter(it -> fields.containsAll(it.names)).isPresent();
@@ -198,9 +203,9 @@ public final class KotlinClass {
   /// {@return the only instance of an `object`}
   public Object instance() {
     return (flags & KIND) == COMPANION
-        ? Reflection.constant(
+        ? OptionalLibraryReflection.constant(
             Objects.requireNonNull(type.getDeclaringClass()), type.getSimpleName())
-        : Reflection.constant(type, "INSTANCE");
+        : OptionalLibraryReflection.constant(type, "INSTANCE");
   }
 
   List<Class<?>> subclasses() {

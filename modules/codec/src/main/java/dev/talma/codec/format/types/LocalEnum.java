@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// An enum that this node can send or store.
-public final class LocalEnum extends LocalShape {
+public final class LocalEnum extends LocalTypeDescriptor {
   private final List<Enum<?>> constants;
   private final List<String> names;
 
@@ -26,7 +26,7 @@ public final class LocalEnum extends LocalShape {
 
   private static String nameOf(Class<?> type, Enum<?> constant) {
     try {
-      return TypeNames.name(type.getField(constant.name()), constant.name());
+      return TypeNormalizer.name(type.getField(constant.name()), constant.name());
     } catch (NoSuchFieldException e) {
       throw new IllegalStateException(e);
     }
@@ -34,7 +34,7 @@ public final class LocalEnum extends LocalShape {
 
   @Override
   @SuppressWarnings("EnumOrdinal") // the declaration order is the order on the wire
-  public void write(Object value, Writing to) {
+  public void write(Object value, WriteContext to) {
     Enum<?> constant = (Enum<?>) value;
     if (constant.getDeclaringClass() != type) {
       throw new ClassCastException(value + " is no constant of " + name);
@@ -44,7 +44,7 @@ public final class LocalEnum extends LocalShape {
   }
 
   @Override
-  public Shape shape() {
-    return new Shape.OfEnum(name, names);
+  public TypeDescriptor descriptor() {
+    return new TypeDescriptor.OfEnum(name, names);
   }
 }

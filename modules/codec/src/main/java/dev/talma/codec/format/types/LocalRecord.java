@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A record class that this node can send or store, or another class with [Parts].
-public final class LocalRecord extends LocalShape {
+/// A record class that this node can send or store, or another class with [Deconstructor].
+public final class LocalRecord extends LocalTypeDescriptor {
   /// The argument that lets a Kotlin class use its default value.
   public static final Object ABSENT = new Object();
 
@@ -39,7 +39,7 @@ public final class LocalRecord extends LocalShape {
   /// @param name its name
   /// @param type its type
   /// @param accessor returns the component of a given record
-  /// @param field contains the component; null for [WrappedParts]
+  /// @param field contains the component; null for [WrapperDeconstructor]
   /// @param nulls whether it can be null
   /// @param hasDefault whether the constructors take [#ABSENT] for it
   public record Component(
@@ -80,14 +80,14 @@ public final class LocalRecord extends LocalShape {
     }
   }
 
-  void link(List<Component> fields, Parts parts, Optional<JavaType> replyType) {
-    Removed declared = TypeNames.raw(type).getAnnotation(Removed.class);
+  void link(List<Component> fields, Deconstructor deconstructor, Optional<JavaType> replyType) {
+    Removed declared = TypeNormalizer.raw(type).getAnnotation(Removed.class);
     removed = declared == null ? List.of() : List.of(declared.value());
     components = List.copyOf(fields);
     checkComponents();
-    constructors = List.copyOf(parts.constructors());
+    constructors = List.copyOf(deconstructor.constructors());
     reply = replyType;
-    replyWriter = replyType.map(it -> Writers.of(it, "the reply to " + name));
+    replyWriter = replyType.map(it -> ValueWriterFactory.of(it, "the reply to " + name));
   }
 
   private void checkComponents() {
@@ -118,7 +118,7 @@ public final class LocalRecord extends LocalShape {
 
   /// {@return how to let the class read data that lack a field}
   public String remedyForNewField() {
-    return KotlinClass.of(TypeNames.raw(type)).isPresent()
+    return KotlinClass.of(TypeNormalizer.raw(type)).isPresent()
         ? "Give the new property a default value"
         : "Give the record a constructor that takes the other fields in their order, or make the new field an Optional";
   }
@@ -155,7 +155,7 @@ public final class LocalRecord extends LocalShape {
   }
 
   @Override
-  public void write(Object value, Writing to) {
+  public void write(Object value, WriteContext to) {
     MethodHandle[] handles = writers;
     if (handles == null) {
       handles = RecordHandles.writers(this);
@@ -178,13 +178,13 @@ public final class LocalRecord extends LocalShape {
   }
 
   @Override
-  public Shape.OfRecord shape() {
-    return new Shape.OfRecord(
+  public TypeDescriptor.OfRecord descriptor() {
+    return new TypeDescriptor.OfRecord(
         name,
         components.stream()
             .map(
                 each ->
-                    new Shape.Field(
+                    new TypeDescriptor.Field(
                         each.name, each.type.wire(), each.isNullable(), each.hasDefault))
             .toList(),
         constructors.stream().map(Creator::places).toList(),

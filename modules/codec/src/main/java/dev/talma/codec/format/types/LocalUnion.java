@@ -6,33 +6,33 @@ import java.util.List;
 import java.util.Map;
 
 /// A sealed type that this node can send or store.
-public final class LocalUnion extends LocalShape {
-  private final Map<Class<?>, LocalShape> members = new HashMap<>();
-  private List<LocalShape> inOrder = List.of();
+public final class LocalUnion extends LocalTypeDescriptor {
+  private final Map<Class<?>, LocalTypeDescriptor> members = new HashMap<>();
+  private List<LocalTypeDescriptor> inOrder = List.of();
 
   LocalUnion(int number, String name, Type type) {
     super(number, name, type);
   }
 
-  void link(List<LocalShape> shapes) {
+  void link(List<LocalTypeDescriptor> shapes) {
     inOrder = List.copyOf(shapes);
-    for (LocalShape each : shapes) {
-      members.put(TypeNames.raw(each.type), each);
+    for (LocalTypeDescriptor each : shapes) {
+      members.put(TypeNormalizer.raw(each.type), each);
     }
   }
 
-  public List<LocalShape> members() {
+  public List<LocalTypeDescriptor> members() {
     return inOrder;
   }
 
-  boolean holds(LocalShape shape) {
+  boolean holds(LocalTypeDescriptor shape) {
     return inOrder.contains(shape);
   }
 
   @Override
-  public void write(Object value, Writing to) {
+  public void write(Object value, WriteContext to) {
     Class<?> type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
-    LocalShape member = members.get(type);
+    LocalTypeDescriptor member = members.get(type);
     if (member == null) {
       throw new ClassCastException(type.getName() + " is no part of " + name);
     }
@@ -42,7 +42,7 @@ public final class LocalUnion extends LocalShape {
   }
 
   @Override
-  public Shape shape() {
-    return new Shape.OfUnion(name, inOrder.stream().map(each -> each.number).toList());
+  public TypeDescriptor descriptor() {
+    return new TypeDescriptor.OfUnion(name, inOrder.stream().map(each -> each.number).toList());
   }
 }

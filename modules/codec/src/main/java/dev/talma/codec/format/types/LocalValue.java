@@ -4,14 +4,14 @@ import java.lang.reflect.Type;
 
 /// A message type or state type that is neither a record, nor an enum, nor a sealed type, such as
 /// `String`.
-public final class LocalValue extends LocalShape {
+public final class LocalValue extends LocalTypeDescriptor {
   private final JavaType javaType;
   private final ValueWriter writer;
 
   LocalValue(int number, String name, Type type, JavaType javaType) {
     super(number, name, type);
     this.javaType = javaType;
-    this.writer = Writers.of(javaType, "a value of type " + name);
+    this.writer = ValueWriterFactory.of(javaType, "a value of type " + name);
   }
 
   public JavaType javaType() {
@@ -19,12 +19,12 @@ public final class LocalValue extends LocalShape {
   }
 
   @Override
-  public void write(Object value, Writing to) {
+  public void write(Object value, WriteContext to) {
     writer.write(value, to);
   }
 
   @Override
-  public Shape shape() {
-    return new Shape.OfValue(name, javaType.wire());
+  public TypeDescriptor descriptor() {
+    return new TypeDescriptor.OfValue(name, javaType.wire());
   }
 }

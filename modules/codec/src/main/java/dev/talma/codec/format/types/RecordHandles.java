@@ -23,23 +23,30 @@ final class RecordHandles {
   private static final MethodHandle WRITE_LONG = own("write", void.class, long.class);
   private static final MethodHandle WRITE_DOUBLE = own("write", void.class, double.class);
   private static final MethodHandle WRITE_TEXT =
-      find("writeText", void.class, Field.class, Object.class, Writing.class);
+      find("writeText", void.class, Field.class, Object.class, WriteContext.class);
   private static final MethodHandle WRITE_VALUE =
-      find("writeValue", void.class, ValueWriter.class, Field.class, Object.class, Writing.class);
+      find(
+          "writeValue",
+          void.class,
+          ValueWriter.class,
+          Field.class,
+          Object.class,
+          WriteContext.class);
   private static final MethodHandle READ_BOOLEAN =
-      find("readBoolean", boolean.class, Reading.class);
-  private static final MethodHandle READ_INT = find("readInt", int.class, Reading.class);
-  private static final MethodHandle READ_LONG = find("readLong", long.class, Reading.class);
-  private static final MethodHandle READ_DOUBLE = find("readDouble", double.class, Reading.class);
-  private static final MethodHandle READ_TEXT = find("readText", String.class, Reading.class);
+      find("readBoolean", boolean.class, ReadContext.class);
+  private static final MethodHandle READ_INT = find("readInt", int.class, ReadContext.class);
+  private static final MethodHandle READ_LONG = find("readLong", long.class, ReadContext.class);
+  private static final MethodHandle READ_DOUBLE =
+      find("readDouble", double.class, ReadContext.class);
+  private static final MethodHandle READ_TEXT = find("readText", String.class, ReadContext.class);
   private static final MethodHandle READ_VALUE =
-      find("readValue", Object.class, ValueReader.class, Reading.class);
+      find("readValue", Object.class, ValueReader.class, ReadContext.class);
 
   private static final MethodHandle READ_ARGUMENTS =
-      find("readArguments", Object[].class, RecordReader.class, Reading.class);
+      find("readArguments", Object[].class, RecordReader.class, ReadContext.class);
 
   private static final MethodHandle READ_PRESENT =
-      find("readPresent", boolean.class, Reading.class);
+      find("readPresent", boolean.class, ReadContext.class);
 
   private RecordHandles() {}
 
@@ -77,7 +84,7 @@ final class RecordHandles {
           case TEXT -> MethodHandles.insertArguments(WRITE_TEXT, 0, field);
           case OTHER ->
               MethodHandles.insertArguments(
-                  WRITE_VALUE, 0, Writers.of(component.type(), where), field);
+                  WRITE_VALUE, 0, ValueWriterFactory.of(component.type(), where), field);
         };
     MethodHandle got =
         accessor.asType(MethodType.methodType(write.type().parameterType(0), Object.class));
@@ -95,12 +102,12 @@ final class RecordHandles {
       MethodHandle constructor,
       List<JavaType> types,
       List<ValueReader> readers,
-      List<Shape.Field> fields) {
+      List<TypeDescriptor.Field> fields) {
     MethodHandle all = constructor.asType(constructor.type().changeReturnType(Object.class));
     MethodHandle[] arguments = new MethodHandle[readers.size()];
     for (int i = 0; i < arguments.length; i++) {
       Class<?> parameter = constructor.type().parameterType(i);
-      boolean plain = readers.get(i) instanceof Readers.Same;
+      boolean plain = readers.get(i) instanceof ValueReaderFactory.Same;
       MethodHandle read =
           switch (plain ? primitive(types.get(i)) : Frequent.OTHER) {
             case BOOLEAN -> READ_BOOLEAN;
@@ -116,13 +123,13 @@ final class RecordHandles {
             MethodHandles.guardWithTest(
                 READ_PRESENT, read.asType(boxed), MethodHandles.empty(boxed));
       }
-      arguments[i] = read.asType(MethodType.methodType(parameter, Reading.class));
+      arguments[i] = read.asType(MethodType.methodType(parameter, ReadContext.class));
     }
     // The JVM calls the filters from the first argument to the last. This is also the order of the
     // fields on the wire.
     return MethodHandles.permuteArguments(
         MethodHandles.filterArguments(all, 0, arguments),
-        MethodType.methodType(Object.class, Reading.class),
+        MethodType.methodType(Object.class, ReadContext.class),
         new int[arguments.length]);
   }
 
@@ -163,7 +170,7 @@ final class RecordHandles {
   }
 
   private static MethodHandle own(String name, Class<?> result, Class<?> value) {
-    return find(name, result, value, Writing.class);
+    return find(name, result, value, WriteContext.class);
   }
 
   private static MethodHandle find(String name, Class<?> result, Class<?>... parameters) {
@@ -174,23 +181,23 @@ final class RecordHandles {
     }
   }
 
-  private static void write(boolean value, Writing to) {
+  private static void write(boolean value, WriteContext to) {
     to.out.u8(value ? 1 : 0);
   }
 
-  private static void write(int value, Writing to) {
+  private static void write(int value, WriteContext to) {
     to.out.zigzag(value);
   }
 
-  private static void write(long value, Writing to) {
+  private static void write(long value, WriteContext to) {
     to.out.zigzag(value);
   }
 
-  private static void write(double value, Writing to) {
+  private static void write(double value, WriteContext to) {
     to.out.fixed(Double.doubleToRawLongBits(value));
   }
 
-  private static void writeText(Field field, @Nullable Object value, Writing to) {
+  private static void writeText(Field field, @Nullable Object value, WriteContext to) {
     if (value == null) {
       to.absent(field.record, field.name);
     } else {
@@ -202,7 +209,7 @@ final class RecordHandles {
   }
 
   private static void writeValue(
-      ValueWriter writer, Field field, @Nullable Object value, Writing to) {
+      ValueWriter writer, Field field, @Nullable Object value, WriteContext to) {
     if (value == null) {
       to.absent(field.record, field.name);
       return;
@@ -213,35 +220,35 @@ final class RecordHandles {
     writer.write(value, to);
   }
 
-  private static boolean readPresent(Reading from) {
-    return Readers.present(from.in);
+  private static boolean readPresent(ReadContext from) {
+    return ValueReaderFactory.present(from.in);
   }
 
-  private static boolean readBoolean(Reading from) {
+  private static boolean readBoolean(ReadContext from) {
     return Scalar.bool(from.in);
   }
 
-  private static int readInt(Reading from) {
+  private static int readInt(ReadContext from) {
     return from.in.zigzag();
   }
 
-  private static long readLong(Reading from) {
+  private static long readLong(ReadContext from) {
     return from.in.zigzagLong();
   }
 
-  private static double readDouble(Reading from) {
+  private static double readDouble(ReadContext from) {
     return Double.longBitsToDouble(from.in.fixedLong());
   }
 
-  private static String readText(Reading from) {
+  private static String readText(ReadContext from) {
     return from.in.text();
   }
 
-  private static Object readValue(ValueReader reader, Reading from) {
+  private static Object readValue(ValueReader reader, ReadContext from) {
     return reader.read(from);
   }
 
-  private static @Nullable Object[] readArguments(RecordReader reader, Reading from) {
+  private static @Nullable Object[] readArguments(RecordReader reader, ReadContext from) {
     return reader.arguments(from);
   }
 }

@@ -16,14 +16,14 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads records that the [peer][dev.talma.codec.format.wire.Peer] has written, and creates records of this node. The record
+/// Reads records that the [peer][dev.talma.codec.format.wire.PeerCodec] has written, and creates records of this node. The record
 /// class may have different fields on the two nodes.
 final class RecordReader implements ValueReader {
   private static final Object SKIPPED = new Object();
   private static final int MOST_AT_ONCE = 32;
 
   private final LocalRecord ours;
-  private final Shape.OfRecord theirs;
+  private final TypeDescriptor.OfRecord theirs;
   private final String peer;
   private final LocalRecord.Creator constructor;
   private final Object[] template;
@@ -36,7 +36,8 @@ final class RecordReader implements ValueReader {
   // handles.
   private volatile @Nullable MethodHandle whole;
 
-  RecordReader(LocalRecord ours, Shape.OfRecord theirs, List<Integer> places, String peer) {
+  RecordReader(
+      LocalRecord ours, TypeDescriptor.OfRecord theirs, List<Integer> places, String peer) {
     this.ours = ours;
     this.theirs = theirs;
     this.peer = peer;
@@ -56,15 +57,15 @@ final class RecordReader implements ValueReader {
     }
   }
 
-  /// Creates the readers of the fields. [Readers] calls this method when all record readers exist,
+  /// Creates the readers of the fields. [ValueReaderFactory] calls this method when all record readers exist,
   /// because records can refer to each other.
-  void link(Readers all) {
+  void link(ValueReaderFactory all) {
     for (int i = 0; i < readers.length; i++) {
-      Shape.Field field = theirs.fields().get(i);
+      TypeDescriptor.Field field = theirs.fields().get(i);
       if (targets[i] < 0) {
         readers[i] =
             from -> {
-              all.skipping().skip(field.type(), from);
+              all.skipper().skip(field.type(), from);
               return SKIPPED;
             };
       } else {
@@ -99,7 +100,7 @@ final class RecordReader implements ValueReader {
   }
 
   @Override
-  public Object read(Reading from) {
+  public Object read(ReadContext from) {
     MethodHandle handle = whole;
     if (handle == null) {
       handle = make();
@@ -123,7 +124,7 @@ final class RecordReader implements ValueReader {
 
   /// Reads the fields one by one. Used if the order of the fields on the wire is not the order of
   /// the constructor's parameters. {@return the arguments of the constructor}
-  @Nullable Object[] arguments(Reading from) {
+  @Nullable Object[] arguments(ReadContext from) {
     @Nullable Object[] arguments = template.clone();
     for (int i = 0; i < arguments.length; i++) {
       if (arguments[i] instanceof Collection<?> || arguments[i] instanceof Map<?, ?>) {
@@ -131,7 +132,7 @@ final class RecordReader implements ValueReader {
       }
     }
     for (int i = 0; i < readers.length; i++) {
-      boolean isNull = theirs.fields().get(i).nullable() && !Readers.present(from.in);
+      boolean isNull = theirs.fields().get(i).nullable() && !ValueReaderFactory.present(from.in);
       Object value = isNull ? null : readers[i].read(from);
       if (targets[i] >= 0) {
         arguments[targets[i]] = value;

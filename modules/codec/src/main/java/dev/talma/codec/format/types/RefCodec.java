@@ -13,7 +13,7 @@ public interface RefCodec {
   /// @param protocol the class of the messages, as the field declares it; Object if the field
   ///   declares none
   /// @param out gets the bytes of the reference, at most 64 KiB
-  void write(ActorRef<?> ref, Class<?> protocol, Output out);
+  void write(ActorRef<?> ref, Class<?> protocol, ByteOutput out);
 
   /// {@return the reference that was written}
   ///
@@ -21,5 +21,5 @@ public interface RefCodec {
   /// @param protocol the class of the messages, as the field declares it; Object if the field
   ///   declares none
   /// @throws MalformedException if the bytes are no reference
-  ActorRef<?> read(Input in, Class<?> protocol);
+  ActorRef<?> read(ByteInput in, Class<?> protocol);
 }

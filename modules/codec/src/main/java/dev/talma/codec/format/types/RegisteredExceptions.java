@@ -54,7 +54,7 @@ public final class RegisteredExceptions {
   }
 
   /// {@return the exception, in which each registered class takes the place of its [RemoteCause]}
-  /// [Causes] limits the depth of what it reads.
+  /// [ThrowableCodec] limits the depth of what it reads.
   public static Throwable restore(Throwable read) {
     if (BY_NAME.isEmpty() || !(read instanceof RemoteCause remote)) {
       return read;
@@ -128,7 +128,8 @@ public final class RegisteredExceptions {
         return new Attempt(withCausesOf(remote, made), "");
       } catch (Throwable thrown) {
         return Attempt.failed(
-            "has thrown " + PlainText.of(String.valueOf(Causes.said(thrown, thrown::toString))));
+            "has thrown "
+                + PlainText.of(String.valueOf(ThrowableCodec.said(thrown, thrown::toString))));
       }
     }
 

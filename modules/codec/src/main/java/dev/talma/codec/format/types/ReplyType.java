@@ -14,20 +14,20 @@ import java.util.Optional;
 public final class ReplyType {
   private ReplyType() {}
 
-  /// {@return the type of the reply, in the normal form of [TypeNames]; empty if the class is no
+  /// {@return the type of the reply, in the normal form of [TypeNormalizer]; empty if the class is no
   /// request}
   ///
-  /// @param type the type of the request, in the normal form of [TypeNames]
+  /// @param type the type of the request, in the normal form of [TypeNormalizer]
   static Optional<Type> of(Type type) {
-    Class<?> raw = TypeNames.raw(type);
+    Class<?> raw = TypeNormalizer.raw(type);
     Map<TypeVariable<?>, Type> known = arguments(type);
     for (Type each : supertypes(raw)) {
-      Type above = TypeNames.normal(each, known);
-      if (above instanceof TypeNames.Generic(Class<?> it, List<Type> arguments)
+      Type above = TypeNormalizer.normal(each, known);
+      if (above instanceof TypeNormalizer.Generic(Class<?> it, List<Type> arguments)
           && it == Request.class) {
         return Optional.of(arguments.get(1));
       }
-      if (Request.class.isAssignableFrom(TypeNames.raw(above))) {
+      if (Request.class.isAssignableFrom(TypeNormalizer.raw(above))) {
         return above == Request.class ? Optional.of(Object.class) : of(above);
       }
     }
@@ -43,7 +43,7 @@ public final class ReplyType {
   /// {@return the type argument of each type variable of a generic type}
   public static Map<TypeVariable<?>, Type> arguments(Type type) {
     Map<TypeVariable<?>, Type> known = new HashMap<>();
-    if (type instanceof TypeNames.Generic(Class<?> raw, List<Type> arguments)) {
+    if (type instanceof TypeNormalizer.Generic(Class<?> raw, List<Type> arguments)) {
       for (int i = 0; i < arguments.size(); i++) {
         known.put(raw.getTypeParameters()[i], arguments.get(i));
       }

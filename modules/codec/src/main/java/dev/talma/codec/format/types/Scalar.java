@@ -42,8 +42,8 @@ public enum Scalar {
   BYTE(2, "byte", (o, v) -> o.u8((Byte) v), in -> (byte) in.u8(), byte.class),
   SHORT(3, "short", (o, v) -> o.zigzag((int) (Short) v), Scalar::shortOf, short.class),
   CHAR(4, "char", (o, v) -> o.varint((Character) v), Scalar::charOf, char.class),
-  INT(5, "int", (o, v) -> o.zigzag((int) (Integer) v), Input::zigzag, int.class),
-  LONG(6, "long", (o, v) -> o.zigzag((long) (Long) v), Input::zigzagLong, long.class),
+  INT(5, "int", (o, v) -> o.zigzag((int) (Integer) v), ByteInput::zigzag, int.class),
+  LONG(6, "long", (o, v) -> o.zigzag((long) (Long) v), ByteInput::zigzagLong, long.class),
   FLOAT(
       7,
       "float",
@@ -56,7 +56,7 @@ public enum Scalar {
       (o, v) -> o.fixed(Double.doubleToRawLongBits((Double) v)),
       in -> Double.longBitsToDouble(in.fixedLong()),
       double.class),
-  STRING(9, "String", (o, v) -> o.text((String) v), Input::text, String.class),
+  STRING(9, "String", (o, v) -> o.text((String) v), ByteInput::text, String.class),
   BIG_INTEGER(
       10,
       "BigInteger",
@@ -162,12 +162,17 @@ public enum Scalar {
       (o, v) -> o.text(((Locale) v).toLanguageTag()),
       in -> Locale.forLanguageTag(in.text()),
       Locale.class),
-  CAUSE(25, "Throwable", (o, v) -> Causes.write(o, (Throwable) v), Causes::read, Throwable.class),
+  CAUSE(
+      25,
+      "Throwable",
+      (o, v) -> ThrowableCodec.write(o, (Throwable) v),
+      ThrowableCodec::read,
+      Throwable.class),
   EXIT_REASON(
       26,
       "ExitReason",
-      (o, v) -> ExitReasons.write(o, (ExitReason) v),
-      ExitReasons::read,
+      (o, v) -> ExitReasonCodec.write(o, (ExitReason) v),
+      ExitReasonCodec::read,
       ExitReason.class);
 
   private static final Map<Class<?>, Scalar> BY_CLASS = new HashMap<>();
@@ -190,8 +195,8 @@ public enum Scalar {
 
   public final int code;
   public final String text;
-  private final BiConsumer<Output, Object> writer;
-  private final Function<Input, Object> reader;
+  private final BiConsumer<ByteOutput, Object> writer;
+  private final Function<ByteInput, Object> reader;
   private final Class<?> type;
 
   private final Class<?> boxedType;
@@ -199,8 +204,8 @@ public enum Scalar {
   Scalar(
       int code,
       String text,
-      BiConsumer<Output, Object> writer,
-      Function<Input, Object> reader,
+      BiConsumer<ByteOutput, Object> writer,
+      Function<ByteInput, Object> reader,
       Class<?> type) {
     this.code = code;
     this.text = text;
@@ -231,15 +236,15 @@ public enum Scalar {
     return boxedType.isInstance(value);
   }
 
-  void write(Output out, Object value) {
+  void write(ByteOutput out, Object value) {
     writer.accept(out, value);
   }
 
-  Object read(Input in) {
+  Object read(ByteInput in) {
     return reader.apply(in);
   }
 
-  void skip(Input in) {
+  void skip(ByteInput in) {
     switch (this) {
       case STRING -> in.skip(in.varint() >>> 1);
       case BIG_INTEGER -> in.skip(in.count());
@@ -292,7 +297,7 @@ public enum Scalar {
     };
   }
 
-  public static boolean bool(Input in) {
+  public static boolean bool(ByteInput in) {
     int value = in.u8();
     if (value > 1) {
       throw new MalformedException("A boolean is neither 0 nor 1");
@@ -300,7 +305,7 @@ public enum Scalar {
     return value == 1;
   }
 
-  private static Object shortOf(Input in) {
+  private static Object shortOf(ByteInput in) {
     int value = in.zigzag();
     if (value != (short) value) {
       throw new MalformedException("A short has more than 16 bits");
@@ -308,7 +313,7 @@ public enum Scalar {
     return (short) value;
   }
 
-  private static Object charOf(Input in) {
+  private static Object charOf(ByteInput in) {
     int value = in.varint();
     if (value != (char) value) {
       throw new MalformedException("A char has more than 16 bits");
@@ -316,32 +321,32 @@ public enum Scalar {
     return (char) value;
   }
 
-  private static BigInteger bigInteger(Input in) {
+  private static BigInteger bigInteger(ByteInput in) {
     return new BigInteger(in.bytes());
   }
 
-  private static void date(Output out, LocalDate value) {
+  private static void date(ByteOutput out, LocalDate value) {
     out.zigzag(value.toEpochDay());
   }
 
-  private static LocalDate date(Input in) {
+  private static LocalDate date(ByteInput in) {
     return LocalDate.ofEpochDay(in.zigzagLong());
   }
 
-  private static void time(Output out, LocalTime value) {
+  private static void time(ByteOutput out, LocalTime value) {
     out.varlong(value.toNanoOfDay());
   }
 
-  private static LocalTime time(Input in) {
+  private static LocalTime time(ByteInput in) {
     return LocalTime.ofNanoOfDay(in.varlong());
   }
 
-  private static void dateTime(Output out, LocalDateTime value) {
+  private static void dateTime(ByteOutput out, LocalDateTime value) {
     date(out, value.toLocalDate());
     time(out, value.toLocalTime());
   }
 
-  private static LocalDateTime dateTime(Input in) {
+  private static LocalDateTime dateTime(ByteInput in) {
     return LocalDateTime.of(date(in), time(in));
   }
 }

@@ -15,43 +15,43 @@ public final class TypeTable {
   /// The version of the protocol between nodes in whose format the table was written.
   public final int version;
 
-  private final List<Shape> shapes;
+  private final List<TypeDescriptor> descriptors;
   private final Map<String, Integer> byName = new HashMap<>();
 
   /// Throws an exception if two types have the same name, or if a type refers to a number that is
   /// not in the table.
-  public TypeTable(List<Shape> shapes, int version) {
+  public TypeTable(List<TypeDescriptor> descriptors, int version) {
     this.version = version;
-    this.shapes = List.copyOf(shapes);
-    for (int i = 0; i < shapes.size(); i++) {
-      String name = shapes.get(i).name();
+    this.descriptors = List.copyOf(descriptors);
+    for (int i = 0; i < descriptors.size(); i++) {
+      String name = descriptors.get(i).name();
       if (byName.put(name, i) != null) {
         throw new MalformedException("A table of types has " + name + " twice");
       }
     }
-    this.shapes.forEach(this::check);
+    this.descriptors.forEach(this::check);
   }
 
   /// Checks that the subtypes of a sealed type are records and enums, and that no type refers to a
-  /// [Shape.OfValue]. Without this check, a type could consist only of itself, and reading its
+  /// [TypeDescriptor.OfValue]. Without this check, a type could consist only of itself, and reading its
   /// values would never end.
-  private void check(Shape shape) {
-    switch (shape) {
-      case Shape.OfRecord record -> {
+  private void check(TypeDescriptor descriptor) {
+    switch (descriptor) {
+      case TypeDescriptor.OfRecord record -> {
         record.fields().forEach(field -> check(field.type()));
         record.reply().ifPresent(this::check);
       }
-      case Shape.OfEnum _ -> {}
-      case Shape.OfUnion(String name, List<Integer> members) -> {
+      case TypeDescriptor.OfEnum _ -> {}
+      case TypeDescriptor.OfUnion(String name, List<Integer> members) -> {
         for (int each : members) {
-          if (!(shapes.get(each) instanceof Shape.OfRecord
-              || shapes.get(each) instanceof Shape.OfEnum)) {
+          if (!(descriptors.get(each) instanceof TypeDescriptor.OfRecord
+              || descriptors.get(each) instanceof TypeDescriptor.OfEnum)) {
             throw new MalformedException(
-                shapes.get(each).name() + " cannot be a part of the sealed type " + name);
+                descriptors.get(each).name() + " cannot be a part of the sealed type " + name);
           }
         }
       }
-      case Shape.OfValue(_, WireType type) -> check(type);
+      case TypeDescriptor.OfValue(_, WireType type) -> check(type);
     }
   }
 
@@ -65,7 +65,7 @@ public final class TypeTable {
       case WireType.Maybe(WireType value) -> check(value);
       case WireType.Converted(_, WireType substitute) -> check(substitute);
       case WireType.Named(int number) -> {
-        if (shapes.get(number) instanceof Shape.OfValue(String name, _)) {
+        if (descriptors.get(number) instanceof TypeDescriptor.OfValue(String name, _)) {
           throw new MalformedException(name + " cannot be a part of another type");
         }
       }
@@ -74,15 +74,15 @@ public final class TypeTable {
   }
 
   public int size() {
-    return shapes.size();
+    return descriptors.size();
   }
 
-  public Shape shape(int number) {
-    return shapes.get(number);
+  public TypeDescriptor shape(int number) {
+    return descriptors.get(number);
   }
 
-  public List<Shape> shapes() {
-    return shapes;
+  public List<TypeDescriptor> descriptors() {
+    return descriptors;
   }
 
   public @Nullable Integer number(String name) {

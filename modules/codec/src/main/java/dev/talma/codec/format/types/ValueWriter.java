@@ -2,5 +2,5 @@ package dev.talma.codec.format.types;
 
 /// Writes the values of one type.
 public interface ValueWriter {
-  void write(Object value, Writing to);
+  void write(Object value, WriteContext to);
 }

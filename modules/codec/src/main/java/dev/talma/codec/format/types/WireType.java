@@ -31,7 +31,7 @@ public sealed interface WireType {
   /// @param protocol the name of the actor's protocol
   record Reference(String protocol) implements WireType {}
 
-  /// A class with a [Conversion]. On the wire, a value is its substitute.
+  /// A class with a [SubstituteConversion]. On the wire, a value is its substitute.
   ///
   /// @param name the simple name of the class
   /// @param substitute the type of the substitutes

@@ -1,10 +1,10 @@
 package dev.talma.codec.format.wire;
 
-import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.Output;
 import dev.talma.codec.format.types.Scalar;
-import dev.talma.codec.format.types.Shape;
+import dev.talma.codec.format.types.TypeDescriptor;
 import dev.talma.codec.format.types.TypeTable;
 import dev.talma.codec.format.types.WireType;
 import dev.talma.codec.format.types.WireType.Mapping;
@@ -51,27 +51,27 @@ public final class TableFormat {
 
   public static byte[] write(TypeTable table, int version) {
     TableFormat format = new TableFormat(version);
-    Output out = new Output(LIMIT);
+    ByteOutput out = new ByteOutput(LIMIT);
     out.varint(table.size());
-    for (Shape each : table.shapes()) {
+    for (TypeDescriptor each : table.descriptors()) {
       format.write(out, each);
     }
     out.checkLimit();
     return out.toBytes();
   }
 
-  private void write(Output out, Shape shape) {
-    switch (shape) {
-      case Shape.OfRecord(
+  private void write(ByteOutput out, TypeDescriptor descriptor) {
+    switch (descriptor) {
+      case TypeDescriptor.OfRecord(
               String name,
-              List<Shape.Field> fields,
+              List<TypeDescriptor.Field> fields,
               List<List<Integer>> constructors,
               List<List<Integer>> guessed,
               List<String> removed,
               Optional<WireType> reply) -> {
         head(out, RECORD, name);
         out.varint(fields.size());
-        for (Shape.Field field : fields) {
+        for (TypeDescriptor.Field field : fields) {
           out.text(field.name());
           write(out, field.type());
           if (isExtended) {
@@ -86,40 +86,42 @@ public final class TableFormat {
           out.varint(guessed.size());
           guessed.forEach(constructor -> numbers(out, constructor));
           List<String> names = new ArrayList<>(removed);
-          fields.stream().filter(Shape.Field::hasDefault).forEach(it -> names.add(it.name()));
+          fields.stream()
+              .filter(TypeDescriptor.Field::hasDefault)
+              .forEach(it -> names.add(it.name()));
           out.varint(names.size());
           names.forEach(out::text);
         }
         out.u8(reply.isPresent() ? 1 : 0);
         reply.ifPresent(type -> write(out, type));
       }
-      case Shape.OfEnum(String name, List<String> constants) -> {
+      case TypeDescriptor.OfEnum(String name, List<String> constants) -> {
         head(out, ENUM, name);
         out.varint(constants.size());
         constants.forEach(out::text);
       }
-      case Shape.OfUnion(String name, List<Integer> members) -> {
+      case TypeDescriptor.OfUnion(String name, List<Integer> members) -> {
         head(out, UNION, name);
         numbers(out, members);
       }
-      case Shape.OfValue(String name, WireType type) -> {
+      case TypeDescriptor.OfValue(String name, WireType type) -> {
         head(out, VALUE, name);
         write(out, type);
       }
     }
   }
 
-  private static void head(Output out, int kind, String name) {
+  private static void head(ByteOutput out, int kind, String name) {
     out.u8(kind);
     out.text(name);
   }
 
-  private static void numbers(Output out, List<Integer> numbers) {
+  private static void numbers(ByteOutput out, List<Integer> numbers) {
     out.varint(numbers.size());
     numbers.forEach(out::varint);
   }
 
-  private void write(Output out, WireType type) {
+  private void write(ByteOutput out, WireType type) {
     switch (type) {
       case Plain(Scalar kind) -> out.u8(kind.code);
       case Sequence(WireType element) -> {
@@ -157,40 +159,40 @@ public final class TableFormat {
       throw new MalformedException(
           "A table of types takes " + bytes.length + " bytes, and " + LIMIT + " is the most");
     }
-    Input in = Input.of(bytes);
+    ByteInput in = ByteInput.of(bytes);
     int count = in.count();
     TableFormat format = new TableFormat(version);
-    List<Shape> shapes = new ArrayList<>();
+    List<TypeDescriptor> descriptors = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      shapes.add(format.shape(in, count));
+      descriptors.add(format.shape(in, count));
     }
     if (in.remaining() > 0) {
       throw new MalformedException("A table of types has bytes after its end");
     }
-    return new TypeTable(shapes, version);
+    return new TypeTable(descriptors, version);
   }
 
-  private Shape shape(Input in, int count) {
+  private TypeDescriptor shape(ByteInput in, int count) {
     int kind = in.u8();
     String name = in.text();
     return switch (kind) {
       case RECORD -> record(in, count, name);
-      case ENUM -> new Shape.OfEnum(name, list(in, Input::text));
-      case UNION -> new Shape.OfUnion(name, members(in, count));
-      case VALUE -> new Shape.OfValue(name, type(in, count, 1));
+      case ENUM -> new TypeDescriptor.OfEnum(name, list(in, ByteInput::text));
+      case UNION -> new TypeDescriptor.OfUnion(name, members(in, count));
+      case VALUE -> new TypeDescriptor.OfValue(name, type(in, count, 1));
       default -> throw new MalformedException("A table of types has a shape of kind " + kind);
     };
   }
 
-  private Shape record(Input in, int count, String name) {
-    List<Shape.Field> fields =
+  private TypeDescriptor record(ByteInput in, int count, String name) {
+    List<TypeDescriptor.Field> fields =
         list(
             in,
             from ->
-                new Shape.Field(
+                new TypeDescriptor.Field(
                     from.text(), type(from, count, 1), isExtended && Scalar.bool(from), false));
     if (fields.size() > MOST_FIELDS
-        || fields.stream().map(Shape.Field::name).distinct().count() < fields.size()) {
+        || fields.stream().map(TypeDescriptor.Field::name).distinct().count() < fields.size()) {
       throw new MalformedException("The fields of " + name + " in a table of types make no record");
     }
     List<List<Integer>> constructors = list(in, from -> constructor(from, fields.size()));
@@ -198,17 +200,18 @@ public final class TableFormat {
         isExtended ? list(in, from -> constructor(from, fields.size())) : List.of();
     // A name in this list is a removed field, or a present field with a default value. Nodes that
     // know no default values look only for fields that the record lacks, so they read both alike.
-    List<String> removed = new ArrayList<>(isExtended ? list(in, Input::text) : List.of());
-    List<Shape.Field> marked = new ArrayList<>();
-    for (Shape.Field each : fields) {
+    List<String> removed = new ArrayList<>(isExtended ? list(in, ByteInput::text) : List.of());
+    List<TypeDescriptor.Field> marked = new ArrayList<>();
+    for (TypeDescriptor.Field each : fields) {
       marked.add(
-          new Shape.Field(each.name(), each.type(), each.nullable(), removed.remove(each.name())));
+          new TypeDescriptor.Field(
+              each.name(), each.type(), each.nullable(), removed.remove(each.name())));
     }
     Optional<WireType> reply = in.u8() == 0 ? Optional.empty() : Optional.of(type(in, count, 1));
-    return new Shape.OfRecord(name, marked, constructors, guessed, removed, reply);
+    return new TypeDescriptor.OfRecord(name, marked, constructors, guessed, removed, reply);
   }
 
-  private static List<Integer> members(Input in, int count) {
+  private static List<Integer> members(ByteInput in, int count) {
     List<Integer> members = list(in, from -> below(from, count));
     if (new HashSet<>(members).size() < members.size()) {
       throw new MalformedException("A table of types has a part of a sealed type twice");
@@ -216,7 +219,7 @@ public final class TableFormat {
     return members;
   }
 
-  private static List<Integer> constructor(Input in, int fields) {
+  private static List<Integer> constructor(ByteInput in, int fields) {
     List<Integer> places = list(in, from -> below(from, fields));
     for (int i = 1; i < places.size(); i++) {
       if (places.get(i) <= places.get(i - 1)) {
@@ -226,7 +229,7 @@ public final class TableFormat {
     return places;
   }
 
-  private static <T> List<T> list(Input in, Function<Input, T> element) {
+  private static <T> List<T> list(ByteInput in, Function<ByteInput, T> element) {
     int count = in.count();
     List<T> result = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -235,7 +238,7 @@ public final class TableFormat {
     return List.copyOf(result);
   }
 
-  private static int below(Input in, int count) {
+  private static int below(ByteInput in, int count) {
     int number = in.varint();
     if (number < 0 || number >= count) {
       throw new MalformedException("A table of types has no number " + number);
@@ -243,7 +246,7 @@ public final class TableFormat {
     return number;
   }
 
-  private WireType type(Input in, int count, int depth) {
+  private WireType type(ByteInput in, int count, int depth) {
     if (depth > TYPE_DEPTH) {
       throw new MalformedException(
           "A type in a table of types is nested more than " + TYPE_DEPTH + " deep");

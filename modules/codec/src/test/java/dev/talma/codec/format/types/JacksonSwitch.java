@@ -5,6 +5,6 @@ public final class JacksonSwitch {
   private JacksonSwitch() {}
 
   public static void turnOff() {
-    Jackson.chosen = null;
+    JacksonBridge.chosen = null;
   }
 }

@@ -3,37 +3,37 @@ package dev.talma.internal.durable.actor;
 import dev.talma.durable.Journal;
 import dev.talma.durable.Rows;
 import dev.talma.durable.StoredMap;
-import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.delivery.Deduplicator;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.work.DurableWork;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The [parts][StepPart] of a durable actor, from one load of its data to the next.
+/// The [parts][UnitOfWorkParticipant] of a durable actor, from one load of its data to the next.
 ///
 /// *Threading*: only the actor.
 public final class ActorData {
   public final StoredState state;
   public final Reminders reminders;
-  public final Requests requests;
+  public final IdempotentRequests requests;
   public final IncomingWork incoming;
-  private final LoadedActor actor;
+  private final LoadedActorInfo actor;
   private final @Nullable StoredJournal journal;
   private final @Nullable EmittedEvents events;
   private final @Nullable StoredRows rows;
 
-  /// The data of the program come first, because the other parts need [StepPart.End#hasEffects()].
+  /// The data of the program come first, because the other parts need [UnitOfWorkParticipant.End#hasEffects()].
   /// The reminders come last, because handled work changes them.
-  private final List<StepPart> parts;
+  private final List<UnitOfWorkParticipant> parts;
 
   public ActorData(
-      LoadedActor actor,
+      LoadedActorInfo actor,
       StoredState state,
       Reminders reminders,
-      Requests requests,
+      IdempotentRequests requests,
       Deduplicator deduplicator,
       @Nullable StoredJournal journal,
       @Nullable EmittedEvents events,
@@ -46,7 +46,7 @@ public final class ActorData {
     this.journal = journal;
     this.events = events;
     this.rows = rows;
-    List<StepPart> all = new ArrayList<>(7);
+    List<UnitOfWorkParticipant> all = new ArrayList<>(7);
     all.add(state);
     if (journal != null) {
       all.add(journal);
@@ -126,8 +126,8 @@ public final class ActorData {
   /// {@return the calls of the program for its reminders}
   ///
   /// @param isStarting whether the actor has not begun to take messages
-  public ReminderCalls reminderCalls(boolean isStarting) {
-    return new ReminderCalls(actor, reminders, state, isStarting);
+  public ReminderOperations reminderCalls(boolean isStarting) {
+    return new ReminderOperations(actor, reminders, state, isStarting);
   }
 
   /// Whether the last step has left the [mark][Journal#markWork].
@@ -135,47 +135,47 @@ public final class ActorData {
     return journal != null && journal.hasWork();
   }
 
-  /// Moves the changes of all parts into a step; [StepPart.End] has the parameters.
+  /// Moves the changes of all parts into a step; [UnitOfWorkParticipant.End] has the parameters.
   ///
   /// @return whether the step has anything to store or to send
   public boolean endStep(
-      Step step, @Nullable Object present, List<Work> inHand, boolean isComplete) {
+      UnitOfWork unit, @Nullable Object present, List<DurableWork> inHand, boolean isComplete) {
     if (rows != null) {
       rows.putChangesInPlace(present);
     }
-    List<Work> finished = incoming.finished();
+    List<DurableWork> finished = incoming.finished();
     var end =
-        new StepPart.End(
-            step,
+        new UnitOfWorkParticipant.End(
+            unit,
             present,
             isComplete,
             finished,
             inHand.isEmpty() ? finished : finishedAnd(inHand),
             reminders.hasChanged());
-    for (StepPart part : parts) {
+    for (UnitOfWorkParticipant part : parts) {
       part.endStep(end);
     }
-    state.secure(step, actor.time());
-    if (!step.hasChange() && step.outputs.isEmpty()) {
+    state.secure(unit, actor.time());
+    if (!unit.hasChange() && unit.outputs.isEmpty()) {
       return false;
     }
-    step.count = 1;
-    step.wake = reminders.wake();
+    unit.count = 1;
+    unit.wake = reminders.wake();
     return true;
   }
 
-  private List<Work> finishedAnd(List<Work> inHand) {
+  private List<DurableWork> finishedAnd(List<DurableWork> inHand) {
     return Stream.concat(incoming.finished().stream(), inHand.stream()).toList();
   }
 
   /// Discards the present step. {@return an internal step with the failed attempts of its work}
   ///
   /// @param isBlameless whether the attempts do not count
-  public Step abort(Throwable thrown, boolean isBlameless) {
-    List<Work> own = finishedAnd(actor.host().inHand());
-    parts.forEach(StepPart::discardStep);
+  public UnitOfWork abort(Throwable thrown, boolean isBlameless) {
+    List<DurableWork> own = finishedAnd(actor.host().inHand());
+    parts.forEach(UnitOfWorkParticipant::discardStep);
     state.spoil();
-    Step attempts = new Step();
+    UnitOfWork attempts = new UnitOfWork();
     own.forEach(work -> incoming.fail(work, thrown, isBlameless, attempts));
     reminders.endStep(attempts);
     attempts.wake = reminders.wake();
@@ -184,7 +184,7 @@ public final class ActorData {
 
   /// Takes back what the present step has done to the state, the rows, the journal and the events.
   public void discardChanges() {
-    parts.subList(0, parts.indexOf(requests)).forEach(StepPart::discardStep);
+    parts.subList(0, parts.indexOf(requests)).forEach(UnitOfWorkParticipant::discardStep);
   }
 
   /// Called when the actor ends or loads again.

@@ -1,12 +1,12 @@
 package dev.talma.internal.durable.actor;
 
 import dev.talma.durable.StoredFailure;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.work.DurableWork;
 import java.time.Instant;
 import java.util.Optional;
 
 /// One attempt of a reminder.
-final class DueReminder extends Work.Reminder {
+final class DueReminder extends DurableWork.Reminder {
   final ReminderEntry entry;
 
   DueReminder(ReminderEntry entry) {
@@ -20,7 +20,9 @@ final class DueReminder extends Work.Reminder {
 
   @Override
   public Optional<RuntimeException> whyUnreadable() {
-    return entry.message() instanceof Unreadable it ? Optional.of(it.cause()) : Optional.empty();
+    return entry.message() instanceof UnreadableReminder it
+        ? Optional.of(it.cause())
+        : Optional.empty();
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.List;
 /// The events of a durable actor. Only the events of the present step are in memory.
 ///
 /// *Threading*: only the actor.
-public final class EmittedEvents implements StepPart {
+public final class EmittedEvents implements UnitOfWorkParticipant {
   private final ActorId id;
   private final Class<?> expected;
   private final TimeSource time;
@@ -53,7 +53,7 @@ public final class EmittedEvents implements StepPart {
   @Override
   public void endStep(End end) {
     if (deletes || !emitted.isEmpty()) {
-      end.step().events = new EventChange(deletes ? last : 0, List.copyOf(emitted));
+      end.unit().events = new EventChange(deletes ? last : 0, List.copyOf(emitted));
       last += emitted.size();
       discardStep();
     }

@@ -2,31 +2,34 @@ package dev.talma.internal.durable.actor;
 
 import dev.talma.ActorStoppingException;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.delivery.Deduplicator;
-import dev.talma.internal.support.Lazy;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.support.LazyCollections;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.remote.AskFailure;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
-/// Admits the [Work] in the mailbox of an actor, and notes in each step how far it is handled.
+/// Admits the [DurableWork] in the mailbox of an actor, and notes in each step how far it is handled.
 ///
 /// *Threading*: only the actor.
-public final class IncomingWork implements StepPart {
+public final class IncomingWork implements UnitOfWorkParticipant {
 
-  private final LoadedActor actor;
+  private final LoadedActorInfo actor;
   private final Deduplicator deduplicator;
-  private final Requests requests;
+  private final IdempotentRequests requests;
   private final Reminders reminders;
 
   /// The work that the present step has handled completely.
-  private List<Work> finished = Collections.emptyList();
+  private List<DurableWork> finished = Collections.emptyList();
 
   IncomingWork(
-      LoadedActor actor, Deduplicator deduplicator, Requests requests, Reminders reminders) {
+      LoadedActorInfo actor,
+      Deduplicator deduplicator,
+      IdempotentRequests requests,
+      Reminders reminders) {
     this.actor = actor;
     this.deduplicator = deduplicator;
     this.requests = requests;
@@ -35,18 +38,18 @@ public final class IncomingWork implements StepPart {
 
   /// {@return whether the actor may handle work now} If not, this method has dealt with the work.
   /// May wait for the store.
-  public boolean admit(Work work) {
+  public boolean admit(DurableWork work) {
     try {
       return switch (work) {
-        case Work.Message message -> deduplicator.admit(message);
-        case Work.Request request -> requests.admit(request);
-        case Work.Reminder reminder -> reminders.isWanted((DueReminder) reminder);
+        case DurableWork.Message message -> deduplicator.admit(message);
+        case DurableWork.Request request -> requests.admit(request);
+        case DurableWork.Reminder reminder -> reminders.isWanted((DueReminder) reminder);
       };
     } catch (ActorStoppingException | CompletionException noAnswer) {
       String why = "its store has not said whether it is new";
-      if (work instanceof Work.Message message) {
+      if (work instanceof DurableWork.Message message) {
         message.giveBack(actor.host(), why);
-      } else if (work instanceof Work.Request request) {
+      } else if (work instanceof DurableWork.Request request) {
         request.asker.fail(new AskFailure.NotSent(actor.host(), why));
       }
       return false;
@@ -63,27 +66,27 @@ public final class IncomingWork implements StepPart {
   }
 
   /// Called when the actor has handled work completely.
-  public void finish(Work work) {
-    finished = Lazy.writable(finished);
+  public void finish(DurableWork work) {
+    finished = LazyCollections.writable(finished);
     finished.add(work);
   }
 
   /// Fails the attempt of a message, although the present step is stored.
-  public void reject(Work.Message message, RuntimeException cause) {
+  public void reject(DurableWork.Message message, RuntimeException cause) {
     if (!message.isFinished) {
       message.isFinished = true;
       deduplicator.failed(message, cause, false);
     }
   }
 
-  List<Work> finished() {
+  List<DurableWork> finished() {
     return finished;
   }
 
   @Override
   public void endStep(End end) {
-    for (Work work : end.own()) {
-      record(work, finished.contains(work), end.hasEffects(), end.step());
+    for (DurableWork work : end.own()) {
+      record(work, finished.contains(work), end.hasEffects(), end.unit());
     }
     finished.clear();
   }
@@ -93,23 +96,23 @@ public final class IncomingWork implements StepPart {
     finished.clear();
   }
 
-  private void record(Work work, boolean isFinished, boolean changes, Step step) {
+  private void record(DurableWork work, boolean isFinished, boolean changes, UnitOfWork unit) {
     if (work.isFinished || (!isFinished && (!changes || work.isBegun))) {
       return;
     }
     work.isFinished = isFinished;
-    if (work instanceof Work.Message message) {
+    if (work instanceof DurableWork.Message message) {
       Instant now = actor.time().now();
       if (isFinished) {
-        deduplicator.complete(message, step, now);
+        deduplicator.complete(message, unit, now);
       } else {
-        deduplicator.begin(message, step, now);
+        deduplicator.begin(message, unit, now);
       }
     } else if (work instanceof DueReminder reminder) {
       if (isFinished) {
-        reminders.complete(reminder, step);
+        reminders.complete(reminder, unit);
       } else {
-        reminders.begin(reminder, step);
+        reminders.begin(reminder, unit);
       }
     }
   }
@@ -117,16 +120,16 @@ public final class IncomingWork implements StepPart {
   /// Called for the work of a step that was discarded.
   ///
   /// @param isBlameless whether the attempt does not count
-  /// @param step gets the failed attempt of a reminder
-  void fail(Work work, Throwable thrown, boolean isBlameless, Step step) {
+  /// @param unit gets the failed attempt of a reminder
+  void fail(DurableWork work, Throwable thrown, boolean isBlameless, UnitOfWork unit) {
     if (work.isFinished) {
       return;
     }
     work.isFinished = true;
-    if (work instanceof Work.Message message) {
+    if (work instanceof DurableWork.Message message) {
       deduplicator.failed(message, thrown, isBlameless);
     } else if (work instanceof DueReminder reminder) {
-      reminders.failed(reminder, thrown, isBlameless, step);
+      reminders.failed(reminder, thrown, isBlameless, unit);
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.talma.internal.durable.actor;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.internal.durable.io.WakeUpTimes;
-import dev.talma.internal.support.ReminderTexts;
+import dev.talma.internal.support.CalendarReminderFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /// One due time of a reminder. A change of the reminder makes a new entry.
 ///
 /// @param timer the reminder as the store keeps it
-/// @param message the message of the timer, or an [Unreadable]
+/// @param message the message of the timer, or an [UnreadableReminder]
 /// @param failure what the store has on failed attempts; empty if there were none
 /// @param interruptions how many attempts in a row have failed through no fault of the program
 /// @param successor the entry that the start of the actor has set while this entry was due
@@ -48,12 +48,12 @@ record ReminderEntry(
   }
 
   boolean isReadable() {
-    return !(message instanceof Unreadable);
+    return !(message instanceof UnreadableReminder);
   }
 
   /// Whether the entry needs a next due time, which this program cannot compute.
   boolean lacksSchedule() {
-    return successor.isEmpty() && message instanceof Unreadable it && it.lacksSchedule();
+    return successor.isEmpty() && message instanceof UnreadableReminder it && it.lacksSchedule();
   }
 
   /// Whether a repeating reminder leaves out one of its times between a moment and its due time.
@@ -107,7 +107,7 @@ record ReminderEntry(
 
   private Optional<Instant> nextDue(Instant after) {
     if (timer.period().isEmpty()) {
-      return ScheduledMessages.schedule(timer.message())
+      return CalendarReminderCodec.schedule(timer.message())
           .flatMap(schedule -> schedule.nextAfter(after));
     }
     Duration period = timer.period().get();
@@ -123,9 +123,9 @@ record ReminderEntry(
 
   /// Whether both entries are calendar reminders with the same schedule.
   boolean hasScheduleOf(ReminderEntry other) {
-    Optional<String> schedule = ReminderTexts.scheduleText(timer.message());
+    Optional<String> schedule = CalendarReminderFormat.scheduleText(timer.message());
     return schedule.isPresent()
-        && schedule.equals(ReminderTexts.scheduleText(other.timer.message()));
+        && schedule.equals(CalendarReminderFormat.scheduleText(other.timer.message()));
   }
 
   /// {@return the entry that results if the start of the actor sets this reminder again} A start

@@ -3,7 +3,7 @@ package dev.talma.internal.durable.actor;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.support.GuardedBy;
-import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.SafeToString;
 import dev.talma.observation.Problem.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +50,7 @@ public final class ReminderProblems {
   private record Key(Kind kind, String subject) {}
 
   private static final class Evidence {
-    final Set<Alarm> alarms = new HashSet<>();
+    final Set<WallClockTimer> alarms = new HashSet<>();
 
     /// The problem lasts at least until this value of `nanoTime()`.
     long until;
@@ -65,10 +65,10 @@ public final class ReminderProblems {
   }
 
   /// Called when an alarm begins to wait for its reminder, or finds that it has to wait longer.
-  void look(ActorId actor, Alarm alarm) {
+  void look(ActorId actor, WallClockTimer alarm) {
     ReminderEntry entry = alarm.work.entry;
     Instant now = host.time().now();
-    if (entry.message() instanceof Unreadable unreadable) {
+    if (entry.message() instanceof UnreadableReminder unreadable) {
       report(
           Kind.UNREADABLE_REMINDERS, actor, alarm, String.valueOf(unreadable.cause().getMessage()));
     } else if (entry.skipsTimeAfter(now.plus(TOLERANCE))) {
@@ -81,7 +81,7 @@ public final class ReminderProblems {
     }
   }
 
-  private synchronized void report(Kind kind, ActorId actor, Alarm alarm, String detail) {
+  private synchronized void report(Kind kind, ActorId actor, WallClockTimer alarm, String detail) {
     report(new Key(kind, actor.type()), detail).alarms.add(alarm);
   }
 
@@ -93,13 +93,13 @@ public final class ReminderProblems {
   }
 
   /// Called with the alarms of an actor that ends.
-  void ended(Collection<Alarm> alarms) {
+  void ended(Collection<WallClockTimer> alarms) {
     if (!hasProblems) {
       return;
     }
     synchronized (this) {
       for (Evidence evidence : open.values()) {
-        for (Alarm alarm : alarms) {
+        for (WallClockTimer alarm : alarms) {
           if (evidence.alarms.remove(alarm)) {
             prolong(evidence);
           }
@@ -121,12 +121,12 @@ public final class ReminderProblems {
           report(
               new Key(Kind.WRONG_CLOCK, ""),
               "The clock has gone back by %s, from %s. Reminders that came or were set before pause for that long"
-                  .formatted(Texts.of(Duration.between(now, checked)), checked)));
+                  .formatted(SafeToString.of(Duration.between(now, checked)), checked)));
     }
     checked = now;
     for (var each : Map.copyOf(open).entrySet()) {
       Evidence evidence = each.getValue();
-      evidence.alarms.removeIf(Alarm::isOver);
+      evidence.alarms.removeIf(WallClockTimer::isOver);
       if (evidence.alarms.isEmpty() && host.time().nanoTime() - evidence.until >= 0) {
         open.remove(each.getKey());
         host.problems().clear(each.getKey().kind, each.getKey().subject);

@@ -5,14 +5,14 @@ import dev.talma.admin.JobType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
-import dev.talma.internal.durable.commit.Step;
-import dev.talma.internal.durable.delivery.FailedWork;
-import dev.talma.internal.durable.delivery.Failures;
+import dev.talma.internal.durable.commit.UnitOfWork;
+import dev.talma.internal.durable.delivery.FailedWorkHandler;
 import dev.talma.internal.durable.delivery.RetryDecision;
-import dev.talma.internal.durable.io.DurableLog;
-import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.durable.delivery.StoredFailureFactory;
+import dev.talma.internal.durable.io.DurabilityLogging;
+import dev.talma.internal.durable.io.StoredExceptionFormat;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.FinalRefusal;
-import dev.talma.internal.work.Work;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,11 +32,15 @@ public final class ReminderRetries {
   private final ActorId actor;
   private final ActorType<?> type;
   private final TimeSource time;
-  private final FailedWork failedWork;
-  private final DurableLog log;
+  private final FailedWorkHandler failedWork;
+  private final DurabilityLogging log;
 
   public ReminderRetries(
-      ActorId actor, ActorType<?> type, TimeSource time, FailedWork failedWork, DurableLog log) {
+      ActorId actor,
+      ActorType<?> type,
+      TimeSource time,
+      FailedWorkHandler failedWork,
+      DurabilityLogging log) {
     this.actor = actor;
     this.type = type;
     this.time = time;
@@ -45,18 +49,18 @@ public final class ReminderRetries {
   }
 
   /// Adds an attempt whose step the store has refused to the step that is stored instead.
-  public void refused(Work.Reminder work, Throwable refusal, Step step) {
+  public void refused(DurableWork.Reminder work, Throwable refusal, UnitOfWork unit) {
     ReminderEntry entry = ((DueReminder) work).entry;
     Optional<StoredTimer> next =
-        afterFailure(entry, RetryDecision.Cause.PROGRAM, refusal, step).map(ReminderEntry::timer);
+        afterFailure(entry, RetryDecision.Cause.PROGRAM, refusal, unit).map(ReminderEntry::timer);
     if (!entry.isReleased()) {
-      step.timers.put(entry.timer().key(), next);
+      unit.timers.put(entry.timer().key(), next);
     }
   }
 
   /// Adds a failed attempt to a step. {@return the entry that takes the place of the failed one}
   Optional<ReminderEntry> afterFailure(
-      ReminderEntry entry, RetryDecision.Cause cause, Throwable thrown, Step step) {
+      ReminderEntry entry, RetryDecision.Cause cause, Throwable thrown, UnitOfWork unit) {
     Instant now = time.now();
     StoredFailure earlier = failureOf(entry);
     int inARow = entry.interruptions() + 1; // never at once, because each attempt is a crash
@@ -67,21 +71,22 @@ public final class ReminderRetries {
     } else if (thrown instanceof FinalRefusal) {
       decision = new RetryDecision.Parked(StoredFailure.Status.PARKED, earlier.attempts() + 1);
     } else {
-      decision = FailedWork.decide(cause, earlier.attempts(), inARow, type);
+      decision = FailedWorkHandler.decide(cause, earlier.attempts(), inARow, type);
     }
     Throwable shown =
         thrown instanceof FinalRefusal ? Objects.requireNonNull(thrown.getCause()) : thrown;
-    StoredFailure failure = Failures.after(earlier, decision, now, ErrorTexts.withTrace(shown));
-    step.put(failure);
+    StoredFailure failure =
+        StoredFailureFactory.after(earlier, decision, now, StoredExceptionFormat.withTrace(shown));
+    unit.put(failure);
     if (decision instanceof RetryDecision.Again) {
       return Optional.of(entry.with(failure, inARow));
     }
-    return giveUp(failure, entry, next(entry, now, step), step);
+    return giveUp(failure, entry, next(entry, now, unit), unit);
   }
 
   /// {@return the entry that follows an entry whose attempts are over} Logs the runs of a cron job that
   /// became due during the retries, because these runs never come.
-  Optional<ReminderEntry> next(ReminderEntry entry, Instant now, Step step) {
+  Optional<ReminderEntry> next(ReminderEntry entry, Instant now, UnitOfWork unit) {
     Optional<ReminderEntry> next = entry.next(now);
     boolean wasRetried = entry.failure().filter(it -> it.attempts() > 0).isPresent();
     if (wasRetried && next.filter(entry::hasPeriodOf).isPresent() && JobType.isJob(type)) {
@@ -92,7 +97,7 @@ public final class ReminderRetries {
           .map(it -> it.timer().due())
           .filter(resumes::isAfter)
           .ifPresent(
-              first -> step.outputs.add(() -> log.runsSkipped(type.name(), due, first, resumes)));
+              first -> unit.outputs.add(() -> log.runsSkipped(type.name(), due, first, resumes)));
     }
     return next;
   }
@@ -100,19 +105,19 @@ public final class ReminderRetries {
   /// Parks a reminder, unless too many of its periods before were parked. {@return the next entry,
   /// which carries that count through restarts}
   Optional<ReminderEntry> giveUp(
-      StoredFailure failure, ReminderEntry entry, Optional<ReminderEntry> next, Step step) {
+      StoredFailure failure, ReminderEntry entry, Optional<ReminderEntry> next, UnitOfWork unit) {
     boolean goesOn = next.filter(entry::hasPeriodOf).isPresent();
     if (goesOn && failure.number() >= MOST_PARKED) {
-      step.end(failure);
-      step.outputs.add(() -> log.periodMissed(failure, MOST_PARKED));
+      unit.end(failure);
+      unit.outputs.add(() -> log.periodMissed(failure, MOST_PARKED));
     } else {
-      park(failure, step);
+      park(failure, unit);
     }
     if (!goesOn) {
       return next;
     }
     StoredFailure count = following(failure, next.orElseThrow());
-    step.put(count);
+    unit.put(count);
     return next.map(it -> it.with(count, 0));
   }
 
@@ -122,13 +127,13 @@ public final class ReminderRetries {
 
   StoredFailure partlyDone(StoredFailure marker, String error) {
     RetryDecision decision =
-        FailedWork.decide(RetryDecision.Cause.PARTLY_DONE, marker.attempts(), 0, type);
-    return Failures.after(marker, decision, time.now(), error);
+        FailedWorkHandler.decide(RetryDecision.Cause.PARTLY_DONE, marker.attempts(), 0, type);
+    return StoredFailureFactory.after(marker, decision, time.now(), error);
   }
 
-  void park(StoredFailure parked, Step step) {
-    step.put(parked);
-    step.outputs.add(() -> failedWork.reportParked(parked));
+  void park(StoredFailure parked, UnitOfWork unit) {
+    unit.put(parked);
+    unit.outputs.add(() -> failedWork.reportParked(parked));
   }
 
   /// {@return the entry of a reminder that has not failed yet}
@@ -139,14 +144,14 @@ public final class ReminderRetries {
   /// {@return the entry of the period after one that has failed for good}
   private StoredFailure following(StoredFailure failed, ReminderEntry next) {
     StoredFailure fresh = of(next, failed.number() + 1);
-    return Failures.changed(fresh, fresh.status(), 0, 0, fresh.time(), failed.error());
+    return StoredFailureFactory.changed(fresh, fresh.status(), 0, 0, fresh.time(), failed.error());
   }
 
   private StoredFailure of(ReminderEntry reminder, long failedPeriods) {
     String occurrence = reminder.occurrence();
     StoredTimer timer = reminder.timer();
-    return Failures.first(
-        Work.hash("reminder/" + occurrence.length() + "/" + occurrence + "/" + actor),
+    return StoredFailureFactory.first(
+        DurableWork.hash("reminder/" + occurrence.length() + "/" + occurrence + "/" + actor),
         actor,
         actor,
         Optional.of(timer.key()),

@@ -2,16 +2,16 @@ package dev.talma.internal.durable.actor;
 
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
-import dev.talma.internal.durable.commit.Step;
-import dev.talma.internal.durable.delivery.Failures;
+import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.delivery.RetryDecision;
-import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.durable.delivery.StoredFailureFactory;
 import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.StoredExceptionFormat;
 import dev.talma.internal.durable.io.WakeUpTimes;
-import dev.talma.internal.support.Lazy;
-import dev.talma.internal.support.ReminderTexts;
+import dev.talma.internal.support.CalendarReminderFormat;
+import dev.talma.internal.support.LazyCollections;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.FinalRefusal;
-import dev.talma.internal.work.Work;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 /// deletes the reminder. So the message takes effect once.
 ///
 /// *Threading*: only the actor.
-public final class Reminders implements StepPart {
+public final class Reminders implements UnitOfWorkParticipant {
 
   private static final Comparator<ReminderEntry> BY_TIME =
       Comparator.comparing(ReminderEntry::time).thenComparing(ReminderEntry::slot);
 
-  private static final Step.Wake NEVER = new Step.Wake(Optional.empty());
+  private static final UnitOfWork.Wake NEVER = new UnitOfWork.Wake(Optional.empty());
 
-  private final LoadedActor actor;
+  private final LoadedActorInfo actor;
   private final ReminderRetries retries;
   private final ReminderProblems problems;
   private final TimeSource time;
@@ -51,7 +51,7 @@ public final class Reminders implements StepPart {
   private Map<String, Optional<ReminderEntry>> before = Collections.emptyMap();
 
   /// For each slot, the message that is wanted, and the alarm that delivers it.
-  private Map<String, Alarm> alarms = Collections.emptyMap();
+  private Map<String, WallClockTimer> alarms = Collections.emptyMap();
 
   /// The reminders that have stored a part of their effects, and are not finished.
   private Map<DueReminder, StoredFailure> begun = Collections.emptyMap();
@@ -62,7 +62,7 @@ public final class Reminders implements StepPart {
   /// How many earlier reminders without a delay were set in that microsecond.
   private int sameTime;
 
-  public Reminders(LoadedActor actor, ReminderRetries retries, ReminderProblems problems) {
+  public Reminders(LoadedActorInfo actor, ReminderRetries retries, ReminderProblems problems) {
     this.problems = problems;
     this.actor = actor;
     this.retries = retries;
@@ -72,9 +72,9 @@ public final class Reminders implements StepPart {
   /// Reads the loaded reminders, and sets their alarms. Due reminders come before all messages.
   ///
   /// @param internal gets the reminders that the former actor has left partly done
-  public void load(StoreWriter.Data data, Step internal) {
+  public void load(StoreWriter.Data data, UnitOfWork internal) {
     Instant now = time.now();
-    new StoredReminders(actor, retries)
+    new ReminderLoader(actor, retries)
         .read(data, internal)
         .forEach(entry -> replace(entry.slot(), entry));
     for (ReminderEntry entry : byTime.reversed()) {
@@ -122,14 +122,14 @@ public final class Reminders implements StepPart {
   }
 
   private void change(String slot, @Nullable ReminderEntry entry) {
-    before = Lazy.writable(before);
+    before = LazyCollections.writable(before);
     before.putIfAbsent(slot, Optional.ofNullable(entries.get(slot)));
     replace(slot, entry);
   }
 
   private void replace(String slot, @Nullable ReminderEntry entry) {
     if (entry != null && entries.isEmpty()) {
-      entries = Lazy.writable(entries);
+      entries = LazyCollections.writable(entries);
       byTime = new TreeSet<>(BY_TIME);
     }
     ReminderEntry former = entry == null ? entries.remove(slot) : entries.put(slot, entry);
@@ -145,7 +145,7 @@ public final class Reminders implements StepPart {
 
   /// Whether the reminder was neither replaced nor cancelled, and belongs to this object.
   boolean isWanted(DueReminder work) {
-    Alarm alarm = alarms.get(work.entry.slot());
+    WallClockTimer alarm = alarms.get(work.entry.slot());
     return alarm != null && alarm.work == work && present(work) != null;
   }
 
@@ -157,94 +157,97 @@ public final class Reminders implements StepPart {
   }
 
   /// Adds a completely handled reminder to a step.
-  void complete(DueReminder work, Step step) {
+  void complete(DueReminder work, UnitOfWork unit) {
     StoredFailure marker = begun.remove(work);
     if (marker == null) {
-      pass(work, step);
-      step.works.add(work);
+      pass(work, unit);
+      unit.works.add(work);
     } else {
-      step.end(marker);
+      unit.end(marker);
     }
   }
 
   /// Marks a reminder as partly done, because a step stores a first part of its effects.
-  void begin(DueReminder work, Step step) {
-    StoredFailure marker = Failures.begun(retries.failureOf(work.entry), time.now());
-    begun = Lazy.writable(begun);
+  void begin(DueReminder work, UnitOfWork unit) {
+    StoredFailure marker = StoredFailureFactory.begun(retries.failureOf(work.entry), time.now());
+    begun = LazyCollections.writable(begun);
     begun.put(work, marker);
     work.isBegun = true;
-    pass(work, step);
-    step.put(marker);
-    step.works.add(work);
+    pass(work, unit);
+    unit.put(marker);
+    unit.works.add(work);
   }
 
-  private void pass(DueReminder work, Step step) {
+  private void pass(DueReminder work, UnitOfWork unit) {
     ReminderEntry entry = present(work);
     if (entry != null) {
-      change(entry.slot(), retries.next(entry, time.now(), step).orElse(null));
+      change(entry.slot(), retries.next(entry, time.now(), unit).orElse(null));
     }
   }
 
   /// Called when the handler has not finished a reminder, and its step was discarded.
-  void failed(DueReminder work, Throwable thrown, boolean isInterrupted, Step step) {
+  void failed(DueReminder work, Throwable thrown, boolean isInterrupted, UnitOfWork unit) {
     StoredFailure marker = begun.remove(work);
     ReminderEntry entry = present(work);
     if (marker != null) {
       StoredFailure parked =
-          retries.partlyDone(marker, Failures.INTERRUPTED + ": " + ErrorTexts.withTrace(thrown));
+          retries.partlyDone(
+              marker,
+              StoredFailureFactory.INTERRUPTED + ": " + StoredExceptionFormat.withTrace(thrown));
       String slot = work.entry.slot();
       retries
-          .giveUp(parked, work.entry, Optional.ofNullable(entries.get(slot)), step)
+          .giveUp(parked, work.entry, Optional.ofNullable(entries.get(slot)), unit)
           .ifPresent(next -> change(slot, next));
     } else if (entry != null) {
       RetryDecision.Cause cause =
           isInterrupted || work.isDisturbed()
               ? RetryDecision.Cause.RUNTIME
               : RetryDecision.Cause.PROGRAM;
-      change(entry.slot(), retries.afterFailure(entry, cause, thrown, step).orElse(null));
+      change(entry.slot(), retries.afterFailure(entry, cause, thrown, unit).orElse(null));
     }
   }
 
   /// Parks a due reminder that the actor has not begun to handle. The other changes of the present
   /// step stay in that step.
-  public void park(Work.Reminder work, FinalRefusal why, Step step) {
+  public void park(DurableWork.Reminder work, FinalRefusal why, UnitOfWork unit) {
     ReminderEntry entry = present((DueReminder) work);
     if (entry == null) {
       return;
     }
     ReminderEntry next =
-        retries.afterFailure(entry, RetryDecision.Cause.PROGRAM, why, step).orElse(null);
+        retries.afterFailure(entry, RetryDecision.Cause.PROGRAM, why, unit).orElse(null);
     before.remove(entry.slot());
     replace(entry.slot(), next);
-    endStep(entry.slot(), entry, next, step);
-    step.wake = wake();
+    endStep(entry.slot(), entry, next, unit);
+    unit.wake = wake();
   }
 
   /// Moves the next attempt of a due reminder, between two steps.
-  public void postpone(Work.Reminder work, Instant until, Step step) {
+  public void postpone(DurableWork.Reminder work, Instant until, UnitOfWork unit) {
     ReminderEntry entry = present((DueReminder) work);
     if (entry == null) {
       return;
     }
     StoredFailure was = retries.failureOf(entry);
     StoredFailure later =
-        Failures.changed(was, was.status(), was.attempts(), was.retries(), until, was.error());
-    step.put(later);
+        StoredFailureFactory.changed(
+            was, was.status(), was.attempts(), was.retries(), until, was.error());
+    unit.put(later);
     ReminderEntry moved = entry.with(later, entry.interruptions());
     replace(moved.slot(), moved);
     arm(moved, false);
-    step.wake = wake();
+    unit.wake = wake();
   }
 
   /// Delivers a postponed reminder now. {@return false if the actor has no such reminder}
   ///
-  /// @param id see [Work#id()]
+  /// @param id see [DurableWork#id()]
   public boolean ring(String id) {
-    Optional<Alarm> alarm =
+    Optional<WallClockTimer> alarm =
         alarms.values().stream()
             .filter(it -> it.work.attempts() > 0 && it.work.id().equals(id))
             .findAny();
-    alarm.ifPresent(Alarm::ring);
+    alarm.ifPresent(WallClockTimer::ring);
     return alarm.isPresent();
   }
 
@@ -252,23 +255,24 @@ public final class Reminders implements StepPart {
   public void ringPostponed(Instant until) {
     alarms.values().stream()
         .filter(it -> it.work.entry.failure().isPresent() && it.work.entry.time().equals(until))
-        .forEach(Alarm::ring);
+        .forEach(WallClockTimer::ring);
   }
 
   /// Sets a reminder between two steps, unless the actor has one with this key.
-  public void addIfAbsent(String key, Instant due, Object message, Step step) {
+  public void addIfAbsent(String key, Instant due, Object message, UnitOfWork unit) {
     String text = actor.translator().writeMessage(message);
     var entry = new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), message);
     if (!entries.containsKey(entry.slot())) {
       replace(entry.slot(), entry);
-      endStep(entry.slot(), null, entry, step);
+      endStep(entry.slot(), null, entry, unit);
     }
-    step.wake = wake();
+    unit.wake = wake();
   }
 
   /// Lets a parked reminder come again.
   public void release(StoredFailure failure) {
-    Object message = actor.translator().readMessage(ReminderTexts.message(failure.message()));
+    Object message =
+        actor.translator().readMessage(CalendarReminderFormat.message(failure.message()));
     ReminderEntry entry = ReminderEntry.released(failure, message);
     replace(entry.slot(), entry);
     arm(entry, false);
@@ -292,31 +296,31 @@ public final class Reminders implements StepPart {
 
   @Override
   public void endStep(End end) {
-    endStep(end.step());
+    endStep(end.unit());
   }
 
   /// Adds the changes to a step that ends, and sets their alarms.
-  void endStep(Step step) {
-    before.forEach((slot, former) -> endStep(slot, former.orElse(null), entries.get(slot), step));
+  void endStep(UnitOfWork unit) {
+    before.forEach((slot, former) -> endStep(slot, former.orElse(null), entries.get(slot), unit));
     before.clear();
   }
 
   private void endStep(
-      String slot, @Nullable ReminderEntry former, @Nullable ReminderEntry entry, Step step) {
+      String slot, @Nullable ReminderEntry former, @Nullable ReminderEntry entry, UnitOfWork unit) {
     if (timerOf(former) != timerOf(entry)) {
       ReminderEntry either = Objects.requireNonNull(entry == null ? former : entry);
       if (!either.isReleased()) {
-        step.timers.put(either.timer().key(), Optional.ofNullable(timerOf(entry)));
+        unit.timers.put(either.timer().key(), Optional.ofNullable(timerOf(entry)));
       }
       if (former != null) { // unless this step parks the reminder, or marks it as begun
         former
             .failure()
-            .ifPresent(failure -> step.failures.putIfAbsent(failure.id(), Optional.empty()));
+            .ifPresent(failure -> unit.failures.putIfAbsent(failure.id(), Optional.empty()));
       }
     } else if (former == null || entry == null || former.failure().equals(entry.failure())) {
       return;
     }
-    Alarm alarm = alarms.remove(slot);
+    WallClockTimer alarm = alarms.remove(slot);
     if (alarm != null) {
       alarm.cancel();
     }
@@ -332,8 +336,8 @@ public final class Reminders implements StepPart {
   }
 
   private void arm(ReminderEntry entry, boolean isFirst) {
-    var alarm = new Alarm(new DueReminder(entry), actor, problems);
-    alarms = Lazy.writable(alarms);
+    var alarm = new WallClockTimer(new DueReminder(entry), actor, problems);
+    alarms = LazyCollections.writable(alarms);
     alarms.put(entry.slot(), alarm);
     if (isFirst) {
       alarm.cancel();
@@ -349,24 +353,24 @@ public final class Reminders implements StepPart {
     byTime.stream()
         .takeWhile(entry -> !entry.time().isAfter(soon))
         .flatMap(entry -> Stream.ofNullable(alarms.get(entry.slot())))
-        .forEach(Alarm::followClock);
+        .forEach(WallClockTimer::followClock);
   }
 
   /// {@return when the actor has to run for its reminders, also after a crash of the process}
-  public Step.Wake wake() {
+  public UnitOfWork.Wake wake() {
     Optional<Instant> first =
         byTime.isEmpty() ? Optional.empty() : Optional.of(byTime.first().time());
     if (begun.isEmpty()) {
-      return first.isEmpty() ? NEVER : new Step.Wake(first);
+      return first.isEmpty() ? NEVER : new UnitOfWork.Wake(first);
     }
     Instant soon = time.now().plus(WakeUpTimes.AFTER_CRASH);
-    return new Step.Wake(first.filter(soon::isAfter).or(() -> Optional.of(soon)));
+    return new UnitOfWork.Wake(first.filter(soon::isAfter).or(() -> Optional.of(soon)));
   }
 
   /// Called when the actor ends or loads again. The reminders stay in the store.
   void end() {
     problems.ended(alarms.values());
-    alarms.values().forEach(Alarm::cancel);
+    alarms.values().forEach(WallClockTimer::cancel);
     alarms.clear();
   }
 }

@@ -5,7 +5,7 @@ import dev.talma.durable.Journal;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
-import dev.talma.internal.durable.io.StoreReader;
+import dev.talma.internal.durable.io.BlockingStoreReader;
 import dev.talma.spi.PlainText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 /// The journal of a durable actor. Only the entries of the present step are in memory.
 ///
 /// *Threading*: only the actor.
-public final class StoredJournal implements Journal, StepPart {
+public final class StoredJournal implements Journal, UnitOfWorkParticipant {
   private static final int LONGEST_TAG = 2_000;
   private static final int LONGEST_LABEL = 255;
 
   private final ActorId id;
-  private final StoreReader reader;
-  private final InputKeys inputKeys;
+  private final BlockingStoreReader reader;
+  private final InputIndexKeys inputKeys;
 
   /// The head after the last step.
   private JournalHead head;
@@ -38,7 +38,8 @@ public final class StoredJournal implements Journal, StepPart {
   private boolean hasWork;
   private Optional<Instant> ended = Optional.empty();
 
-  public StoredJournal(ActorId id, StoreReader reader, JournalHead loaded, InputKeys inputKeys) {
+  public StoredJournal(
+      ActorId id, BlockingStoreReader reader, JournalHead loaded, InputIndexKeys inputKeys) {
     this.inputKeys = inputKeys;
     this.id = id;
     this.reader = reader;
@@ -131,9 +132,9 @@ public final class StoredJournal implements Journal, StepPart {
             || hasWork != head.hasWork()
             || !label.equals(head.label());
     if (changes) {
-      end.step().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork);
-      end.step().inputKeys = keys;
-      end.step().ended = ended.orElse(null);
+      end.unit().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork);
+      end.unit().inputKeys = keys;
+      end.unit().ended = ended.orElse(null);
       head = new JournalHead(size(), label, hasWork);
       discardStep();
     }

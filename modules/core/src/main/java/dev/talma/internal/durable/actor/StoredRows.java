@@ -9,7 +9,7 @@ import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.StoredMap;
 import dev.talma.durable.Translator;
 import dev.talma.internal.durable.commit.RowChanges;
-import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.RowReader;
 import dev.talma.spi.PlainText;
 import java.util.Collections;
@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
 /// The stored maps of a durable actor, as JSON. Only the changes of the present step are here.
 ///
 /// *Threading*: only the actor.
-public final class StoredRows implements StepPart {
+public final class StoredRows implements UnitOfWorkParticipant {
   private static final String CHANGE_TRACKING = "talma.rows.change-tracking";
 
   final ActorId id;
-  final DurableLog log;
-  final LateChanges late;
+  final DurabilityLogging log;
+  final LateMutationCheck late;
 
   /// Gives the function that gets each value which is put into a map.
   final Function<Rows<?>, Consumer<Object>> checks;
@@ -45,7 +45,7 @@ public final class StoredRows implements StepPart {
   private final References references;
 
   /// The maps that the actor has used.
-  private final Map<String, RowValues<?>> maps = new HashMap<>();
+  private final Map<String, StoredMapValues<?>> maps = new HashMap<>();
 
   private RowChanges present = new RowChanges();
   private boolean hasPut;
@@ -59,7 +59,7 @@ public final class StoredRows implements StepPart {
   private @Nullable Set<Object> ofSender;
 
   /// For the maps from which the actor has removed a row.
-  private final Map<String, EmptyRanges> emptied = new HashMap<>();
+  private final Map<String, EmptyKeyRanges> emptied = new HashMap<>();
 
   public StoredRows(
       ActorId id,
@@ -68,11 +68,11 @@ public final class StoredRows implements StepPart {
       RowReader reader,
       Map<String, Translator> translators,
       References references,
-      DurableLog log,
+      DurabilityLogging log,
       Function<Rows<?>, Consumer<Object>> checks) {
     this.checks = checks;
     this.log = log;
-    this.late = new LateChanges(id, log);
+    this.late = new LateMutationCheck(id, log);
     this.id = id;
     this.type = type;
     this.state = state;
@@ -88,7 +88,7 @@ public final class StoredRows implements StepPart {
         maps.computeIfAbsent(
             rows.name(),
             name ->
-                new RowValues<>(
+                new StoredMapValues<>(
                     this,
                     rows,
                     hasChangeTracking(rows),
@@ -162,7 +162,7 @@ public final class StoredRows implements StepPart {
 
   /// {@return as [RowStore#page], as JSON in the order of the keys}
   Map<String, String> page(String map, String from, Optional<String> end, int limit) {
-    EmptyRanges empty = emptied.get(map);
+    EmptyKeyRanges empty = emptied.get(map);
     if (empty == null) {
       return read(map, from, end, limit);
     }
@@ -198,7 +198,7 @@ public final class StoredRows implements StepPart {
   void put(String map, String key, String json) {
     present.write(map, key, Optional.of(json));
     hasPut = true;
-    EmptyRanges empty = emptied.get(map);
+    EmptyKeyRanges empty = emptied.get(map);
     if (empty != null) {
       empty.fill(key);
     }
@@ -206,7 +206,7 @@ public final class StoredRows implements StepPart {
 
   void remove(String map, String key) {
     present.write(map, key, Optional.empty());
-    emptied.computeIfAbsent(map, _ -> new EmptyRanges());
+    emptied.computeIfAbsent(map, _ -> new EmptyKeyRanges());
   }
 
   /// An empty map stays unchanged, so work that has only cleared it can be tried again.
@@ -217,7 +217,7 @@ public final class StoredRows implements StepPart {
   }
 
   void clearAll() {
-    maps.values().forEach(RowValues::release);
+    maps.values().forEach(StoredMapValues::release);
     type.rows().forEach(rows -> present.clear(rows.name()));
   }
 
@@ -228,9 +228,9 @@ public final class StoredRows implements StepPart {
     putChanges(nextState);
     if (hasPutForRead) {
       hasPutForRead = false;
-      SharedParts parts = sharedParts(nextState);
+      AliasedValueCheck parts = sharedParts(nextState);
       maps.values().stream()
-          .flatMap(RowValues::touched)
+          .flatMap(StoredMapValues::touched)
           .filter(it -> it.isPutImplied)
           .forEach(parts::requireOneRow);
     }
@@ -245,20 +245,20 @@ public final class StoredRows implements StepPart {
 
   private void putChanges(@Nullable Object nextState) {
     boolean hasOlder = false;
-    for (RowValues<?> map : maps.values()) {
+    for (StoredMapValues<?> map : maps.values()) {
       hasOlder |= map.findChanges();
     }
-    Predicate<HeldValue> isShared = hasOlder ? sharedParts(nextState)::isShared : _ -> false;
+    Predicate<TrackedRowValue> isShared = hasOlder ? sharedParts(nextState)::isShared : _ -> false;
     maps.values().forEach(map -> map.putChanges(isShared));
     if (!present.isEmpty()) {
       state.storeWithRows();
     }
   }
 
-  private SharedParts sharedParts(@Nullable Object nextState) {
+  private AliasedValueCheck sharedParts(@Nullable Object nextState) {
     try {
-      var parts = new SharedParts(state.changeableParts(nextState), message);
-      maps.values().stream().flatMap(RowValues::touched).forEach(parts::add);
+      var parts = new AliasedValueCheck(state.changeableParts(nextState), message);
+      maps.values().stream().flatMap(StoredMapValues::touched).forEach(parts::add);
       return parts;
     } catch (IllegalArgumentException refused) {
       throw new StateNotStoredException(
@@ -267,27 +267,27 @@ public final class StoredRows implements StepPart {
   }
 
   void started() {
-    maps.values().forEach(RowValues::started);
+    maps.values().forEach(StoredMapValues::started);
   }
 
   /// Called when the actor takes its next message.
   void endMessage() {
     received(null);
-    maps.values().forEach(RowValues::endMessage);
+    maps.values().forEach(StoredMapValues::endMessage);
     late.check();
     message++;
-    emptied.values().forEach(EmptyRanges::endMessage);
+    emptied.values().forEach(EmptyKeyRanges::endMessage);
   }
 
   @Override
   public void endStep(End end) {
-    maps.values().forEach(RowValues::endStep);
+    maps.values().forEach(StoredMapValues::endStep);
     if (!present.isEmpty()) {
       if (hasPut && type.stateExpiry().isPresent()) {
         state.storeBeforeOutput(); // the state may have expired, or may be a constant one
       }
-      end.step().rows = present;
-      end.step().weightOfRows = present.weight();
+      end.unit().rows = present;
+      end.unit().weightOfRows = present.weight();
       present = new RowChanges();
       hasPut = false;
     }
@@ -298,7 +298,7 @@ public final class StoredRows implements StepPart {
     present = new RowChanges();
     hasPut = false;
     emptied.clear();
-    maps.values().forEach(RowValues::discardStep);
+    maps.values().forEach(StoredMapValues::discardStep);
 
     message++;
   }

@@ -5,7 +5,7 @@ import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Translator;
-import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 /// in another thread. The copy also shows such a change, and takes it back after a crash.
 ///
 /// *Threading*: only the actor.
-public final class StoredState implements StepPart {
+public final class StoredState implements UnitOfWorkParticipant {
   /// A step that changes nothing renews the expiry after this part of it has passed.
   private static final int RENEWALS = 100;
 
   private final ActorType<?> type;
   private final ActorId id;
   private final Translator translator;
-  private final UnsavedTypes unsaved;
+  private final UnsavedStateCheck unsaved;
   private final Consumer<Object> onSave;
 
   /// The snapshot of `state`; null if there is no state, or if its type cannot change in place.
@@ -75,7 +75,7 @@ public final class StoredState implements StepPart {
       ActorType<?> type,
       ActorId id,
       Translator translator,
-      UnsavedTypes unsaved,
+      UnsavedStateCheck unsaved,
       Consumer<Object> onSave,
       @Nullable Object loaded) {
     this.type = type;
@@ -212,7 +212,7 @@ public final class StoredState implements StepPart {
   }
 
   /// Called when a behaviour has made its initial state, and has not yet read the stored state.
-  public void beginsWith(Object value, InitialStates ofAllActors) {
+  public void beginsWith(Object value, SharedInitialStateCheck ofAllActors) {
     initial = value;
     sampled = state == null ? value : state;
     if (state == null) {
@@ -258,10 +258,10 @@ public final class StoredState implements StepPart {
   /// @throws IllegalArgumentException if the state has the wrong class; nothing has changed then
   @Override
   public void endStep(End end) {
-    Step step = end.step();
+    UnitOfWork unit = end.unit();
     Object present = end.present();
     boolean isComplete = end.isComplete();
-    boolean isShown = !step.outputs.isEmpty() || !end.finished().isEmpty();
+    boolean isShown = !unit.outputs.isEmpty() || !end.finished().isEmpty();
     boolean isSaved = saved != null;
     Object next = saved;
     if (present != null && (isComplete || present != sampled)) {
@@ -280,16 +280,16 @@ public final class StoredState implements StepPart {
       isMissing =
           deletes && isNew && !Objects.equals(next, initial) && !type.hasConstantInitialState();
       isDeleted = deletes;
-      step.state = deletes ? Step.DELETED : copy();
+      unit.state = deletes ? UnitOfWork.DELETED : copy();
     }
     discardStep();
   }
 
   /// Adds the unchanged state to a step, if the step can show a state that the store lacks, or that
   /// may have expired there.
-  void secure(Step step, TimeSource time) {
+  void secure(UnitOfWork unit, TimeSource time) {
     Optional<Duration> expiry = type.stateExpiry();
-    if (step.state == null && state != null && (step.hasChange() || !step.outputs.isEmpty())) {
+    if (unit.state == null && state != null && (unit.hasChange() || !unit.outputs.isEmpty())) {
       // Rows expire with the state, so a type with rows renews even a constant one.
       boolean isInitial =
           copy() == initial && type.hasConstantInitialState() && type.rows().isEmpty();
@@ -297,11 +297,11 @@ public final class StoredState implements StepPart {
           || (expiry.isPresent()
               && !isDeleted
               && !isInitial
-              && (step.hasChange() || isOld(expiry.get(), time)))) {
-        step.state = copy();
+              && (unit.hasChange() || isOld(expiry.get(), time)))) {
+        unit.state = copy();
       }
     }
-    if (step.state != null && step.state != Step.DELETED) {
+    if (unit.state != null && unit.state != UnitOfWork.DELETED) {
       isMissing = false;
       isDeleted = false;
       written = expiry.isPresent() ? time.now() : null;

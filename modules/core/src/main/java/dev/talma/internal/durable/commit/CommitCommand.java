@@ -1,13 +1,13 @@
 package dev.talma.internal.durable.commit;
 
 import dev.talma.ExitReason;
-import dev.talma.internal.work.Output;
+import dev.talma.internal.work.OutputAwaitingCommit;
 import java.util.List;
 
 /// Something that the caller of [CommitState#on] has to do, in the order of its list.
 public sealed interface CommitCommand {
   /// Store a batch. If it has no change, only check that the actor still owns its state.
-  record Write(Step batch) implements CommitCommand {}
+  record Write(UnitOfWork batch) implements CommitCommand {}
 
   /// Start the *sender*: a thread that reports [CommitEvent.SenderFree] until [StopSender].
   record StartSender() implements CommitCommand {}
@@ -15,21 +15,21 @@ public sealed interface CommitCommand {
   record StopSender() implements CommitCommand {}
 
   /// Send the outputs of a stored batch. Only the sender gets this command, which keeps the order.
-  record Release(Step batch) implements CommitCommand {}
+  record Release(UnitOfWork batch) implements CommitCommand {}
 
   /// Send the outputs of a step that needs no store. Only the actor gets this command.
-  record Bypass(Step step) implements CommitCommand {}
+  record Bypass(UnitOfWork unit) implements CommitCommand {}
 
   /// Count a failed attempt for the work of a refused step.
-  record Blame(Step refused, Throwable why) implements CommitCommand {}
+  record Blame(UnitOfWork refused, Throwable why) implements CommitCommand {}
 
   /// Discard the outputs of an internal step that is not stored.
-  record Abandon(Step step) implements CommitCommand {}
+  record Abandon(UnitOfWork unit) implements CommitCommand {}
 
   /// Discard outputs of the actor's code.
   ///
   /// @param isLost whether another actor owns the state now
-  record Discard(List<Output> outputs, ExitReason reason, boolean isLost)
+  record Discard(List<OutputAwaitingCommit> outputs, ExitReason reason, boolean isLost)
       implements CommitCommand {}
 
   /// Let the actor end its run, because no further step is stored.

@@ -1,8 +1,8 @@
 package dev.talma.internal.durable.commit;
 
 import dev.talma.ExitReason;
-import dev.talma.internal.work.Need;
-import dev.talma.internal.work.Output;
+import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.OutputAwaitingCommit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +13,13 @@ public sealed interface CommitEvent {
   /// A step has ended.
   ///
   /// @param mayWait whether the step may wait a moment, to share the commit of a later step
-  record StepEnded(Step step, boolean mayWait) implements CommitEvent {}
+  record StepEnded(UnitOfWork unit, boolean mayWait) implements CommitEvent {}
 
   /// A step has crashed. Its outputs never leave.
-  record StepCrashed(List<Output> outputs) implements CommitEvent {}
+  record StepCrashed(List<OutputAwaitingCommit> outputs) implements CommitEvent {}
 
   /// The actor waits for a condition. This replaces its earlier wait.
-  record Awaited(Need need, Runnable waiter) implements CommitEvent {}
+  record Awaited(CommitCondition condition, Runnable waiter) implements CommitEvent {}
 
   /// The actor waits for a read of the store.
   record ReadBegun() implements CommitEvent {}
@@ -56,12 +56,12 @@ public sealed interface CommitEvent {
   record SenderFree() implements CommitEvent {}
 
   /// The result of [CommitCommand.Release].
-  record Released(Step batch) implements CommitEvent {}
+  record Released(UnitOfWork batch) implements CommitEvent {}
 
   /// The result of [CommitCommand.Blame].
   ///
   /// @param attempts the step that stores the failed attempts
-  record Blamed(Step attempts, Throwable why) implements CommitEvent {}
+  record Blamed(UnitOfWork attempts, Throwable why) implements CommitEvent {}
 
   /// The result of [CommitCommand.StartTimer].
   record TimerFired() implements CommitEvent {}

@@ -1,8 +1,8 @@
 package dev.talma.internal.durable.commit;
 
 import dev.talma.ExitReason;
-import dev.talma.internal.work.Need;
-import dev.talma.internal.work.Output;
+import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.OutputAwaitingCommit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: one event at a time.
 public final class CommitState {
-  /// The limit for the steps and outputs that wait for the store: see [Need#ROOM].
-  public static final int MOST_WAITING = Batches.MOST_WAITING;
+  /// The limit for the steps and outputs that wait for the store: see [CommitCondition#ROOM].
+  public static final int MOST_WAITING = CommitBatcher.MOST_WAITING;
 
   private enum Phase {
     LOADING,
@@ -34,10 +34,10 @@ public final class CommitState {
   }
 
   private final boolean isShared;
-  private final Batches batches = new Batches();
+  private final CommitBatcher batcher = new CommitBatcher();
 
   /// Outputs that never leave, because their step has crashed or was not stored.
-  private final List<Output> dropped = new ArrayList<>();
+  private final List<OutputAwaitingCommit> dropped = new ArrayList<>();
 
   private Phase phase = Phase.LOADING;
 
@@ -62,7 +62,7 @@ public final class CommitState {
   public List<CommitCommand> on(CommitEvent event) {
     List<CommitCommand> commands = new ArrayList<>(0);
     switch (event) {
-      case CommitEvent.StepEnded(Step step, boolean mayWait) -> add(step, mayWait, commands);
+      case CommitEvent.StepEnded(UnitOfWork unit, boolean mayWait) -> add(unit, mayWait, commands);
       case CommitEvent.SenderFree() -> takeAnswer(commands);
       case CommitEvent.Answer given -> {
         answer = given;
@@ -71,15 +71,15 @@ public final class CommitState {
           commands.add(new CommitCommand.StartSender());
         }
       }
-      case CommitEvent.Released(Step batch) -> {
-        batches.released(batch);
+      case CommitEvent.Released(UnitOfWork batch) -> {
+        batcher.released(batch);
         if (phase == Phase.REFUSING) {
           end(Phase.FAILED, cause, commands);
         }
       }
       case CommitEvent.Awaited wait -> {
         awaited = wait;
-        if (!has(wait.need())) {
+        if (!has(wait.condition())) {
           flush(commands);
         }
       }
@@ -93,29 +93,29 @@ public final class CommitState {
         cause = loaded.failure();
         phase = cause == null ? Phase.OPEN : Phase.FAILED;
       }
-      case CommitEvent.Blamed(Step attempts, Throwable why) -> {
+      case CommitEvent.Blamed(UnitOfWork attempts, Throwable why) -> {
         dropSteps(Phase.REFUSING, why, commands);
-        batches.add(attempts);
+        batcher.add(attempts);
         flush(commands);
       }
-      case CommitEvent.StepCrashed(List<Output> outputs) -> dropped.addAll(outputs);
+      case CommitEvent.StepCrashed(List<OutputAwaitingCommit> outputs) -> dropped.addAll(outputs);
       case CommitEvent.RunEnded(ExitReason reason) -> discardDropped(reason, commands);
       case CommitEvent.Killed() -> {}
     }
-    if (awaited != null && (has(awaited.need()) || event instanceof CommitEvent.Killed)) {
+    if (awaited != null && (has(awaited.condition()) || event instanceof CommitEvent.Killed)) {
       commands.add(new CommitCommand.Wake(awaited.waiter()));
       awaited = null;
     }
     return commands;
   }
 
-  private void add(Step step, boolean mayWait, List<CommitCommand> commands) {
+  private void add(UnitOfWork unit, boolean mayWait, List<CommitCommand> commands) {
     if (phase != Phase.OPEN) {
-      drop(step, commands);
-    } else if (!isShared && !step.isInternal() && !step.hasChange() && isSettled()) {
-      commands.add(new CommitCommand.Bypass(step));
+      drop(unit, commands);
+    } else if (!isShared && !unit.isInternal() && !unit.hasChange() && isSettled()) {
+      commands.add(new CommitCommand.Bypass(unit));
     } else {
-      batches.add(step);
+      batcher.add(unit);
       if (!mayWait || awaited != null) {
         flush(commands);
       } else if (!hasTimer) {
@@ -126,13 +126,13 @@ public final class CommitState {
   }
 
   private void flush(List<CommitCommand> commands) {
-    batches.flush();
+    batcher.flush();
     writeIfDue(commands);
   }
 
   private void writeIfDue(List<CommitCommand> commands) {
-    if (batches.isDue()) {
-      commands.add(new CommitCommand.Write(batches.begin()));
+    if (batcher.isDue()) {
+      commands.add(new CommitCommand.Write(batcher.begin()));
     }
   }
 
@@ -145,7 +145,7 @@ public final class CommitState {
         commands.add(new CommitCommand.StopSender());
       }
       case CommitEvent.Stored() -> {
-        Step batch = batches.stored();
+        UnitOfWork batch = batcher.stored();
         writeIfDue(commands); // first, so that the store works while the outputs are sent
         commands.add(new CommitCommand.Release(batch));
       }
@@ -156,10 +156,10 @@ public final class CommitState {
   }
 
   private void refused(Throwable why, List<CommitCommand> commands) {
-    Step batch = batches.batch();
+    UnitOfWork batch = batcher.batch();
     if (batch.works.isEmpty()) {
       end(Phase.FAILED, phase == Phase.REFUSING ? cause : why, commands);
-    } else if (batches.halve()) {
+    } else if (batcher.halve()) {
       writeIfDue(commands);
     } else {
       commands.add(new CommitCommand.Blame(batch, why));
@@ -174,14 +174,14 @@ public final class CommitState {
   private void dropSteps(Phase next, @Nullable Throwable why, List<CommitCommand> commands) {
     phase = next;
     cause = why;
-    batches.clear().forEach(step -> drop(step, commands));
+    batcher.clear().forEach(unit -> drop(unit, commands));
   }
 
-  private void drop(Step step, List<CommitCommand> commands) {
-    if (step.isInternal()) {
-      commands.add(new CommitCommand.Abandon(step));
+  private void drop(UnitOfWork unit, List<CommitCommand> commands) {
+    if (unit.isInternal()) {
+      commands.add(new CommitCommand.Abandon(unit));
     } else {
-      dropped.addAll(step.outputs);
+      dropped.addAll(unit.outputs);
     }
   }
 
@@ -200,11 +200,11 @@ public final class CommitState {
   // --- questions
 
   /// Whether a condition is true, or can never become true.
-  public boolean has(Need need) {
+  public boolean has(CommitCondition condition) {
     return isOver()
-        || switch (need) {
+        || switch (condition) {
           case LOADED -> phase != Phase.LOADING;
-          case ROOM -> batches.hasRoom() && phase != Phase.REFUSING;
+          case ROOM -> batcher.hasRoom() && phase != Phase.REFUSING;
           case SETTLED -> isSettled();
           case ANSWERED -> reads == 0;
         };
@@ -212,12 +212,12 @@ public final class CommitState {
 
   /// Whether no step waits for the store, and no output is being sent.
   public boolean isSettled() {
-    return batches.isEmpty() && !hasSender;
+    return batcher.isEmpty() && !hasSender;
   }
 
   /// Whether the store still has to load, save or find something.
   public boolean isBehind() {
-    return phase == Phase.LOADING || batches.isStoring() || reads > 0;
+    return phase == Phase.LOADING || batcher.isStoring() || reads > 0;
   }
 
   /// Whether no further step is stored.

@@ -4,12 +4,12 @@ import dev.talma.Done;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.internal.durable.commit.Step;
-import dev.talma.internal.durable.io.ErrorTexts;
-import dev.talma.internal.support.Lazy;
-import dev.talma.internal.work.Courier;
-import dev.talma.internal.work.Output;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.durable.commit.UnitOfWork;
+import dev.talma.internal.durable.io.StoredExceptionFormat;
+import dev.talma.internal.support.LazyCollections;
+import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.OutputAwaitingCommit;
+import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.remote.AskFailure;
 import java.time.Instant;
 import java.util.Collections;
@@ -25,16 +25,16 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: only the actor.
 public final class Deduplicator {
   /// The stored reply to a message that is completely handled. The reply to a partly done message
-  /// is the number of its [retries][Courier.Header#retries()].
+  /// is the number of its [retries][StoredMessageTransport.Header#retries()].
   private static final String COMPLETE = "";
 
   private final Object actor;
   private final HandledIds handled;
-  private final Consumer<Output> answer;
+  private final Consumer<OutputAwaitingCommit> answer;
 
   /// The messages that the actor is handling, has put on hold, or has skipped in a selective
   /// receive.
-  private Map<String, Work.Message> admitted = Collections.emptyMap();
+  private Map<String, DurableWork.Message> admitted = Collections.emptyMap();
 
   /// The senders whose last message was known. Their next message may be known, too, even if it
   /// comes for the first time: an erasure marks all waiting messages as handled.
@@ -44,20 +44,20 @@ public final class Deduplicator {
   ///
   /// @param actor names the actor
   public Deduplicator(Object actor) {
-    this(actor, new HandledIds(), Output::release);
+    this(actor, new HandledIds(), OutputAwaitingCommit::release);
   }
 
   /// @param answer sends an answer that depends on the actor's earlier steps
-  public Deduplicator(Object actor, HandledIds handled, Consumer<Output> answer) {
+  public Deduplicator(Object actor, HandledIds handled, Consumer<OutputAwaitingCommit> answer) {
     this.actor = actor;
     this.handled = handled;
     this.answer = answer;
   }
 
   /// {@return whether the actor may handle a message now} If not, its sender gets an answer.
-  public boolean admit(Work.Message message) {
-    Courier.Header header = message.header();
-    Work.Message copy = open(message.id());
+  public boolean admit(DurableWork.Message message) {
+    StoredMessageTransport.Header header = message.header();
+    DurableWork.Message copy = open(message.id());
     if (copy != message) {
       if (copy != null) {
         message.giveBack(actor, "an earlier copy of the message is still being handled");
@@ -66,13 +66,14 @@ public final class Deduplicator {
       boolean mayBeOld = repeating.remove(header.id().sender()) || message.isRepeated();
       Optional<String> known = handled.message(message.id(), mayBeOld);
       if (known.isPresent() && known.get().equals(COMPLETE)) {
-        repeating = Lazy.writable(repeating);
+        repeating = LazyCollections.writable(repeating);
         repeating.add(header.id().sender());
         answer.accept(message.decide(Done.DONE));
         return false;
       }
       if (known.isPresent() && Integer.parseInt(known.get()) >= header.retries()) {
-        answer.accept(message.decide(new AskFailure.HandledBefore(Failures.INTERRUPTED)));
+        answer.accept(
+            message.decide(new AskFailure.HandledBefore(StoredFailureFactory.INTERRUPTED)));
         return false;
       }
       message.isRecorded = known.isPresent();
@@ -85,7 +86,7 @@ public final class Deduplicator {
     }
     message.wasAdmitted = true;
     message.begin();
-    admitted = Lazy.writable(admitted);
+    admitted = LazyCollections.writable(admitted);
     admitted.put(message.id(), message);
     return true;
   }
@@ -96,39 +97,39 @@ public final class Deduplicator {
     return open(id) != null || handled.message(id, true).isPresent();
   }
 
-  private Work.@Nullable Message open(String id) {
-    Work.Message message = admitted.get(id);
+  private DurableWork.@Nullable Message open(String id) {
+    DurableWork.Message message = admitted.get(id);
     return message == null || message.isOver() ? null : message;
   }
 
   /// Called when an actor that is not durable has handled a message.
   ///
   /// @return whether the sender still needs the confirmation
-  public boolean handled(Work.Message message) {
+  public boolean handled(DurableWork.Message message) {
     admitted.remove(message.id());
     handled.add(message.id(), COMPLETE);
     return !message.isOver();
   }
 
   /// Adds a completely handled message to a step.
-  public void complete(Work.Message message, Step step, Instant now) {
+  public void complete(DurableWork.Message message, UnitOfWork unit, Instant now) {
     admitted.remove(message.id());
-    record(message, COMPLETE, step, now);
-    step.outputs.add(new Confirmation(message));
+    record(message, COMPLETE, unit, now);
+    unit.outputs.add(new Confirmation(message));
   }
 
   /// Marks a message as partly done, because a step stores a first part of its effects.
-  public void begin(Work.Message message, Step step, Instant now) {
-    record(message, Integer.toString(message.header().retries()), step, now);
+  public void begin(DurableWork.Message message, UnitOfWork unit, Instant now) {
+    record(message, Integer.toString(message.header().retries()), unit, now);
   }
 
-  private void record(Work.Message message, String reply, Step step, Instant now) {
+  private void record(DurableWork.Message message, String reply, UnitOfWork unit, Instant now) {
     handled.add(message.id(), reply);
     var stored = new StoredReply(message.id(), reply, now, Optional.of(message.header().id()));
-    step.add(new Step.Receipt(stored, Optional.empty(), !message.isRecorded));
+    unit.add(new UnitOfWork.Receipt(stored, Optional.empty(), !message.isRecorded));
     message.isRecorded = true;
     if (!message.isBegun) {
-      step.works.add(message);
+      unit.works.add(message);
     }
     message.isBegun = true;
   }
@@ -137,8 +138,8 @@ public final class Deduplicator {
   ///
   /// @param thrown the exception of the handler
   /// @param isInterrupted whether a shutdown, a move or a kill has ended the handler
-  public void failed(Work.Message message, Throwable thrown, boolean isInterrupted) {
-    admitted = Lazy.writable(admitted);
+  public void failed(DurableWork.Message message, Throwable thrown, boolean isInterrupted) {
+    admitted = LazyCollections.writable(admitted);
     admitted.remove(message.id(), message);
     if (message.isOver()) {
       return;
@@ -146,9 +147,10 @@ public final class Deduplicator {
     AskFailure why;
     if (message.isBegun) {
       why =
-          new AskFailure.HandledBefore(Failures.INTERRUPTED + ": " + ErrorTexts.withTrace(thrown));
+          new AskFailure.HandledBefore(
+              StoredFailureFactory.INTERRUPTED + ": " + StoredExceptionFormat.withTrace(thrown));
     } else if (isInterrupted || message.isDisturbed()) {
-      why = new AskFailure.NotSent(actor, ErrorTexts.text(thrown));
+      why = new AskFailure.NotSent(actor, StoredExceptionFormat.text(thrown));
     } else {
       why = new AskFailure.Failed(thrown);
     }
@@ -156,7 +158,7 @@ public final class Deduplicator {
   }
 
   /// Confirms a message when its step is stored.
-  record Confirmation(Work.Message message) implements Output {
+  record Confirmation(DurableWork.Message message) implements OutputAwaitingCommit {
     @Override
     public boolean isConfirmation() {
       return true;

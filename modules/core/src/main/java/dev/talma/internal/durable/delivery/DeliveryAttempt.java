@@ -5,10 +5,10 @@ import dev.talma.Done;
 import dev.talma.admission.RetryGate;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.internal.durable.io.ErrorTexts;
-import dev.talma.internal.durable.io.MessageNumbers;
-import dev.talma.internal.work.Courier;
+import dev.talma.internal.durable.io.MessageIdGenerator;
+import dev.talma.internal.durable.io.StoredExceptionFormat;
 import dev.talma.internal.work.FinalRefusal;
+import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.remote.AskFailure;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionException;
 final class DeliveryAttempt {
   private DeliveryAttempt() {}
 
-  static void send(Outbox outbox, Channel channel, Channel.Action.Send action) {
+  static void send(Outbox outbox, OutboxChannel channel, OutboxChannel.Action.Send action) {
     OutboxEntry.Stored entry = action.entry();
     Object message = entry.message;
     if (message == null) {
@@ -42,7 +42,7 @@ final class DeliveryAttempt {
             outbox,
             channel,
             entry,
-            new AskFailure.NotSent(entry.to, ErrorTexts.text(noTranslator)));
+            new AskFailure.NotSent(entry.to, StoredExceptionFormat.text(noTranslator)));
         return;
       } catch (RuntimeException unreadable) {
         // SQL puts a space before its JSON. No retry fixes what its caller has written.
@@ -60,15 +60,15 @@ final class DeliveryAttempt {
       return;
     }
     var header =
-        new Courier.Header(
+        new StoredMessageTransport.Header(
             new MessageId(outbox.id, entry.stored.number()),
             action.after(),
             action.repeated(),
             action.retries());
-    entry.courier.send(
+    entry.transport.send(
         header,
         message,
-        MessageNumbers.isCast(entry.stored.number()),
+        MessageIdGenerator.isCast(entry.stored.number()),
         answer -> {
           lane.end(answer instanceof Done);
           answered(outbox, channel, entry, answer);
@@ -76,16 +76,17 @@ final class DeliveryAttempt {
   }
 
   private static void answered(
-      Outbox outbox, Channel channel, OutboxEntry.Stored entry, Object answer) {
+      Outbox outbox, OutboxChannel channel, OutboxEntry.Stored entry, Object answer) {
     switch (answer) {
       case Done _ -> outbox.confirm(channel, entry);
       case AskFailure.Failed(FinalRefusal refusal) -> {
         var parked = new RetryDecision.Parked(StoredFailure.Status.PARKED, 1);
         Throwable cause = Objects.requireNonNullElse(refusal.getCause(), refusal);
-        outbox.failed(channel, entry, parked, ErrorTexts.withTrace(cause));
+        outbox.failed(channel, entry, parked, StoredExceptionFormat.withTrace(cause));
       }
       case AskFailure.Failed(Throwable cause) ->
-          outbox.failed(channel, entry, RetryDecision.Cause.PROGRAM, ErrorTexts.withTrace(cause));
+          outbox.failed(
+              channel, entry, RetryDecision.Cause.PROGRAM, StoredExceptionFormat.withTrace(cause));
       case AskFailure.HandledBefore(Object error) ->
           outbox.failed(channel, entry, RetryDecision.Cause.PARTLY_DONE, error.toString());
       default -> outbox.interrupted(channel, entry);

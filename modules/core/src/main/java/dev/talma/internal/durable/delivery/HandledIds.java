@@ -2,11 +2,11 @@ package dev.talma.internal.durable.delivery;
 
 import dev.talma.internal.durable.commit.CommitState;
 import dev.talma.internal.durable.io.ActorHost;
-import dev.talma.internal.durable.io.StoreReader;
+import dev.talma.internal.durable.io.BlockingStoreReader;
 import dev.talma.internal.durable.io.StoreWriter;
-import dev.talma.internal.support.Lazy;
-import dev.talma.internal.work.Need;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.support.LazyCollections;
+import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableWork;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,20 +37,20 @@ public final class HandledIds {
   /// The last answer of the store, without the ids that the actor has handled since.
   private Map<String, Optional<StoreWriter.Found>> answer = Collections.emptyMap();
 
-  private record Source(ActorHost actor, StoreReader reader) {}
+  private record Source(ActorHost actor, BlockingStoreReader reader) {}
 
   /// For an actor that is not durable.
   HandledIds() {
     this.source = null;
   }
 
-  public HandledIds(ActorHost actor, StoreReader reader) {
+  public HandledIds(ActorHost actor, BlockingStoreReader reader) {
     this.source = new Source(actor, reader);
   }
 
   public void add(String id, String reply) {
     answer.remove(id);
-    recent = Lazy.writable(recent);
+    recent = LazyCollections.writable(recent);
     recent.remove(id);
     recent.put(id, reply);
     if (recent.size() > MOST_RECENT) {
@@ -69,10 +69,10 @@ public final class HandledIds {
   }
 
   /// {@return what the store has on a request; empty if the request is new}
-  public Optional<StoreWriter.Found> request(Work.Request request) {
+  public Optional<StoreWriter.Found> request(DurableWork.Request request) {
     Source store = Objects.requireNonNull(source);
     if (recent.containsKey(request.key())) {
-      store.actor.await(Need.SETTLED);
+      store.actor.await(CommitCondition.SETTLED);
     } else if (!request.isRepeated()) {
       return Optional.empty();
     }
@@ -85,9 +85,11 @@ public final class HandledIds {
       return known;
     }
     Set<String> ids = new LinkedHashSet<>(List.of(id));
-    for (Work work : store.actor.waiting(MOST_ASKED)) {
-      String key = work instanceof Work.Request request ? request.key() : work.id();
-      if (work.isRepeated() && !(work instanceof Work.Reminder) && !recent.containsKey(key)) {
+    for (DurableWork work : store.actor.waiting(MOST_ASKED)) {
+      String key = work instanceof DurableWork.Request request ? request.key() : work.id();
+      if (work.isRepeated()
+          && !(work instanceof DurableWork.Reminder)
+          && !recent.containsKey(key)) {
         ids.add(key);
       }
     }

@@ -7,16 +7,16 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.internal.durable.admission.Admission;
-import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.admission.AdmissionControl;
+import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.io.Committer;
-import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.GuardedBy;
-import dev.talma.internal.work.Courier;
-import dev.talma.internal.work.Output;
+import dev.talma.internal.work.OutputAwaitingCommit;
+import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.List;
@@ -39,14 +39,14 @@ public final class Outbox {
 
   final StoreWriter writer;
   final SystemHost host;
-  private final DurableLog log;
-  final FailedWork failedWork;
-  private final Admission admission;
+  private final DurabilityLogging log;
+  final FailedWorkHandler failedWork;
+  private final AdmissionControl admission;
   private final Runnable forget;
   final ActorId id;
 
   @GuardedBy("this")
-  private final Channels channels;
+  private final OutboxChannels channels;
 
   /// The last actor of the name, while it lives.
   @GuardedBy("this")
@@ -58,7 +58,7 @@ public final class Outbox {
 
   /// Makes the couriers for messages that are read from the store; null before the first load.
   @GuardedBy("this")
-  private @Nullable Function<ActorId, Courier> couriers;
+  private @Nullable Function<ActorId, StoredMessageTransport> transports;
 
   /// How many messages are stored, and are about to join their channels.
   @GuardedBy("this")
@@ -76,10 +76,10 @@ public final class Outbox {
       ActorId id,
       StoreWriter writer,
       SystemHost host,
-      DurableLog log,
-      FailedWork failedWork,
-      Admission admission,
-      Channels.Budget budget,
+      DurabilityLogging log,
+      FailedWorkHandler failedWork,
+      AdmissionControl admission,
+      OutboxChannels.Budget budget,
       Runnable forget) {
     this.writer = writer;
     this.host = host;
@@ -89,15 +89,16 @@ public final class Outbox {
     this.admission = admission;
     this.id = id;
     this.channels =
-        new Channels(
+        new OutboxChannels(
             budget,
             (channel, end) -> pause(channel, Duration.between(host.time().now(), end)),
             this::overtakes);
   }
 
-  /// See [Starts].
+  /// See [WorkflowStartPriority].
   boolean overtakes(StoredMessage message) {
-    return message.target().equals(id) && Starts.overtakes(host.type(id.type()), message);
+    return message.target().equals(id)
+        && WorkflowStartPriority.overtakes(host.type(id.type()), message);
   }
 
   // --- the actors of the name
@@ -111,15 +112,15 @@ public final class Outbox {
   }
 
   /// Called when the holder has loaded its data.
-  public void begin(Committer next, Function<ActorId, Courier> ofNext) {
-    Step internal = new Step();
-    List<Channel> all;
+  public void begin(Committer next, Function<ActorId, StoredMessageTransport> ofNext) {
+    UnitOfWork internal = new UnitOfWork();
+    List<OutboxChannel> all;
     synchronized (this) {
       if (holder != next) {
         return;
       }
       committer = next;
-      couriers = ofNext;
+      transports = ofNext;
       all = channels.load(next.loaded(), ofNext, internal);
       channels.confirmed().forEach(number -> delete(number, internal));
     }
@@ -173,7 +174,7 @@ public final class Outbox {
 
   /// Sends a message that is stored now. May block.
   void add(Committer from, OutboxEntry.Stored entry) {
-    Channel channel;
+    OutboxChannel channel;
     synchronized (this) {
       if (committer != from) {
         return;
@@ -191,8 +192,8 @@ public final class Outbox {
   /// Lets an unstored output wait behind the stored messages to its receiver.
   ///
   /// @return false if there are no such messages; the caller then releases the output
-  boolean addBehind(ActorId to, Output output) {
-    Channel channel;
+  boolean addBehind(ActorId to, OutputAwaitingCommit output) {
+    OutboxChannel channel;
     synchronized (this) {
       channel = channels.addBehind(to, output);
     }
@@ -237,19 +238,20 @@ public final class Outbox {
     }
   }
 
-  private synchronized List<Output> dropDeferred() {
+  private synchronized List<OutputAwaitingCommit> dropDeferred() {
     return channels.dropDeferred();
   }
 
-  private synchronized List<Channel> take(Channels.Page page, List<StoredMessage> messages) {
-    return channels.read(page, messages, Objects.requireNonNull(couriers));
+  private synchronized List<OutboxChannel> take(
+      OutboxChannels.Page page, List<StoredMessage> messages) {
+    return channels.read(page, messages, Objects.requireNonNull(transports));
   }
 
   private synchronized boolean isLeftBy(Committer former) {
     return committer == former && holder == null;
   }
 
-  private synchronized boolean isStranded(Channel channel) {
+  private synchronized boolean isStranded(OutboxChannel channel) {
     return (holder == null || host.isClosing()) && !channel.isEmpty();
   }
 
@@ -260,7 +262,7 @@ public final class Outbox {
   }
 
   private void read(Committer from) {
-    Channels.Page page;
+    OutboxChannels.Page page;
     synchronized (this) {
       page = committer == from ? channels.nextPage() : null;
     }
@@ -278,7 +280,7 @@ public final class Outbox {
     }
   }
 
-  private void notRead(Channels.Page page, Throwable failure) {
+  private void notRead(OutboxChannels.Page page, Throwable failure) {
     if (host.isClosing()) {
       readMore();
       return;
@@ -296,14 +298,14 @@ public final class Outbox {
 
   // --- sending
 
-  private void sendSoon(Channel channel) {
+  private void sendSoon(OutboxChannel channel) {
     if (beginSending(channel)) {
       host.inBackground("talma-outbox", () -> send(channel));
     }
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock
-  private synchronized boolean beginSending(Channel channel) {
+  private synchronized boolean beginSending(OutboxChannel channel) {
     if (channel.isSending || channel.isEmpty()) {
       return false;
     }
@@ -312,15 +314,15 @@ public final class Outbox {
     return true;
   }
 
-  private synchronized boolean needsAdmission(Channel channel) {
+  private synchronized boolean needsAdmission(OutboxChannel channel) {
     return channel.needsAdmission();
   }
 
-  private synchronized void admit(Channel channel) {
+  private synchronized void admit(OutboxChannel channel) {
     channel.admit();
   }
 
-  private void send(Channel channel) {
+  private void send(OutboxChannel channel) {
     if (needsAdmission(channel)
         && admission.mayStart(
             channel.to,
@@ -330,12 +332,12 @@ public final class Outbox {
             })) {
       admit(channel);
     }
-    for (Channel.Action action = next(channel); action != null; action = next(channel)) {
+    for (OutboxChannel.Action action = next(channel); action != null; action = next(channel)) {
       switch (action) {
-        case Channel.Action.Release(Output output) -> output.release();
-        case Channel.Action.Send send -> DeliveryAttempt.send(this, channel, send);
-        case Channel.Action.Probe(OutboxEntry.Unstored entry, OutboxEntry.Stored before) ->
-            before.courier.probe(
+        case OutboxChannel.Action.Release(OutputAwaitingCommit output) -> output.release();
+        case OutboxChannel.Action.Send send -> DeliveryAttempt.send(this, channel, send);
+        case OutboxChannel.Action.Probe(OutboxEntry.Unstored entry, OutboxEntry.Stored before) ->
+            before.transport.probe(
                 new MessageId(id, before.stored.number()),
                 answer -> probed(channel, entry, answer));
       }
@@ -345,8 +347,8 @@ public final class Outbox {
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock
-  private synchronized Channel.@Nullable Action next(Channel channel) {
-    Channel.Action action = channel.next();
+  private synchronized OutboxChannel.@Nullable Action next(OutboxChannel channel) {
+    OutboxChannel.Action action = channel.next();
     if (action == null) {
       channel.isSending = false;
       senders--;
@@ -357,12 +359,15 @@ public final class Outbox {
 
   /// Only the sender knows how often a message has failed, so its system counts the retry, in the
   /// lanes of the receiver's type. {@return null if the channel pauses}
-  synchronized RetryGate.@Nullable Running enterLane(Channel channel, OutboxEntry.Stored entry) {
+  synchronized RetryGate.@Nullable Running enterLane(
+      OutboxChannel channel, OutboxEntry.Stored entry) {
     if (entry.failure == null || entry.failure.attempts() == 0) {
       return RetryGate.Running.NONE;
     }
     int left =
-        FailedWork.retries(host.type(entry.to.type())).attempts() - entry.failure.attempts() - 1;
+        FailedWorkHandler.retries(host.type(entry.to.type())).attempts()
+            - entry.failure.attempts()
+            - 1;
     Object pause = new Object();
     Runnable resume = () -> host.inBackground("talma-outbox", () -> resume(channel, pause));
     // No actor has the empty name, so no receiver takes this ticket for one of its reminders.
@@ -379,7 +384,7 @@ public final class Outbox {
     }
   }
 
-  void awaitType(Channel channel, OutboxEntry.Stored entry) {
+  void awaitType(OutboxChannel channel, OutboxEntry.Stored entry) {
     Object pause = new Object();
     synchronized (this) {
       if (channel.contains(entry)) {
@@ -393,7 +398,7 @@ public final class Outbox {
 
   // --- answers
 
-  private void probed(Channel channel, OutboxEntry.Unstored entry, Object answer) {
+  private void probed(OutboxChannel channel, OutboxEntry.Unstored entry, Object answer) {
     synchronized (this) {
       entry.isProbing = false;
       entry.isCleared = answer instanceof Done;
@@ -404,8 +409,8 @@ public final class Outbox {
     sendSoon(channel);
   }
 
-  void confirm(Channel channel, OutboxEntry.Stored entry) {
-    Step internal = new Step();
+  void confirm(OutboxChannel channel, OutboxEntry.Stored entry) {
+    UnitOfWork internal = new UnitOfWork();
     Committer to;
     boolean hasWaiting;
     boolean hasSuccessor;
@@ -438,7 +443,7 @@ public final class Outbox {
     }
   }
 
-  private void delete(long number, Step internal) {
+  private void delete(long number, UnitOfWork internal) {
     internal.confirmed.add(number);
     internal.outputs.add(() -> deleted(number));
   }
@@ -449,7 +454,7 @@ public final class Outbox {
 
   /// The messages behind a failed message come back, too. They wait for it without a pause of their
   /// own.
-  void interrupted(Channel channel, OutboxEntry.Stored entry) {
+  void interrupted(OutboxChannel channel, OutboxEntry.Stored entry) {
     synchronized (this) {
       if (channel.contains(entry) && channel.takeBack(entry) && channel.pause == null) {
         pause(channel, RetryDecision.pauseAfter(channel.interruptions++));
@@ -460,23 +465,26 @@ public final class Outbox {
 
   private synchronized RetryDecision decide(RetryDecision.Cause cause, OutboxEntry.Stored entry) {
     int attempts = entry.failure == null ? 0 : entry.failure.attempts();
-    return FailedWork.decide(cause, attempts, 0, host.type(entry.to.type()));
+    return FailedWorkHandler.decide(cause, attempts, 0, host.type(entry.to.type()));
   }
 
-  void failed(Channel channel, OutboxEntry.Stored entry, RetryDecision.Cause cause, String error) {
+  void failed(
+      OutboxChannel channel, OutboxEntry.Stored entry, RetryDecision.Cause cause, String error) {
     failed(channel, entry, decide(cause, entry), error);
   }
 
-  void failed(Channel channel, OutboxEntry.Stored entry, RetryDecision decision, String error) {
-    Step internal = new Step();
+  void failed(
+      OutboxChannel channel, OutboxEntry.Stored entry, RetryDecision decision, String error) {
+    UnitOfWork internal = new UnitOfWork();
     Committer to;
     synchronized (this) {
       if (!channel.contains(entry)) {
         return;
       }
       boolean _ = channel.takeBack(entry);
-      StoredFailure before = entry.failure == null ? Failures.of(id, entry.stored) : entry.failure;
-      StoredFailure after = Failures.after(before, decision, host.time().now(), error);
+      StoredFailure before =
+          entry.failure == null ? StoredFailureFactory.of(id, entry.stored) : entry.failure;
+      StoredFailure after = StoredFailureFactory.after(before, decision, host.time().now(), error);
       internal.put(after);
       if (decision instanceof RetryDecision.Again again) {
         entry.failure = after;
@@ -497,12 +505,12 @@ public final class Outbox {
   }
 
   /// Takes a message out of its channel when the store has parked it.
-  private final class Parking implements Output {
-    private final Channel channel;
+  private final class Parking implements OutputAwaitingCommit {
+    private final OutboxChannel channel;
     private final OutboxEntry.Stored entry;
     private final StoredFailure parked;
 
-    Parking(Channel channel, OutboxEntry.Stored entry, StoredFailure parked) {
+    Parking(OutboxChannel channel, OutboxEntry.Stored entry, StoredFailure parked) {
       this.channel = channel;
       this.entry = entry;
       this.parked = parked;
@@ -517,7 +525,7 @@ public final class Outbox {
         to = committer;
       }
       if (to != null && !hasStored()) {
-        Step wakeUpTime = new Step();
+        UnitOfWork wakeUpTime = new UnitOfWork();
         wakeUpTime.isForced = true;
         to.addInternal(wakeUpTime);
       }
@@ -537,7 +545,7 @@ public final class Outbox {
 
   // --- pauses
 
-  private synchronized void pause(Channel channel, Duration length) {
+  private synchronized void pause(OutboxChannel channel, Duration length) {
     Duration real = holder == null && length.compareTo(BEFORE_START) < 0 ? BEFORE_START : length;
     if (real.isPositive()) {
       Object pause = new Object();
@@ -546,7 +554,7 @@ public final class Outbox {
     }
   }
 
-  private void resume(Channel channel, Object pause) {
+  private void resume(OutboxChannel channel, Object pause) {
     synchronized (this) {
       if (channel.pause != pause) {
         return;
@@ -564,7 +572,7 @@ public final class Outbox {
   ///
   /// @param condition checked with the lock
   private boolean giveUp(BooleanSupplier condition) {
-    List<Output> unstored;
+    List<OutputAwaitingCommit> unstored;
     synchronized (this) {
       if (!condition.getAsBoolean()) {
         return false;
@@ -578,7 +586,7 @@ public final class Outbox {
     return true;
   }
 
-  private void refuse(List<Output> unstored) {
+  private void refuse(List<OutputAwaitingCommit> unstored) {
     if (!unstored.isEmpty()) {
       var why = new AskFailure.NotSent(id, "an earlier stored message of its sender is stuck");
       host.inBackground("talma-outbox", () -> unstored.forEach(each -> each.refuse(why)));

@@ -3,8 +3,8 @@ package dev.talma.internal.durable.delivery;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
-import dev.talma.internal.work.Courier;
-import dev.talma.internal.work.Output;
+import dev.talma.internal.work.OutputAwaitingCommit;
+import dev.talma.internal.work.StoredMessageTransport;
 import org.jspecify.annotations.Nullable;
 
 /// An output for a named actor that keeps its place among the stored messages to this actor.
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class OutboxEntry {
   final ActorId to;
 
-  /// The place in the [Channel].
+  /// The place in the [OutboxChannel].
   long place;
 
   private OutboxEntry(ActorId to) {
@@ -28,7 +28,7 @@ abstract sealed class OutboxEntry {
   /// A message that the store keeps until its receiver has handled it.
   static final class Stored extends OutboxEntry {
     final StoredMessage stored;
-    final Courier courier;
+    final StoredMessageTransport transport;
 
     /// The message as its sender has given it; null if it has to be read from its text.
     final @Nullable Object message;
@@ -42,10 +42,10 @@ abstract sealed class OutboxEntry {
     /// Whether the change that parks the message is being stored.
     boolean isParking;
 
-    Stored(StoredMessage stored, Courier courier, @Nullable Object message) {
+    Stored(StoredMessage stored, StoredMessageTransport transport, @Nullable Object message) {
       super(stored.target());
       this.stored = stored;
-      this.courier = courier;
+      this.transport = transport;
       this.message = message;
       this.isRepeated = message == null;
     }
@@ -54,7 +54,7 @@ abstract sealed class OutboxEntry {
   /// A request, a signal, or a message that cannot be stored. It is sent once, when the receiver
   /// has taken all earlier messages.
   static final class Unstored extends OutboxEntry {
-    final Output output;
+    final OutputAwaitingCommit output;
 
     /// The highest number of the sender's earlier messages.
     final long after;
@@ -65,7 +65,7 @@ abstract sealed class OutboxEntry {
     /// Whether the receiver has taken them.
     boolean isCleared;
 
-    Unstored(ActorId to, Output output, long after) {
+    Unstored(ActorId to, OutputAwaitingCommit output, long after) {
       super(to);
       this.output = output;
       this.after = after;

@@ -1,9 +1,9 @@
 package dev.talma.internal.durable.delivery;
 
 import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.admission.Admission;
+import dev.talma.internal.durable.admission.AdmissionControl;
 import dev.talma.internal.durable.io.Committer;
-import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import java.util.List;
@@ -17,26 +17,28 @@ public final class Outboxes {
 
   private final StoreWriter writer;
   private final SystemHost host;
-  private final DurableLog log;
-  private final FailedWork failedWork;
+  private final DurabilityLogging log;
+  private final FailedWorkHandler failedWork;
 
-  private final Channels.Budget budget;
-  private final Admission admission;
+  private final OutboxChannels.Budget budget;
+  private final AdmissionControl admission;
   private final Map<ActorId, Outbox> outboxes = new ConcurrentHashMap<>();
 
   public Outboxes(
       StoreWriter writer,
       SystemHost host,
-      DurableLog log,
-      FailedWork failedWork,
-      Admission admission) {
+      DurabilityLogging log,
+      FailedWorkHandler failedWork,
+      AdmissionControl admission) {
     this.admission = admission;
     this.writer = writer;
     this.host = host;
     this.log = log;
     this.failedWork = failedWork;
     this.budget =
-        writer.adapter.readsPages() ? Channels.Budget.standard() : Channels.Budget.unlimited();
+        writer.adapter.readsPages()
+            ? OutboxChannels.Budget.standard()
+            : OutboxChannels.Budget.unlimited();
   }
 
   /// See [Outbox#claim].

@@ -6,17 +6,17 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.Translator;
-import dev.talma.internal.durable.admission.TypeGate;
-import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.admission.TypeAdmission;
+import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.io.ActorHost;
+import dev.talma.internal.durable.io.BlockingStoreReader;
 import dev.talma.internal.durable.io.Committer;
-import dev.talma.internal.durable.io.DurableLog;
-import dev.talma.internal.durable.io.MessageNumbers;
-import dev.talma.internal.durable.io.StoreReader;
-import dev.talma.internal.work.Courier;
-import dev.talma.internal.work.Output;
+import dev.talma.internal.durable.io.DurabilityLogging;
+import dev.talma.internal.durable.io.MessageIdGenerator;
+import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.OutputAwaitingCommit;
+import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.internal.work.UnnamedActorException;
-import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
@@ -39,21 +39,21 @@ public final class OutputBuffer {
   private final ActorHost actor;
   private final Committer committer;
   private final Outbox outbox;
-  private final StoreReader reader;
+  private final BlockingStoreReader reader;
   private final TimeSource time;
-  private final DurableLog log;
+  private final DurabilityLogging log;
 
   /// Null between two steps, because an idle actor needs none.
-  private @Nullable Step step;
+  private @Nullable UnitOfWork unit;
 
   public OutputBuffer(
       ActorId id,
       ActorHost actor,
       Committer committer,
       Outbox outbox,
-      StoreReader reader,
+      BlockingStoreReader reader,
       TimeSource time,
-      DurableLog log) {
+      DurabilityLogging log) {
     this.id = id;
     this.actor = actor;
     this.committer = committer;
@@ -64,24 +64,24 @@ public final class OutputBuffer {
   }
 
   /// {@return the present step}
-  public Step step() {
-    if (step == null) {
-      step = new Step();
+  public UnitOfWork unit() {
+    if (unit == null) {
+      unit = new UnitOfWork();
     }
-    return step;
+    return unit;
   }
 
   /// Called after a step that has nothing to store or to send.
   public void dropEmpty() {
-    if (step != null && step.works.isEmpty() && step.taken.isEmpty() && step.wake == null) {
-      step = null;
+    if (unit != null && unit.works.isEmpty() && unit.taken.isEmpty() && unit.wake == null) {
+      unit = null;
     }
   }
 
   /// Begins the next step. {@return the former one}
-  public Step take() {
-    Step former = step();
-    step = null;
+  public UnitOfWork take() {
+    UnitOfWork former = unit();
+    unit = null;
     return former;
   }
 
@@ -94,17 +94,18 @@ public final class OutputBuffer {
   /// Adds an output to the present step.
   ///
   /// @param behind the output must not overtake the stored messages to this actor; null for none
-  public void buffer(@Nullable ActorId behind, Output output) {
-    step().outputs.add(behind == null ? output : new InOrder(outbox, behind, output));
+  public void buffer(@Nullable ActorId behind, OutputAwaitingCommit output) {
+    unit().outputs.add(behind == null ? output : new InOrder(outbox, behind, output));
   }
 
   /// Lets an output wait behind the stored messages to a named actor. {@return false if there are
   /// none; the caller then sends the output}
-  public boolean sendBehind(ActorId to, Output output) {
+  public boolean sendBehind(ActorId to, OutputAwaitingCommit output) {
     return outbox.addBehind(to, output);
   }
 
-  private record InOrder(Outbox outbox, ActorId to, Output output) implements Output {
+  private record InOrder(Outbox outbox, ActorId to, OutputAwaitingCommit output)
+      implements OutputAwaitingCommit {
     @Override
     public void release() {
       if (!outbox.addBehind(to, output)) {
@@ -134,17 +135,17 @@ public final class OutputBuffer {
       ActorType<?> receiver,
       Object message,
       boolean isCast,
-      Courier courier,
+      StoredMessageTransport transport,
       boolean needsCopy) {
     Optional<String> text = write(to, receiver, message);
     if (text.isPresent()) {
       Instant now = time.now();
       store(
           new OutboxEntry.Stored(
-              new StoredMessage(MessageNumbers.next(isCast), to, now, text.get()),
-              courier,
+              new StoredMessage(MessageIdGenerator.next(isCast), to, now, text.get()),
+              transport,
               needsCopy ? reader.translator(receiver).copyMessage(message) : message),
-          step());
+          unit());
     }
     return text.isPresent();
   }
@@ -161,7 +162,7 @@ public final class OutputBuffer {
         log.notTranslated(receiver, cause);
         return Optional.empty();
       }
-      actor.inHand().forEach(Work::disturb); // the receiver cannot start
+      actor.inHand().forEach(DurableWork::disturb); // the receiver cannot start
       throw cause instanceof RuntimeException known ? known : failed;
     }
     try {
@@ -181,7 +182,7 @@ public final class OutputBuffer {
   }
 
   /// Adds a parked message to a step, so that it comes again.
-  public void retry(StoredFailure again, Step with) {
+  public void retry(StoredFailure again, UnitOfWork with) {
     var message =
         new StoredMessage(again.number(), again.receiver(), again.origin(), again.message());
     var entry = new OutboxEntry.Stored(message, actor.courier(again.receiver()), null);
@@ -191,7 +192,7 @@ public final class OutputBuffer {
 
   /// Moves the messages of transactions from the inbox into this actor's outbox, in one commit.
   /// From there, they come with the order, the retries and the parking of all stored messages.
-  public void takeInbox(TypeGate gate) {
+  public void takeInbox(TypeAdmission gate) {
 
     List<StoredMessage> page;
     try {
@@ -204,12 +205,12 @@ public final class OutputBuffer {
       gate.inbox.finish(id.name());
     } else {
       gate.loaded(page.stream().mapToLong(each -> 4_000L * OutboxEntry.weight(each)).sum());
-      Step internal = new Step();
+      UnitOfWork internal = new UnitOfWork();
       internal.taken = page.stream().map(StoredMessage::number).toList();
       Instant now = time.now();
       Comparator<StoredMessage> startsFirst = Comparator.comparing(it -> !outbox.overtakes(it));
       for (StoredMessage each : page.stream().sorted(startsFirst).toList()) {
-        var message = new StoredMessage(MessageNumbers.next(false), id, now, each.message());
+        var message = new StoredMessage(MessageIdGenerator.next(false), id, now, each.message());
         store(new OutboxEntry.Stored(message, actor.courier(id), null), internal);
       }
       internal.outputs.add(() -> gate.inbox.finish(id.name()));
@@ -217,7 +218,7 @@ public final class OutputBuffer {
     }
   }
 
-  private void store(OutboxEntry.Stored entry, Step with) {
+  private void store(OutboxEntry.Stored entry, UnitOfWork with) {
 
     with.sent.add(entry.stored);
     with.outputs.add(() -> outbox.add(committer, entry));

@@ -2,9 +2,9 @@ package dev.talma.internal.durable.io;
 
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.work.Courier;
-import dev.talma.internal.work.Need;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.StoredMessageTransport;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,20 +31,20 @@ public interface ActorHost {
   boolean isHandling();
 
   /// {@return the work that the actor is handling}
-  List<Work> inHand();
+  List<DurableWork> inHand();
 
   /// {@return work from the front of the mailbox}
-  List<Work> waiting(int most);
+  List<DurableWork> waiting(int most);
 
   /// Puts a due reminder into the mailbox. Any thread may call this.
-  void deliver(Work.Reminder reminder);
+  void deliver(DurableWork.Reminder reminder);
 
   /// Puts a due reminder before all waiting messages.
-  void deliverFirst(Work.Reminder reminder);
+  void deliverFirst(DurableWork.Reminder reminder);
 
   /// Blocks until `DurableActor.has` is true. An interrupt does not end the wait.
-  void await(Need need);
+  void await(CommitCondition condition);
 
   /// {@return a courier for a message that was loaded from the store} Any thread may call this.
-  Courier courier(ActorId to);
+  StoredMessageTransport courier(ActorId to);
 }

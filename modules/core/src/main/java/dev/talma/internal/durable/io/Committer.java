@@ -12,11 +12,11 @@ import dev.talma.durable.Translator;
 import dev.talma.internal.durable.commit.CommitCommand;
 import dev.talma.internal.durable.commit.CommitEvent;
 import dev.talma.internal.durable.commit.CommitState;
-import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.support.GuardedBy;
-import dev.talma.internal.work.Need;
-import dev.talma.internal.work.Output;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.OutputAwaitingCommit;
 import dev.talma.jdbc.Instances;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.TimeSource;
@@ -54,7 +54,7 @@ public final class Committer {
   private @Nullable Translator translator;
 
   /// Null before [#begin]. Afterwards, only the one batch that is being stored replaces it.
-  private volatile @Nullable StoredHead head;
+  private volatile @Nullable LastCommittedState head;
 
   /// The length of the text of the last state.
   private volatile int characters;
@@ -80,7 +80,7 @@ public final class Committer {
     /// Counts a failed attempt of work whose step the store has refused.
     ///
     /// @param attempts the step that is stored instead
-    void blame(Work work, Throwable refusal, Step attempts);
+    void blame(DurableWork work, Throwable refusal, UnitOfWork attempts);
   }
 
   public Committer(
@@ -125,7 +125,7 @@ public final class Committer {
 
   /// See [StoreWriter#withdrawLoad].
   public void withdrawLoad() {
-    if (!has(Need.LOADED)) {
+    if (!has(CommitCondition.LOADED)) {
       writer.withdrawLoad(id);
     }
   }
@@ -147,27 +147,27 @@ public final class Committer {
   /// Called when the actor has ended. Only confirmations can follow, which need no writer of states.
   public synchronized void forgetState() {
     loaded = null;
-    StoredHead last = head;
+    LastCommittedState last = head;
     if (last != null && state.isSettled()) {
       head =
-          new StoredHead(
+          new LastCommittedState(
               last.revision(), last.reminder(), null, last.hasState(), last.hasWork(), Map.of());
     }
   }
 
-  /// Call this only when the condition [Need#LOADED] is true, and the load has not failed.
+  /// Call this only when the condition [CommitCondition#LOADED] is true, and the load has not failed.
   public StoreWriter.Data loaded() {
     return Objects.requireNonNull(loaded);
   }
 
   /// Called when the actor has read the loaded state and reminders, before its first step.
-  public void begin(Step.Wake reminder, Translator.@Nullable StateWriter stateWriter) {
+  public void begin(UnitOfWork.Wake reminder, Translator.@Nullable StateWriter stateWriter) {
     StoreWriter.Data data = loaded();
     epoch = data.stored().epoch();
     characters = data.stored().state().map(String::length).orElse(0);
     translator = data.translator();
     head =
-        new StoredHead(
+        new LastCommittedState(
             data.stored().revision(),
             reminder,
             stateWriter,
@@ -183,15 +183,15 @@ public final class Committer {
 
   /// Whether the store may take this actor for one that has ended: see [Store#deleteEmpty].
   public boolean needsLease() {
-    StoredHead stored = head;
+    LastCommittedState stored = head;
     return stored == null || !stored.hasState() || type.stateExpiry().isPresent();
   }
 
   // --- waiting
 
   /// Also true if the actor must not wait any more, for example after a kill.
-  public synchronized boolean has(Need need) {
-    return state.has(need) || actor.isKilled();
+  public synchronized boolean has(CommitCondition condition) {
+    return state.has(condition) || actor.isKilled();
   }
 
   public synchronized boolean isOver() {
@@ -211,8 +211,8 @@ public final class Committer {
   }
 
   /// Calls a function when [#has] is true; perhaps at once, in the calling thread.
-  public void await(Need need, Runnable callback) {
-    report(new CommitEvent.Awaited(need, callback));
+  public void await(CommitCondition condition, Runnable callback) {
+    report(new CommitEvent.Awaited(condition, callback));
     if (actor.isKilled()) { // the kill may have come before the wait
       killed();
     }
@@ -230,7 +230,7 @@ public final class Committer {
     if (!question.isDone()) {
       report(new CommitEvent.ReadBegun());
       var _ = question.whenComplete((_, _) -> report(new CommitEvent.ReadEnded()));
-      actor.await(Need.ANSWERED);
+      actor.await(CommitCondition.ANSWERED);
     }
     if (!question.isDone()) {
       throw new ActorStoppingException(actor + " ends while it waits for its store");
@@ -255,35 +255,35 @@ public final class Committer {
   // --- steps
 
   /// Adds a step of the actor's code. In a crowded store, it may wait for the next step.
-  public void add(Step step) {
-    if (step.rows != null) {
-      rows().ended(step.rows);
+  public void add(UnitOfWork unit) {
+    if (unit.rows != null) {
+      rows().ended(unit.rows);
     }
-    boolean mayWait = step.onlyConfirms() && writer.isCrowded();
-    boolean _ = run(new CommitEvent.StepEnded(step, mayWait), true);
+    boolean mayWait = unit.onlyConfirms() && writer.isCrowded();
+    boolean _ = run(new CommitEvent.StepEnded(unit, mayWait), true);
   }
 
   /// Adds an internal step. The calling thread runs no code of the program.
-  public void addInternal(Step step) {
-    report(new CommitEvent.StepEnded(step, false));
+  public void addInternal(UnitOfWork unit) {
+    report(new CommitEvent.StepEnded(unit, false));
   }
 
   /// Adds the confirmation of a message. It has no commit of its own, if a step follows soon.
-  public void addConfirmation(Step step) {
-    report(new CommitEvent.StepEnded(step, true));
+  public void addConfirmation(UnitOfWork unit) {
+    report(new CommitEvent.StepEnded(unit, true));
   }
 
-  /// Lets a shared store confirm that the actor still owns its state, before [Need#SETTLED] is
+  /// Lets a shared store confirm that the actor still owns its state, before [CommitCondition#SETTLED] is
   /// true. An earlier batch is not enough: the store may have accepted it before another actor
   /// loaded the state.
   public void checkOwner() {
     if (writer.isShared()) {
-      addInternal(new Step());
+      addInternal(new UnitOfWork());
     }
   }
 
   /// Called when a step has crashed. Its outputs are never sent.
-  public void drop(List<Output> outputs) {
+  public void drop(List<OutputAwaitingCommit> outputs) {
     report(new CommitEvent.StepCrashed(outputs));
   }
 
@@ -320,7 +320,7 @@ public final class Committer {
     boolean goesOn = true;
     for (CommitCommand command : decide(event)) {
       switch (command) {
-        case CommitCommand.Write(Step batch) -> {
+        case CommitCommand.Write(UnitOfWork batch) -> {
           if (mayRunProgram || batch.state == null) {
             write(batch);
           } else {
@@ -329,22 +329,26 @@ public final class Committer {
         }
         case CommitCommand.StartSender() -> startSender(event);
         case CommitCommand.StopSender() -> goesOn = false;
-        case CommitCommand.Release(Step batch) -> goesOn = release(batch, mayRunProgram);
-        case CommitCommand.Bypass(Step step) -> step.outputs.forEach(Output::release);
+        case CommitCommand.Release(UnitOfWork batch) -> goesOn = release(batch, mayRunProgram);
+        case CommitCommand.Bypass(UnitOfWork unit) ->
+            unit.outputs.forEach(OutputAwaitingCommit::release);
         case CommitCommand.Wake(Runnable waiter) -> waiter.run();
         case CommitCommand.StartTimer() -> {
           Cancellable _ =
               TimeSource.system().schedule(SHARING, () -> report(new CommitEvent.TimerFired()));
         }
-        case CommitCommand.Blame(Step refused, Throwable why) -> {
-          Step attempts = new Step();
+        case CommitCommand.Blame(UnitOfWork refused, Throwable why) -> {
+          UnitOfWork attempts = new UnitOfWork();
           refused.works.forEach(work -> owner.blame(work, why, attempts));
           report(new CommitEvent.Blamed(attempts, why));
         }
-        case CommitCommand.Abandon(Step step) ->
+        case CommitCommand.Abandon(UnitOfWork unit) ->
             discard(
-                step.outputs, new AskFailure.NotSent(actor, "its last changes were not stored"));
-        case CommitCommand.Discard(List<Output> outputs, ExitReason reason, boolean isLost) ->
+                unit.outputs, new AskFailure.NotSent(actor, "its last changes were not stored"));
+        case CommitCommand.Discard(
+                List<OutputAwaitingCommit> outputs,
+                ExitReason reason,
+                boolean isLost) ->
             discard(
                 outputs,
                 isLost && !actor.isKilled()
@@ -369,12 +373,12 @@ public final class Committer {
   }
 
   /// {@return false if another thread goes on as the sender}
-  private boolean release(Step batch, boolean mayWait) {
+  private boolean release(UnitOfWork batch, boolean mayWait) {
     int sent = 0;
     while (!mayWait && sent < batch.outputs.size() && batch.outputs.get(sent).tryRelease()) {
       sent++;
     }
-    List<Output> rest = batch.outputs.subList(sent, batch.outputs.size());
+    List<OutputAwaitingCommit> rest = batch.outputs.subList(sent, batch.outputs.size());
     if (mayWait || rest.isEmpty()) {
       release(batch, rest);
       return true;
@@ -388,8 +392,8 @@ public final class Committer {
     return false;
   }
 
-  private void release(Step batch, List<Output> rest) {
-    for (Output output : rest) {
+  private void release(UnitOfWork batch, List<OutputAwaitingCommit> rest) {
+    for (OutputAwaitingCommit output : rest) {
       try {
         output.release();
       } catch (IllegalStateException unknownType) { // the further outputs must still leave
@@ -405,20 +409,21 @@ public final class Committer {
     }
   }
 
-  private static void discard(List<Output> outputs, AskFailure why) {
+  private static void discard(List<OutputAwaitingCommit> outputs, AskFailure why) {
     outputs.forEach(output -> output.discard(why));
   }
 
-  private void write(Step batch) {
-    StoredHead before = Objects.requireNonNull(head);
+  private void write(UnitOfWork batch) {
+    LastCommittedState before = Objects.requireNonNull(head);
     var owned = new Store.Owned(id, epoch);
     if (!batch.hasChange()) {
       reportAnswer(writer.check(owned, before.revision()), batch, before);
       return;
     }
     var timing =
-        new StoredHead.Timing(host.time().now(), owner.hasUnconfirmed(), writer.adapter.lease());
-    StoredHead.Commit commit;
+        new LastCommittedState.Timing(
+            host.time().now(), owner.hasUnconfirmed(), writer.adapter.lease());
+    LastCommittedState.Commit commit;
     try {
       commit = before.commit(batch, owned, type, Objects.requireNonNull(translator), timing);
     } catch (Throwable unwritable) {
@@ -434,7 +439,8 @@ public final class Committer {
         writer.save(commit.change(), commit.remarks(), batch.attachments()), batch, commit.next());
   }
 
-  private void reportAnswer(CompletableFuture<Store.Outcome> call, Step batch, StoredHead next) {
+  private void reportAnswer(
+      CompletableFuture<Store.Outcome> call, UnitOfWork batch, LastCommittedState next) {
     var _ =
         call.whenComplete(
             (outcome, failure) -> {
@@ -465,6 +471,7 @@ public final class Committer {
 
   private StateNotStoredException notStored(Throwable cause) {
     return new StateNotStoredException(
-        "The store has refused a change of " + id + ": " + ErrorTexts.text(cause), cause);
+        "The store has refused a change of " + id + ": " + StoredExceptionFormat.text(cause),
+        cause);
   }
 }

@@ -38,7 +38,7 @@ public final class StoreHealth {
   @GuardedBy("this")
   private int slowPeriods;
 
-  StoreHealth(StoreAdapter adapter, SystemHost host) {
+  StoreHealth(StoreCapabilities adapter, SystemHost host) {
     this.store = adapter.store();
     this.host = host;
     adapter

@@ -61,16 +61,16 @@ public final class StoreWriter {
   private static final int LARGE_STATE = 64_000;
 
   public final StoreHealth storeHealth;
-  public final StoreAdapter adapter;
+  public final StoreCapabilities adapter;
 
   /// The background work of libraries in the program's databases. It ends before the store closes.
   public final DatabaseCalls otherCalls = new DatabaseCalls();
 
   private final Store store;
   private final SystemHost host;
-  private final DurableLog log;
-  private final StoreOutage outage;
-  private final StoreCalls calls;
+  private final DurabilityLogging log;
+  private final StoreOutageRetry outage;
+  private final StoreBatchExecutor calls;
   private final StoreQueue queue;
   private final List<Lane> lanes = new ArrayList<>();
 
@@ -83,7 +83,7 @@ public final class StoreWriter {
   private final AtomicInteger open;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  public StoreWriter(StoreAdapter adapter, SystemHost host, DurableLog log) {
+  public StoreWriter(StoreCapabilities adapter, SystemHost host, DurabilityLogging log) {
     this.adapter = adapter;
     this.store = adapter.store();
     this.host = host;
@@ -93,8 +93,8 @@ public final class StoreWriter {
             host::areCoresBusy,
             adapter.database().map(StoreDatabase::maxGroups).orElse(Integer.MAX_VALUE));
     this.storeHealth = new StoreHealth(adapter, host);
-    this.outage = new StoreOutage(storeHealth, log);
-    this.calls = new StoreCalls(adapter, host, log, outage);
+    this.outage = new StoreOutageRetry(storeHealth, log);
+    this.calls = new StoreBatchExecutor(adapter, host, log, outage);
     for (int i = 0; i < store.lanes(); i++) {
       lanes.add(new Lane());
     }
@@ -217,7 +217,7 @@ public final class StoreWriter {
 
   /// {@return a page of a journal, from a call for several actors; empty if it needs a call of its own}
   CompletableFuture<Optional<List<JournalEntry>>> sharedPage(DirectReads.Page page) {
-    return calls.journalReads.mayShare(page.limit())
+    return calls.journalReader.mayShare(page.limit())
         ? add(page.actor(), new StoreTask.ReadJournal(page, new CompletableFuture<>())).result()
         : CompletableFuture.completedFuture(Optional.empty());
   }
@@ -366,7 +366,7 @@ public final class StoreWriter {
         blocked = calls.serve(group.tasks);
       } catch (Throwable failure) { // the thread must continue for the other actors
         log.storeTaskFailed(store, failure);
-        StoreCalls.fail(group.tasks, failure);
+        StoreBatchExecutor.fail(group.tasks, failure);
       }
       long time = System.nanoTime() - callBegan;
       if (time > VERY_SLOW && outages.isPresent() && outages.equals(outage.count())) {

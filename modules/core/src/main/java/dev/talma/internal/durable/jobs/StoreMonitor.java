@@ -9,7 +9,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
-import dev.talma.internal.durable.admission.Admission;
+import dev.talma.internal.durable.admission.AdmissionControl;
 import dev.talma.internal.durable.io.StoreHealth;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
@@ -40,7 +40,7 @@ final class StoreMonitor {
 
   private final StoreWriter writer;
   private final SystemHost host;
-  private final Admission admission;
+  private final AdmissionControl admission;
   private final Set<String> types = ConcurrentHashMap.newKeySet();
 
   /// The marks of the cron jobs at the last look.
@@ -107,7 +107,7 @@ final class StoreMonitor {
     }
   }
 
-  StoreMonitor(StoreWriter writer, SystemHost host, Admission admission) {
+  StoreMonitor(StoreWriter writer, SystemHost host, AdmissionControl admission) {
     this.admission = admission;
     this.writer = writer;
     this.host = host;

@@ -34,7 +34,7 @@ class DecisionsTest {
       for (int look = 0; look < 200; look++) {
         running =
             Math.max(
-                running, new Capacity(heap, other + running * each, 1).running(running, other));
+                running, new HeapCapacity(heap, other + running * each, 1).running(running, other));
       }
       long used = other + running * each;
       assertTrue(
@@ -47,15 +47,16 @@ class DecisionsTest {
   void smallItemsFitBesideALargeCache() {
     int running = 0;
     for (int look = 0; look < 8; look++) {
-      running = new Capacity(256 * MB, 225 * MB + running * 20_000L, 1).running(running, 225 * MB);
+      running =
+          new HeapCapacity(256 * MB, 225 * MB + running * 20_000L, 1).running(running, 225 * MB);
     }
     assertTrue(running > 500, running + " items");
   }
 
   @Test
   void fullHeapStillLetsWorkAdvance() {
-    var full = new Capacity(100 * MB, 99 * MB, 5);
-    assertEquals(Capacity.FEW, full.running(0, 0));
+    var full = new HeapCapacity(100 * MB, 99 * MB, 5);
+    assertEquals(HeapCapacity.FEW, full.running(0, 0));
     assertEquals(1, full.starting(MB, 0, 0, false));
     assertEquals(0, full.starting(MB, 1, 0, false));
     assertEquals(1, full.starting(MB, 1_000, 0, true));
@@ -63,27 +64,27 @@ class DecisionsTest {
 
   @Test
   void unconfirmedMessagesKeepFurtherSendersInTheStore() {
-    var half = new Capacity(100 * MB, 50 * MB, 1);
-    assertEquals(Capacity.MOST_STARTING, half.starting(10_000, 0, MB / 4, false));
+    var half = new HeapCapacity(100 * MB, 50 * MB, 1);
+    assertEquals(HeapCapacity.MOST_STARTING, half.starting(10_000, 0, MB / 4, false));
     assertEquals(1, half.starting(10_000, 0, 15 * MB, false));
     assertEquals(1, half.starting(10_000, 0, 45 * MB, false));
-    assertEquals(0, new Capacity(100 * MB, 80 * MB, 1).starting(10_000, 0, 70 * MB, false));
+    assertEquals(0, new HeapCapacity(100 * MB, 80 * MB, 1).starting(10_000, 0, 70 * MB, false));
   }
 
   @Test
   @Tag("OV-4")
   void isolationOfATypeEndsAfterOneMinuteInAll() {
     long second = 1_000_000_000L;
-    var isolation = new Isolation();
+    var isolation = new PoisonIsolationBudget();
     isolation.arrive(0);
-    assertTrue(isolation.take(Isolation.Place.ALONE));
-    assertFalse(isolation.take(Isolation.Place.GROUP));
+    assertTrue(isolation.take(PoisonIsolationBudget.Place.ALONE));
+    assertFalse(isolation.take(PoisonIsolationBudget.Place.GROUP));
     assertTrue(isolation.holdsBack(39 * second));
-    isolation.free(Isolation.Place.ALONE);
+    isolation.free(PoisonIsolationBudget.Place.ALONE);
     isolation.depart(40 * second);
 
     isolation.arrive(500 * second);
-    assertTrue(isolation.take(Isolation.Place.ALONE));
+    assertTrue(isolation.take(PoisonIsolationBudget.Place.ALONE));
     isolation.renew(); // a change of the members does not extend an isolation
     assertTrue(isolation.holdsBack(519 * second));
     assertFalse(isolation.holdsBack(520 * second));
@@ -94,15 +95,15 @@ class DecisionsTest {
   @Tag("OV-7")
   void noRetryStartsInAFullLaneBeforeItsWaitIsOverAndNoneWaitsLonger() {
     var rule = new RetryLanes(2, Duration.ofNanos(60));
-    var queue = new LaneQueue();
-    record Retry(LaneQueue.Key key, int left, long arrival) {}
+    var queue = new RetryLaneQueue();
+    record Retry(RetryLaneQueue.Key key, int left, long arrival) {}
     Set<Retry> waiting = new HashSet<>();
     List<Boolean> running = new ArrayList<>();
     Deque<Retry> asking = new ArrayDeque<>();
     long progress = 0;
     for (long now = 0; now < 5_000 || !waiting.isEmpty(); now++) {
       if (now < 5_000 && random.nextInt(3) > 0) {
-        asking.add(new Retry(new LaneQueue.Key("n" + now, "id"), random.nextInt(3), now));
+        asking.add(new Retry(new RetryLaneQueue.Key("n" + now, "id"), random.nextInt(3), now));
       }
       if (!running.isEmpty() && random.nextInt(now / 500 % 2 == 0 ? 50 : 2) == 0) {
         boolean isProgress =
@@ -114,7 +115,7 @@ class DecisionsTest {
       while (!asking.isEmpty()) {
         Retry retry = asking.remove();
         var decision = queue.enter(rule, retry.key(), retry.left(), () -> asking.add(retry), now);
-        if (decision instanceof LaneQueue.Decision.Start(boolean isServed)) {
+        if (decision instanceof RetryLaneQueue.Decision.Start(boolean isServed)) {
           boolean hasPlace = running.size() < 2 << (2 * retry.left());
           assertEquals(waiting.remove(retry) && hasPlace, isServed, "seed " + SEED);
           assertTrue(hasPlace || now - Math.max(retry.arrival(), progress) >= 60, "seed " + SEED);

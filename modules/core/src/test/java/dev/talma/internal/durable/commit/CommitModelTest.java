@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ExitReason;
-import dev.talma.internal.work.Need;
-import dev.talma.internal.work.Output;
-import dev.talma.internal.work.Work;
+import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.OutputAwaitingCommit;
 import dev.talma.remote.AskFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class CommitModelTest {
     assertFinds(
         "before its commit",
         command ->
-            command instanceof CommitCommand.Write(Step batch) && batch.count > 2
+            command instanceof CommitCommand.Write(UnitOfWork batch) && batch.count > 2
                 ? List.of(new CommitCommand.Bypass(batch), command)
                 : List.of(command));
   }
@@ -54,7 +54,7 @@ class CommitModelTest {
     assertFinds(
         "second outcome",
         command ->
-            command instanceof CommitCommand.Release(Step batch) && batch.works.size() > 2
+            command instanceof CommitCommand.Release(UnitOfWork batch) && batch.works.size() > 2
                 ? List.of(command, new CommitCommand.Bypass(batch))
                 : List.of(command));
   }
@@ -73,14 +73,14 @@ class CommitModelTest {
   void roomEndsAtTheLimitAndComesBackWhenOutputsAreSent() {
     var state = new CommitState(true);
     state.on(new CommitEvent.Loaded(null));
-    Step step = new Step();
-    step.count = CommitState.MOST_WAITING;
-    state.on(new CommitEvent.StepEnded(step, false));
+    UnitOfWork unit = new UnitOfWork();
+    unit.count = CommitState.MOST_WAITING;
+    state.on(new CommitEvent.StepEnded(unit, false));
     Runnable waiter = () -> {};
-    assertEquals(List.of(), state.on(new CommitEvent.Awaited(Need.ROOM, waiter)));
+    assertEquals(List.of(), state.on(new CommitEvent.Awaited(CommitCondition.ROOM, waiter)));
     state.on(new CommitEvent.Stored());
-    assertEquals(List.of(new CommitCommand.Release(step)), state.on(new CommitEvent.SenderFree()));
-    assertEquals(List.of(new CommitCommand.Wake(waiter)), state.on(new CommitEvent.Released(step)));
+    assertEquals(List.of(new CommitCommand.Release(unit)), state.on(new CommitEvent.SenderFree()));
+    assertEquals(List.of(new CommitCommand.Wake(waiter)), state.on(new CommitEvent.Released(unit)));
   }
 
   private static void assertFinds(
@@ -100,7 +100,7 @@ class CommitModelTest {
   }
 
   /// The one output of a step, with all that the model knows of this step.
-  private static final class Effect implements Output {
+  private static final class Effect implements OutputAwaitingCommit {
     int number;
     boolean changes;
     boolean isInternal;
@@ -147,7 +147,7 @@ class CommitModelTest {
     }
 
     void run() {
-      await(Need.LOADED);
+      await(CommitCondition.LOADED);
       hasFault = oneIn(50);
       isToldToEnd = hasFault;
       report(new CommitEvent.Loaded(hasFault ? new IllegalStateException() : null), thread());
@@ -190,15 +190,15 @@ class CommitModelTest {
 
     private void act() {
       switch (random.nextInt(16)) {
-        case 0 -> await(Need.SETTLED);
-        case 1 -> await(Need.ROOM);
+        case 0 -> await(CommitCondition.SETTLED);
+        case 1 -> await(CommitCondition.ROOM);
         case 2 -> {
           report(new CommitEvent.ReadBegun(), actor);
           later(CommitEvent.ReadEnded::new);
-          await(Need.ANSWERED);
+          await(CommitCondition.ANSWERED);
         }
         case 3 -> {
-          Step crashed = step(false);
+          UnitOfWork crashed = step(false);
           effects.getLast().isCrashed = true;
           report(new CommitEvent.StepCrashed(crashed.outputs), actor);
           report(new CommitEvent.RunEnded(ExitReason.normal()), actor);
@@ -207,34 +207,35 @@ class CommitModelTest {
       }
     }
 
-    private void await(Need need) {
+    private void await(CommitCondition condition) {
       isWaiting = true;
       List<Effect> before = List.copyOf(effects);
       Runnable waiter =
           () -> {
             assertTrue(isWaiting, "the actor is woken twice");
             isWaiting = false;
-            if (need == Need.SETTLED && !state.isOver()) {
+            if (condition == CommitCondition.SETTLED && !state.isOver()) {
               assertTrue(before.stream().allMatch(it -> it.hasOutcome), "the actor is woken early");
             }
           };
-      report(new CommitEvent.Awaited(need, waiter), actor);
+      report(new CommitEvent.Awaited(condition, waiter), actor);
     }
 
-    private Step step(boolean isInternal) {
+    private UnitOfWork step(boolean isInternal) {
       var effect = new Effect();
       effect.number = effects.size();
       effect.isInternal = isInternal;
       effect.changes = !oneIn(3);
       effect.isUnstorable = effect.changes && oneIn(40);
       effects.add(effect);
-      Step step = Step.of(effect);
-      step.isForced = effect.changes;
-      step.count = isInternal ? 0 : 1;
+      UnitOfWork unit = UnitOfWork.of(effect);
+      unit.isForced = effect.changes;
+      unit.count = isInternal ? 0 : 1;
       if (!isInternal && effect.changes && oneIn(2)) {
-        step.works.add(new Work.Request(new Work.AskId("id", false), false, null, null));
+        unit.works.add(
+            new DurableWork.Request(new DurableWork.AskId("id", false), false, null, null));
       }
-      return step;
+      return unit;
     }
 
     private void report(CommitEvent event, Deque<Runnable> thread) {
@@ -249,7 +250,7 @@ class CommitModelTest {
 
     private void perform(CommitCommand command, Deque<Runnable> thread) {
       switch (command) {
-        case CommitCommand.Write(Step batch) -> {
+        case CommitCommand.Write(UnitOfWork batch) -> {
           assertFalse(isWriting, "two batches are stored at once");
           isWriting = true;
           later(() -> store(of(batch.outputs)));
@@ -257,19 +258,19 @@ class CommitModelTest {
         case CommitCommand.StartSender() -> later(CommitEvent.SenderFree::new);
         case CommitCommand.StopSender() -> {}
         case CommitCommand.StartTimer() -> later(CommitEvent.TimerFired::new);
-        case CommitCommand.Release(Step batch) -> {
+        case CommitCommand.Release(UnitOfWork batch) -> {
           of(batch.outputs).forEach(this::release);
           thread.addFirst(() -> report(new CommitEvent.Released(batch), thread));
         }
-        case CommitCommand.Bypass(Step step) -> of(step.outputs).forEach(this::release);
-        case CommitCommand.Blame(Step refused, Throwable why) -> {
+        case CommitCommand.Bypass(UnitOfWork unit) -> of(unit.outputs).forEach(this::release);
+        case CommitCommand.Blame(UnitOfWork refused, Throwable why) -> {
           assertTrue(
               of(refused.outputs).stream().allMatch(it -> it.isUnstorable), "good work is blamed");
-          Step attempts = step(true);
+          UnitOfWork attempts = step(true);
           effects.getLast().isBlame = true;
           report(new CommitEvent.Blamed(attempts, why), thread);
         }
-        case CommitCommand.Abandon(Step step) -> of(step.outputs).forEach(this::discard);
+        case CommitCommand.Abandon(UnitOfWork unit) -> of(unit.outputs).forEach(this::discard);
         case CommitCommand.Discard discard -> of(discard.outputs()).forEach(this::discard);
         case CommitCommand.EndRun() -> isToldToEnd = true;
         case CommitCommand.Wake(Runnable waiter) -> waiter.run();
@@ -340,7 +341,7 @@ class CommitModelTest {
       return random.nextInt(cases) == 0;
     }
 
-    private static List<Effect> of(List<Output> outputs) {
+    private static List<Effect> of(List<OutputAwaitingCommit> outputs) {
       return outputs.stream().map(Effect.class::cast).toList();
     }
   }

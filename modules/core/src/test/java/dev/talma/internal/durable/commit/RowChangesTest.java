@@ -29,22 +29,22 @@ class RowChangesTest {
 
   @Test
   void twentyThousandUnstoredRowsLeaveNoRoomUntilTheyAreStored() {
-    var batches = new Batches();
+    var batcher = new CommitBatcher();
     for (int message = 0; message < 2; message++) {
-      assertTrue(batches.hasRoom());
-      var step = new Step();
-      step.count = 1;
-      step.rows = new RowChanges();
+      assertTrue(batcher.hasRoom());
+      var unit = new UnitOfWork();
+      unit.count = 1;
+      unit.rows = new RowChanges();
       for (int i = 0; i < 10_000; i++) {
-        step.rows.write("m", message + "-" + i, Optional.of("1"));
+        unit.rows.write("m", message + "-" + i, Optional.of("1"));
       }
-      step.weightOfRows = step.rows.weight();
-      batches.add(step);
+      unit.weightOfRows = unit.rows.weight();
+      batcher.add(unit);
     }
-    assertFalse(batches.hasRoom());
-    batches.flush();
-    assertEquals(20_000, batches.begin().rows.updates().getFirst().put().size());
-    batches.released(batches.stored());
-    assertTrue(batches.hasRoom());
+    assertFalse(batcher.hasRoom());
+    batcher.flush();
+    assertEquals(20_000, batcher.begin().rows.updates().getFirst().put().size());
+    batcher.released(batcher.stored());
+    assertTrue(batcher.hasRoom());
   }
 }

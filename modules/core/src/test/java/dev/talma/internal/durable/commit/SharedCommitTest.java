@@ -14,7 +14,7 @@ class SharedCommitTest {
   @BeforeEach
   void confirmMessage() {
     assertEquals(List.of(), state.on(new CommitEvent.Loaded(null)));
-    var deletion = new Step();
+    var deletion = new UnitOfWork();
     deletion.confirmed.add(7L);
     assertEquals(
         List.of(new CommitCommand.StartTimer()),
@@ -23,9 +23,9 @@ class SharedCommitTest {
 
   @Test
   void deletionSharesTheCommitOfTheNextStep() {
-    var next = new Step();
+    var next = new UnitOfWork();
     next.state = "paid";
-    Step batch = writtenAfter(new CommitEvent.StepEnded(next, false));
+    UnitOfWork batch = writtenAfter(new CommitEvent.StepEnded(next, false));
 
     assertEquals(List.of(7L), batch.confirmed);
     assertEquals("paid", batch.state);
@@ -37,7 +37,7 @@ class SharedCommitTest {
     assertEquals(List.of(7L), writtenAfter(new CommitEvent.TimerFired()).confirmed);
   }
 
-  private Step writtenAfter(CommitEvent event) {
+  private UnitOfWork writtenAfter(CommitEvent event) {
     List<CommitCommand> commands = state.on(event);
     assertEquals(1, commands.size(), commands::toString);
     return assertInstanceOf(CommitCommand.Write.class, commands.getFirst()).batch();

@@ -30,10 +30,10 @@ public final class MemoryAdmin implements StoreAdmin, InputIndexes.Source {
   public final String positionSuffix;
 
   private final MemoryStore store;
-  private final MemoryCalls calls;
+  private final MemoryCallRunner calls;
   private final MemoryIndexes indexes;
   private final MemoryErasure erasure;
-  private final Map<ActorId, MemoryRows> actors;
+  private final Map<ActorId, MemoryActorData> actors;
   private final List<Intervention> requested = new ArrayList<>();
   private final Map<Intervention, String> answers = new HashMap<>();
 
@@ -53,7 +53,7 @@ public final class MemoryAdmin implements StoreAdmin, InputIndexes.Source {
         .map(each -> row(each.getKey(), each.getValue()));
   }
 
-  private static boolean hasData(MemoryRows rows) {
+  private static boolean hasData(MemoryActorData rows) {
     return rows.state != null
         || rows.wake != null
         || rows.label.isPresent()
@@ -65,7 +65,7 @@ public final class MemoryAdmin implements StoreAdmin, InputIndexes.Source {
     return calls.call(() -> erasure.hasData(actor));
   }
 
-  static Row row(ActorId actor, MemoryRows rows) {
+  static Row row(ActorId actor, MemoryActorData rows) {
     Optional<String> state =
         Optional.ofNullable(rows.state)
             .map(text -> text.substring(0, Math.min(text.length(), AdminRows.LONGEST_STATE)));
@@ -208,7 +208,7 @@ public final class MemoryAdmin implements StoreAdmin, InputIndexes.Source {
 
   @Override
   public InputIndexes inputIndexes() {
-    return new MemoryWorkflows(indexes);
+    return new MemoryWorkflowQueries(indexes);
   }
 
   @Override

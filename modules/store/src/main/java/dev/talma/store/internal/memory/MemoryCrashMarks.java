@@ -6,12 +6,12 @@ import java.util.Map;
 
 /// The crash marks of a store in memory.
 public final class MemoryCrashMarks implements CrashMarks {
-  private final MemoryCalls calls;
+  private final MemoryCallRunner calls;
 
   // The lock of the store guards this field.
   private final Map<String, Map<String, Long>> byType = new HashMap<>();
 
-  public MemoryCrashMarks(MemoryCalls calls) {
+  public MemoryCrashMarks(MemoryCallRunner calls) {
     this.calls = calls;
   }
 

@@ -19,16 +19,16 @@ import java.util.stream.Stream;
 /// Erases an actor from a [MemoryStore], as [ErasedRows] does from a database. The caller has the
 /// lock of the store.
 public record MemoryErasure(
-    Map<ActorId, MemoryRows> entries,
+    Map<ActorId, MemoryActorData> entries,
     Map<String, StoredFailure> failures,
     MemoryEvents events,
     MemoryInbox inbox,
-    MemoryActions actions) {
+    MemoryActionLog actions) {
   private static final RequestNote ERASED =
       new RequestNote(ErasedRows.KIND, Optional.empty(), Optional.empty());
 
   boolean hasData(ActorId actor) {
-    MemoryRows rows = rowsOf(actor);
+    MemoryActorData rows = rowsOf(actor);
     return rows.state != null
         || rows.label.isPresent()
         || actions.hasTexts(actor)
@@ -45,7 +45,7 @@ public record MemoryErasure(
 
   public boolean erase(ActorId actor, long epoch, Instant now) {
     boolean hadData = hasData(actor);
-    var empty = new MemoryRows();
+    var empty = new MemoryActorData();
     empty.epoch = epoch;
     empty.keep(now);
     rowsOf(actor)
@@ -90,13 +90,14 @@ public record MemoryErasure(
     return failure.reminder().isEmpty() && ERASED.equals(rowsOf(failure.receiver()).notes.get(id));
   }
 
-  private static void keepId(MemoryRows rows, String id, Instant at, Optional<MessageId> message) {
+  private static void keepId(
+      MemoryActorData rows, String id, Instant at, Optional<MessageId> message) {
     rows.replies.put(id, new StoredReply(id, "", at, message));
     rows.notes.put(id, ERASED);
   }
 
-  private MemoryRows rowsOf(ActorId actor) {
-    return entries.getOrDefault(actor, new MemoryRows());
+  private MemoryActorData rowsOf(ActorId actor) {
+    return entries.getOrDefault(actor, new MemoryActorData());
   }
 
   private List<MessageId> messagesTo(ActorId actor) {

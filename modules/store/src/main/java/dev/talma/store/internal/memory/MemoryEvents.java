@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /// The events of a [MemoryStore]. Commits take turns there, so an event gets its position at once.
 public final class MemoryEvents implements EventStore {
-  private final MemoryCalls calls;
+  private final MemoryCallRunner calls;
   private final Map<String, Log> logs = new HashMap<>();
 
   /// The events of one type.
@@ -33,7 +33,7 @@ public final class MemoryEvents implements EventStore {
     long deleted;
   }
 
-  public MemoryEvents(MemoryCalls calls) {
+  public MemoryEvents(MemoryCallRunner calls) {
     this.calls = calls;
   }
 

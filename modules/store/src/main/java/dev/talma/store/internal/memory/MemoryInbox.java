@@ -21,13 +21,13 @@ import java.util.TreeMap;
 
 /// The inbox of a [MemoryStore]. Only a [MemoryStore.Transaction] can fill it.
 public final class MemoryInbox implements InboxStore {
-  private final MemoryCalls calls;
+  private final MemoryCallRunner calls;
 
   // The lock of the store guards these fields.
   public final NavigableMap<Long, StoredMessage> messages = new TreeMap<>();
   private long lastId;
 
-  public MemoryInbox(MemoryCalls calls) {
+  public MemoryInbox(MemoryCallRunner calls) {
     this.calls = calls;
   }
 

@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 /// @param entries the rows of the store
 /// @param filled the filled indexes, each after the name of its type
 public record MemoryIndexes(
-    MemoryCalls calls, Map<ActorId, MemoryRows> entries, Set<List<String>> filled)
+    MemoryCallRunner calls, Map<ActorId, MemoryActorData> entries, Set<List<String>> filled)
     implements IndexStore {
   /// The keys of an actor in one index.
   ///
   /// @param revision empty if the keys are current for the whole epoch
   record Keys(Set<String> all, long epoch, OptionalLong revision) {
-    boolean areCurrentFor(MemoryRows rows) {
+    boolean areCurrentFor(MemoryActorData rows) {
       return epoch == rows.epoch && revision.orElse(rows.revision) == rows.revision;
     }
   }
@@ -46,7 +46,7 @@ public record MemoryIndexes(
   }
 
   private List<String> list(
-      String type, String after, int limit, Instant now, Predicate<MemoryRows> isWanted) {
+      String type, String after, int limit, Instant now, Predicate<MemoryActorData> isWanted) {
     return calls.call(
         () ->
             following(type, after)
@@ -57,7 +57,7 @@ public record MemoryIndexes(
                 .toList());
   }
 
-  Stream<Map.Entry<ActorId, MemoryRows>> following(String type, String after) {
+  Stream<Map.Entry<ActorId, MemoryActorData>> following(String type, String after) {
     return entries.entrySet().stream()
         .filter(
             each -> each.getKey().type().equals(type) && each.getKey().name().compareTo(after) > 0);
@@ -74,7 +74,7 @@ public record MemoryIndexes(
                 Optional.empty()));
   }
 
-  private static Optional<Stale> stale(ActorId actor, MemoryRows rows, String index) {
+  private static Optional<Stale> stale(ActorId actor, MemoryActorData rows, String index) {
     return Optional.ofNullable(rows.state)
         .filter(_ -> rows.keys(index).filter(keys -> keys.areCurrentFor(rows)).isEmpty())
         .map(state -> new Stale(actor, rows.epoch, rows.revision, state));
@@ -90,7 +90,7 @@ public record MemoryIndexes(
                 .toList());
   }
 
-  private static Optional<Indexed> indexed(ActorId actor, MemoryRows rows) {
+  private static Optional<Indexed> indexed(ActorId actor, MemoryActorData rows) {
     Map<String, Set<String>> keys = new HashMap<>();
     rows.keys.forEach((index, its) -> keys.put(index, its.all));
     return Optional.ofNullable(rows.state)
@@ -105,7 +105,7 @@ public record MemoryIndexes(
             Stale stale = each.getKey();
             var repaired =
                 new Keys(each.getValue(), stale.epoch(), OptionalLong.of(stale.revision()));
-            MemoryRows rows = entries.get(stale.actor());
+            MemoryActorData rows = entries.get(stale.actor());
             if (rows != null
                 && rows.state != null
                 && (rows.state.equals(stale.state()) || rows.keys(index).isEmpty())) {

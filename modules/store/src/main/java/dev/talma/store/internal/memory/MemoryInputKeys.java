@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Fills and checks the [indexes over the inputs of workflows][InputIndexes] in memory. [MemoryRows]
+/// Fills and checks the [indexes over the inputs of workflows][InputIndexes] in memory. [MemoryActorData]
 /// deletes these keys with their input, so all stored keys are current.
 record MemoryInputKeys(MemoryIndexes ofStates) implements IndexStore {
   /// {@return the keys of a workflow, by the names of their indexes}
-  static Map<String, Set<String>> of(MemoryRows rows) {
+  static Map<String, Set<String>> of(MemoryActorData rows) {
     Map<String, Set<String>> keys = new HashMap<>();
     rows.keys.forEach(
         (index, its) -> keys.put(index.replace(InputIndexes.SEPARATOR, ""), its.all()));
     return keys;
   }
 
-  private static Optional<Stale> input(ActorId workflow, MemoryRows rows) {
+  private static Optional<Stale> input(ActorId workflow, MemoryActorData rows) {
     return rows.journal.stream()
         .findFirst()
         .map(it -> new Stale(workflow, 0, 0, InputIndexes.textOf(it)));
@@ -67,7 +67,7 @@ record MemoryInputKeys(MemoryIndexes ofStates) implements IndexStore {
   }
 
   private void replace(String index, Stale read, Set<String> keys) {
-    MemoryRows rows = ofStates.entries().get(read.actor());
+    MemoryActorData rows = ofStates.entries().get(read.actor());
     if (rows != null && input(read.actor(), rows).equals(Optional.of(read))) {
       rows.keys.put(
           index + InputIndexes.SEPARATOR, new MemoryIndexes.Keys(keys, 0, OptionalLong.empty()));

@@ -7,8 +7,8 @@ import dev.talma.durable.References;
 import dev.talma.durable.RowStore;
 import dev.talma.durable.Rows;
 import dev.talma.durable.Translator;
-import dev.talma.store.internal.sql.tables.Schemas;
 import dev.talma.store.internal.sql.tables.SizeLimits;
+import dev.talma.store.internal.sql.tables.TypeSchemaRows;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,14 +22,15 @@ public final class MemoryRowStore implements RowStore {
     JsonTranslator compared(ActorType<?> type, String key, JsonTranslator translator);
   }
 
-  private final MemoryCalls calls;
-  private final Map<ActorId, MemoryRows> actors;
+  private final MemoryCallRunner calls;
+  private final Map<ActorId, MemoryActorData> actors;
   private final Comparer schemas;
 
   /// The names of the maps of each type, as the last system to use the type has declared them.
   private final Map<String, Set<String>> declared = new ConcurrentHashMap<>();
 
-  public MemoryRowStore(MemoryCalls calls, Map<ActorId, MemoryRows> actors, Comparer schemas) {
+  public MemoryRowStore(
+      MemoryCallRunner calls, Map<ActorId, MemoryActorData> actors, Comparer schemas) {
     this.calls = calls;
     this.actors = actors;
     this.schemas = schemas;
@@ -37,7 +38,7 @@ public final class MemoryRowStore implements RowStore {
 
   /// Called when a system begins to use a type.
   public void learn(ActorType<?> type) {
-    declared.put(type.name(), Schemas.namesOfMaps(type));
+    declared.put(type.name(), TypeSchemaRows.namesOfMaps(type));
   }
 
   /// Refuses the load of an actor with rows in a map that its type does not declare.
@@ -58,7 +59,7 @@ public final class MemoryRowStore implements RowStore {
 
   @Override
   public Translator translator(ActorType<?> owner, Rows<?> rows, References references) {
-    String key = Schemas.keyOfRows(owner, rows.name());
+    String key = TypeSchemaRows.keyOfRows(owner, rows.name());
     return schemas.compared(owner, key, JsonTranslator.ofValues(owner, rows.values(), references));
   }
 

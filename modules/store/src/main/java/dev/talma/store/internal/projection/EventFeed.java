@@ -62,14 +62,14 @@ public record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
     store(system).register(type.name(), name, OptionalLong.of(position));
   }
 
-  public ProjectionHistory history(ActorSystem system) {
-    return new ProjectionHistory(this, system);
+  public ProjectionRewindCheck history(ActorSystem system) {
+    return new ProjectionRewindCheck(this, system);
   }
 
   /// {@return the next events; empty if the store has got another history}
   ///
   /// @param head an earlier result of [#head]; the page ends there if all events are deleted
-  Optional<Page<E>> page(ActorSystem system, Bookmark from, long head, int limit) {
+  Optional<Page<E>> page(ActorSystem system, ProjectionPosition from, long head, int limit) {
     ValueCodec<E> codec = Storage.of(system).events(type, events);
     long after = from.position();
     EventStore.Page page = store(system).read(type.name(), after, limit);

@@ -61,7 +61,7 @@ final class ProjectionDriver implements ProjectionTarget.Run {
 
   private void drive(ProjectionRounds rounds, Mailbox<ProjectionCommand> mailbox) {
     Thread.Builder builder = Thread.ofVirtual().name("talma-" + feed.actorType());
-    var watch = new ProjectionWatch(feed, system);
+    var watch = new ProjectionLagReporter(feed, system);
     List<Thread> threads =
         List.of(builder.start(() -> apply(rounds)), builder.start(() -> watch(watch, rounds)));
     try {
@@ -130,7 +130,7 @@ final class ProjectionDriver implements ProjectionTarget.Run {
     return isKilled;
   }
 
-  private void watch(ProjectionWatch watch, ProjectionRounds rounds) {
+  private void watch(ProjectionLagReporter watch, ProjectionRounds rounds) {
     try {
       while (!stop.await(1, TimeUnit.SECONDS) && !isStopped()) {
         try {

@@ -44,7 +44,7 @@ final class ProjectionRounds {
   private volatile Optional<Projection.Failure> failure = Optional.empty();
   private volatile long position = -1;
 
-  private Bookmark at = Bookmark.unstamped(0);
+  private ProjectionPosition at = ProjectionPosition.unstamped(0);
   private boolean isChecked;
   private long checkedAt;
   private long head;
@@ -85,7 +85,7 @@ final class ProjectionRounds {
     try {
       isInPage = false;
       if (!isChecked || System.nanoTime() - checkedAt > BETWEEN_CHECKS.toNanos()) {
-        Optional<ProjectionHistory.Conflict> conflict = check();
+        Optional<ProjectionRewindCheck.Conflict> conflict = check();
         if (conflict.isPresent()) {
           position = conflict.get().common();
           String text = conflict.get().text();
@@ -107,21 +107,21 @@ final class ProjectionRounds {
   }
 
   /// Reads the position, and compares it with the history of the store.
-  private Optional<ProjectionHistory.Conflict> check() throws Exception {
+  private Optional<ProjectionRewindCheck.Conflict> check() throws Exception {
     isChecked = false;
-    ProjectionHistory history = feed.history(system);
+    ProjectionRewindCheck history = feed.history(system);
     at = target.bookmark(system);
     long start = beginsNow && at.position() == 0 ? history.start() : 0;
     if (start > 0) {
       boolean _ = target.move(system, 0, history.bookmark(start));
       at = target.bookmark(system);
     }
-    Optional<ProjectionHistory.Conflict> conflict = history.conflict(at);
+    Optional<ProjectionRewindCheck.Conflict> conflict = history.conflict(at);
     if (conflict.isEmpty()) {
       history.register(at.position());
       position = at.position();
       EventStore.History known = history.read(position, position);
-      Bookmark stamped = Bookmark.in(known, position);
+      ProjectionPosition stamped = ProjectionPosition.in(known, position);
       boolean lacksStamp = !target.isActor() && at.stamp().isEmpty() && stamped.stamp().isPresent();
       if (lacksStamp && target.move(system, position, stamped)) {
         at = stamped;
@@ -184,7 +184,7 @@ final class ProjectionRounds {
     Optional<Map.Entry<Long, Event<String>>> event = Optional.empty();
     try {
       boolean isUnanswered = target.isActor() && thrown instanceof AskTimeoutException;
-      if (isInPage && !isUnanswered && !Outages.explain(thrown)) {
+      if (isInPage && !isUnanswered && !OutageClassifier.explain(thrown)) {
         event = feed.next(system, position);
       }
     } catch (RuntimeException alsoFailed) {

@@ -20,17 +20,17 @@ public interface ProjectionTarget {
   /// Refuses the start of a system in which this target can never work.
   default void checkAtStart() {}
 
-  Bookmark bookmark(ActorSystem system) throws Exception;
+  ProjectionPosition bookmark(ActorSystem system) throws Exception;
 
   /// Applies a [page][EventFeed#page] of events, or its first events if the time is over.
   ///
   /// @return the position afterwards. It may be `from` if the stored position or the history of the
   ///   store has changed
-  Bookmark advance(ActorSystem system, Bookmark from, long head, int limit, Run run)
-      throws Exception;
+  ProjectionPosition advance(
+      ActorSystem system, ProjectionPosition from, long head, int limit, Run run) throws Exception;
 
   /// Sets the position, and applies nothing. {@return false if the position is not `from` any more}
-  boolean move(ActorSystem system, long from, Bookmark to) throws Exception;
+  boolean move(ActorSystem system, long from, ProjectionPosition to) throws Exception;
 
   /// {@return whether a durable actor runs the program's code} Its position is restored together
   /// with the events, and so needs no stamp. Each call is an ask, which can fail on its way.

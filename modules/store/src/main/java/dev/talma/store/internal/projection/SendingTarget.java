@@ -13,18 +13,20 @@ public record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
     implements ProjectionTarget {
 
   @Override
-  public Bookmark bookmark(ActorSystem system) {
-    return Bookmark.unstamped(reference(system).ask(new ProjectionCommand.ShowPosition()));
+  public ProjectionPosition bookmark(ActorSystem system) {
+    return ProjectionPosition.unstamped(
+        reference(system).ask(new ProjectionCommand.ShowPosition()));
   }
 
   @Override
-  public Bookmark advance(ActorSystem system, Bookmark from, long head, int limit, Run run) {
-    return Bookmark.unstamped(
+  public ProjectionPosition advance(
+      ActorSystem system, ProjectionPosition from, long head, int limit, Run run) {
+    return ProjectionPosition.unstamped(
         reference(system).ask(new ProjectionCommand.Advance(from.position(), head, limit)));
   }
 
   @Override
-  public boolean move(ActorSystem system, long from, Bookmark to) {
+  public boolean move(ActorSystem system, long from, ProjectionPosition to) {
     return reference(system).ask(new ProjectionCommand.Skip(from, to.position()));
   }
 
@@ -77,7 +79,11 @@ public record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
   private long send(ProjectionCommand.Advance advance, Context<?> ctx) throws Exception {
     long position = advance.from();
     EventFeed.Page<E> page =
-        feed.page(ctx.system(), Bookmark.unstamped(position), advance.head(), advance.limit())
+        feed.page(
+                ctx.system(),
+                ProjectionPosition.unstamped(position),
+                advance.head(),
+                advance.limit())
             .orElse(null);
     if (page == null) {
       return position;

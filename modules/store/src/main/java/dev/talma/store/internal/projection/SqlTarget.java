@@ -72,7 +72,7 @@ public final class SqlTarget<E> implements ProjectionTarget {
 
   @Override
   public void checkAtStart() {
-    ProjectionDatabase.check(feed.name(), source);
+    ProjectionDatabaseCheck.check(feed.name(), source);
   }
 
   @Override
@@ -87,7 +87,7 @@ public final class SqlTarget<E> implements ProjectionTarget {
 
   /// The position lets the retention delete events, so it has to survive a failover.
   @Override
-  public Bookmark bookmark(ActorSystem system) throws Exception {
+  public ProjectionPosition bookmark(ActorSystem system) throws Exception {
     String key = key(system);
     var hasStandby = new AtomicBoolean();
     Map<String, Long> rows =
@@ -102,7 +102,7 @@ public final class SqlTarget<E> implements ProjectionTarget {
       rows = standby.confirmed(source, RecordTable.PROJECTION, connection -> read(connection, key));
     }
     long position = rows.getOrDefault(key, 0L);
-    return new Bookmark(
+    return new ProjectionPosition(
         position,
         Optional.ofNullable(rows.get(keyOfStamp(key)))
             .filter(row -> row == packed(position, row.intValue()))
@@ -134,8 +134,8 @@ public final class SqlTarget<E> implements ProjectionTarget {
   /// The position is written last. That statement fails if the program has hidden an error that has
   /// ended the transaction.
   @Override
-  public Bookmark advance(ActorSystem system, Bookmark from, long head, int limit, Run run)
-      throws Exception {
+  public ProjectionPosition advance(
+      ActorSystem system, ProjectionPosition from, long head, int limit, Run run) throws Exception {
     EventFeed.Page<E> page = feed.page(system, from, head, limit).orElse(null);
     if (page == null) {
       return from;
@@ -153,8 +153,9 @@ public final class SqlTarget<E> implements ProjectionTarget {
               return from;
             }
             hasBegun.set(true);
-            Bookmark to =
-                Bookmark.in(page.history(), apply(from.position(), page, connection, manager, run));
+            ProjectionPosition to =
+                ProjectionPosition.in(
+                    page.history(), apply(from.position(), page, connection, manager, run));
             if (run.isKilled()) {
               throw new InterruptedException("The projection " + feed.name() + " was killed");
             }
@@ -196,7 +197,7 @@ public final class SqlTarget<E> implements ProjectionTarget {
   }
 
   @Override
-  public boolean move(ActorSystem system, long from, Bookmark to) throws Exception {
+  public boolean move(ActorSystem system, long from, ProjectionPosition to) throws Exception {
     return OwnTransaction.run(
         source,
         connection -> {
@@ -230,7 +231,8 @@ public final class SqlTarget<E> implements ProjectionTarget {
 
   /// After a deadlock, MariaDB rolls back, and goes on in a new transaction. The token is gone
   /// then.
-  private static void write(Connection connection, String key, long token, long from, Bookmark to)
+  private static void write(
+      Connection connection, String key, long token, long from, ProjectionPosition to)
       throws SQLException {
     long stamp = to.stamp().map(known -> packed(to.position(), known)).orElse(0L);
     if (!changes(connection, MOVE, stamp, keyOfStamp(key), token)

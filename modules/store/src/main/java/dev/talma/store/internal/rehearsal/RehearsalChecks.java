@@ -15,7 +15,7 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
-import dev.talma.store.internal.rehearsal.Findings.Sort;
+import dev.talma.store.internal.rehearsal.RehearsalFindings.Sort;
 import dev.talma.store.internal.rehearsal.RehearsalRows.Item;
 import dev.talma.store.internal.rehearsal.RehearsalRows.Journalled;
 import dev.talma.store.internal.rehearsal.RehearsalRows.Table;
@@ -42,12 +42,12 @@ import java.util.function.Supplier;
 public final class RehearsalChecks implements AutoCloseable {
   static final String WORKFLOWS = "open workflows";
 
-  public final Findings findings = new Findings();
+  public final RehearsalFindings findings = new RehearsalFindings();
 
   private final Storage storage;
   private final RehearsalStore schemas;
   private final RehearsalRows rows;
-  private final NewProjections projections;
+  private final ProjectionRenameCheck projections;
   private final Set<String> ignored;
   private final Duration timeout;
   private final Map<String, ActorType<?>> types = new HashMap<>();
@@ -71,7 +71,7 @@ public final class RehearsalChecks implements AutoCloseable {
     this.storage = Storage.of(system);
     this.schemas = schemas;
     this.rows = rows;
-    this.projections = new NewProjections(system.settings().types(), rows, ignored);
+    this.projections = new ProjectionRenameCheck(system.settings().types(), rows, ignored);
     this.ignored = ignored;
     this.timeout = timeout;
     system.settings().types().forEach(type -> types.put(type.name(), type));
@@ -153,7 +153,8 @@ public final class RehearsalChecks implements AutoCloseable {
 
   private void addRefused(String kind, ActorId actor, Throwable refused) {
     String cause = String.valueOf(refused.getMessage());
-    var change = schemas.reasonOf(refused).orElse(new RefusedClasses.Change(actor.type(), cause));
+    var change =
+        schemas.reasonOf(refused).orElse(new IncompatibleClassFindings.Change(actor.type(), cause));
     findings.refused.add(change, kind, actor, cause);
   }
 

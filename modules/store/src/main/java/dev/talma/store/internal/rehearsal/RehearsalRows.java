@@ -4,16 +4,16 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreException;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Marks;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.MarkKind;
 import dev.talma.store.internal.sql.jdbc.Sessions;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.tables.ActorRows;
 import dev.talma.store.internal.sql.tables.EndedRows;
 import dev.talma.store.internal.sql.tables.JournalRows;
 import dev.talma.store.internal.sql.tables.Migrations;
-import dev.talma.store.internal.sql.tables.RecentWorkflows;
-import dev.talma.store.internal.sql.tables.Schemas;
+import dev.talma.store.internal.sql.tables.RecentWorkflowsQuery;
+import dev.talma.store.internal.sql.tables.TypeSchemaRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -99,16 +99,16 @@ public final class RehearsalRows {
   record Journalled(ActorId actor, String state, List<JournalEntry> journal) {}
 
   private final Sessions sessions;
-  private final Database database;
+  private final SqlDialect dialect;
   private final Set<String> tables = new HashSet<>();
   private final String journalSql;
   private final Instant now = Instant.now();
 
-  public RehearsalRows(Sessions sessions, Database database, Set<String> types) {
+  public RehearsalRows(Sessions sessions, SqlDialect dialect, Set<String> types) {
     this.sessions = sessions;
-    this.database = database;
+    this.dialect = dialect;
     boolean _ =
-        sessions.read("find its tables", session -> database.chooseTables(session, types, true));
+        sessions.read("find its tables", session -> dialect.chooseTables(session, types, true));
     for (Table table : Table.values()) {
       if (sessions.read("find its tables", session -> session.finds("$exists", table.sql()))) {
         tables.add(table.sql());
@@ -117,9 +117,9 @@ public final class RehearsalRows {
     if (tables.isEmpty()) {
       throw new StoreException(
           "The database %s has no tables of Talma, so nothing was rehearsed. In PostgreSQL, name their schema in the URL, and grant the role usage on it"
-              .formatted(database.name()));
+              .formatted(dialect.name()));
     }
-    int _ = Migrations.requireKnown(sessions, database);
+    int _ = Migrations.requireKnown(sessions, dialect);
     String sql =
         sessions.read("read its tables", Migrations::hasNextSteps)
             ? JOURNAL
@@ -159,18 +159,18 @@ public final class RehearsalRows {
                       .put(row.getLong(2), row.getString(3)));
           Set<String> withValues = new HashSet<>();
           for (String key : schemas.keySet()) {
-            if (!key.contains(" ") && Schemas.hasValues(session, key, tables::contains)) {
+            if (!key.contains(" ") && TypeSchemaRows.hasValues(session, key, tables::contains)) {
               withValues.add(key);
             }
           }
-          return new RehearsalStore(database.name(), schemas, withValues);
+          return new RehearsalStore(dialect.name(), schemas, withValues);
         });
   }
 
   /// {@return the positions of the projections that have run on the events of a type}
   Map<String, Long> readers(String type) {
     return tables.contains(Table.EVENT.sql())
-        ? sessions.read("read its projections", session -> Marks.READER.all(session, type))
+        ? sessions.read("read its projections", session -> MarkKind.READER.all(session, type))
         : Map.of();
   }
 
@@ -206,7 +206,7 @@ public final class RehearsalRows {
     String sql =
         "select name from talma_state where type = ? and label = ? and name > ? order by name limit "
             + PAGE;
-    for (String label : RecentWorkflows.OPEN_LABELS) {
+    for (String label : RecentWorkflowsQuery.OPEN_LABELS) {
       List<String> page = List.of("");
       while (!page.isEmpty()) {
         page = list(sql, List.of(type, label, page.getLast()), row -> row.getString(1));
@@ -303,7 +303,7 @@ public final class RehearsalRows {
     String text = row.getString(1);
     Optional<String> note = Optional.ofNullable(row.getString(4)).map(ColumnText::read);
     if (text == null
-        || (table == Table.STATE && note.isPresent() && !database.instant(row, 4).isAfter(now))) {
+        || (table == Table.STATE && note.isPresent() && !dialect.instant(row, 4).isAfter(now))) {
       return Optional.empty(); // deleted or expired
     }
     return Optional.of(
@@ -327,7 +327,8 @@ public final class RehearsalRows {
 
   /// {@return a page of the actors} An actor that was deleted meanwhile has an empty text as its
   /// state.
-  private List<Journalled> firstJournals(Session session, List<Item> items) throws SQLException {
+  private List<Journalled> firstJournals(JdbcSession session, List<Item> items)
+      throws SQLException {
     List<ActorId> actors = items.stream().map(Item::owner).toList();
     Map<ActorId, Long> sizes = new HashMap<>();
     session.read(

@@ -3,8 +3,8 @@ package dev.talma.store.internal.rehearsal;
 import dev.talma.ActorType;
 import dev.talma.SystemClosedException;
 import dev.talma.codec.JsonTranslator;
+import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.json.DroppedFields;
-import dev.talma.codec.format.json.Json;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Loaded;
@@ -15,7 +15,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
-import dev.talma.store.internal.sql.tables.Schemas;
+import dev.talma.store.internal.sql.tables.TypeSchemaRows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,14 +37,14 @@ public final class RehearsalStore implements Store {
   private final Set<String> withValues;
 
   /// The system remembers no refusal, and would compare again for each row.
-  private final Map<List<Object>, Schemas.Comparison> compared = new ConcurrentHashMap<>();
+  private final Map<List<Object>, TypeSchemaRows.Comparison> compared = new ConcurrentHashMap<>();
 
   private final Map<String, DroppedFields> dropped = new ConcurrentHashMap<>();
 
   /// The changes of classes, by the texts of their refusals.
-  private final Map<String, RefusedClasses.Change> reasons = new ConcurrentHashMap<>();
+  private final Map<String, IncompatibleClassFindings.Change> reasons = new ConcurrentHashMap<>();
 
-  /// @param withValues the types that [have values][Schemas#hasValues]
+  /// @param withValues the types that [have values][TypeSchemaRows#hasValues]
   RehearsalStore(
       String name, Map<String, NavigableMap<Long, String>> schemas, Set<String> withValues) {
     this.name = name;
@@ -78,7 +78,7 @@ public final class RehearsalStore implements Store {
   @Override
   public <T> ValueCodec<T> codec(
       ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
-    String key = Schemas.keyOfValues(owner.name(), storedAs);
+    String key = TypeSchemaRows.keyOfValues(owner.name(), storedAs);
     return compared
         .computeIfAbsent(
             List.of(key, type),
@@ -95,7 +95,7 @@ public final class RehearsalStore implements Store {
   private final class Maps implements RowStore {
     @Override
     public JsonTranslator translator(ActorType<?> owner, Rows<?> rows, References references) {
-      String key = Schemas.keyOfRows(owner, rows.name());
+      String key = TypeSchemaRows.keyOfRows(owner, rows.name());
       return compared
           .computeIfAbsent(
               List.of(key),
@@ -116,18 +116,18 @@ public final class RehearsalStore implements Store {
 
   /// {@return the check of the states and messages of a type for dropped values}
   DroppedFields dropped(ActorType<?> type, References references) {
-    return dropped(type, type.name(), () -> new Json(type, references));
+    return dropped(type, type.name(), () -> new ActorJsonCodec(type, references));
   }
 
   /// {@return the check of the rows of a map, which take the place of states}
   DroppedFields dropped(ActorType<?> owner, Rows<?> rows, References references) {
     return dropped(
         owner,
-        Schemas.keyOfRows(owner, rows.name()),
-        () -> new Json(owner, rows.values().type(), references));
+        TypeSchemaRows.keyOfRows(owner, rows.name()),
+        () -> new ActorJsonCodec(owner, rows.values().type(), references));
   }
 
-  private DroppedFields dropped(ActorType<?> owner, String key, Supplier<Json> classes) {
+  private DroppedFields dropped(ActorType<?> owner, String key, Supplier<ActorJsonCodec> classes) {
     return dropped.computeIfAbsent(
         key, _ -> new DroppedFields(classes.get(), List.copyOf(stored(owner, key).values())));
   }
@@ -138,27 +138,29 @@ public final class RehearsalStore implements Store {
         : new TreeMap<>();
   }
 
-  private Schemas.Comparison compare(ActorType<?> owner, String key, JsonTranslator present) {
+  private TypeSchemaRows.Comparison compare(
+      ActorType<?> owner, String key, JsonTranslator present) {
     NavigableMap<Long, String> stored = stored(owner, key);
     JsonTranslator informed = present.withHistory(List.copyOf(stored.values())).refusingMerges();
-    Optional<String> problem = informed.refusal().map(it -> Schemas.problem(name, key, stored, it));
+    Optional<String> problem =
+        informed.refusal().map(it -> TypeSchemaRows.problem(name, key, stored, it));
     problem.ifPresent(
         it ->
             reasons.put(
                 it,
-                new RefusedClasses.Change(
+                new IncompatibleClassFindings.Change(
                     owner.name(), informed.refusal().orElseThrow().reason())));
-    return new Schemas.Comparison(informed, problem);
+    return new TypeSchemaRows.Comparison(informed, problem);
   }
 
   /// {@return the change of a class that has caused a refusal; empty for any other failure}
-  Optional<RefusedClasses.Change> reasonOf(Throwable failure) {
+  Optional<IncompatibleClassFindings.Change> reasonOf(Throwable failure) {
     return Optional.ofNullable(failure.getMessage()).map(reasons::get);
   }
 
   /// {@return the names under which the actors of a type have stored single values}
   Set<String> storedAs(ActorType<?> owner) {
-    String prefix = Schemas.keyOfValues(owner.name(), "");
+    String prefix = TypeSchemaRows.keyOfValues(owner.name(), "");
     return schemas.keySet().stream()
         .filter(key -> key.startsWith(prefix))
         .map(key -> key.substring(prefix.length()))

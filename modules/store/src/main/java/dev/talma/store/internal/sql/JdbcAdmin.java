@@ -12,22 +12,22 @@ import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Marks;
+import dev.talma.store.internal.sql.jdbc.MarkKind;
 import dev.talma.store.internal.sql.jdbc.Sessions;
-import dev.talma.store.internal.sql.postgres.OldSnapshots;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import dev.talma.store.internal.sql.postgres.VacuumBlockerDetector;
 import dev.talma.store.internal.sql.tables.ActionRows;
 import dev.talma.store.internal.sql.tables.AdminRows;
 import dev.talma.store.internal.sql.tables.ErasedRows;
 import dev.talma.store.internal.sql.tables.FailureRows;
 import dev.talma.store.internal.sql.tables.InterventionRows;
 import dev.talma.store.internal.sql.tables.JournalRows;
-import dev.talma.store.internal.sql.tables.KeyedWorkflows;
 import dev.talma.store.internal.sql.tables.LoadRows;
-import dev.talma.store.internal.sql.tables.MapMarks;
 import dev.talma.store.internal.sql.tables.MapRows;
-import dev.talma.store.internal.sql.tables.NewestWorkflows;
-import dev.talma.store.internal.sql.tables.RecentWorkflows;
+import dev.talma.store.internal.sql.tables.NewestWorkflowsQuery;
+import dev.talma.store.internal.sql.tables.RecentWorkflowsQuery;
+import dev.talma.store.internal.sql.tables.StoredMapMarkerColumns;
+import dev.talma.store.internal.sql.tables.WorkflowsByKeyQuery;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
   private final Sessions reads;
   private final Sessions writes;
   private final BooleanSupplier hasTables;
-  private final OldSnapshots snapshots;
+  private final VacuumBlockerDetector snapshots;
   private final Runnable closing;
   private final InputIndexes inputIndexes;
 
@@ -48,7 +48,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
       Sessions reads,
       Sessions writes,
       BooleanSupplier hasTables,
-      OldSnapshots snapshots,
+      VacuumBlockerDetector snapshots,
       Optional<IndexStore> filling,
       Runnable closing) {
     this.reads = reads;
@@ -56,17 +56,20 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
     this.hasTables = hasTables;
     this.snapshots = snapshots;
     this.closing = closing;
-    this.inputIndexes = new KeyedWorkflows(reads, hasTables, filling);
+    this.inputIndexes = new WorkflowsByKeyQuery(reads, hasTables, filling);
   }
 
   /// {@return the admin of a system's store, which uses the connections of that store}
   static StoreAdmin ofStore(
-      Sessions sessions, BooleanSupplier hasTables, OldSnapshots snapshots, IndexStore filling) {
+      Sessions sessions,
+      BooleanSupplier hasTables,
+      VacuumBlockerDetector snapshots,
+      IndexStore filling) {
     return new JdbcAdmin(sessions, sessions, hasTables, snapshots, Optional.of(filling), () -> {});
   }
 
   /// {@return the admin for a tool} It never creates or migrates tables.
-  public static StoreAdmin ofTool(Database forReads, Database forWrites) {
+  public static StoreAdmin ofTool(SqlDialect forReads, SqlDialect forWrites) {
     Sessions reads = new Sessions(forReads);
     Sessions writes = new Sessions(forWrites);
     Runnable closing =
@@ -80,19 +83,20 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
       closing.run();
       throw refused;
     }
-    return new JdbcAdmin(reads, writes, () -> true, new OldSnapshots(), Optional.empty(), closing);
+    return new JdbcAdmin(
+        reads, writes, () -> true, new VacuumBlockerDetector(), Optional.empty(), closing);
   }
 
-  private static void requireTables(Sessions sessions, Database database) {
+  private static void requireTables(Sessions sessions, SqlDialect dialect) {
     if (!sessions.read("be opened", session -> session.finds("$exists", "talma_state"))) {
       throw new StoreException(
           "The database %s has no tables of Talma. In PostgreSQL, name their schema in the URL: currentSchema=NAME"
-              .formatted(database.name()));
+              .formatted(dialect.name()));
     }
     if (!sessions.read("be opened", session -> session.finds("$exists", "talma_entry"))) {
       throw new StoreException(
           "The database %s has the tables of an older Talma. Upgrade the program first"
-              .formatted(database.name()));
+              .formatted(dialect.name()));
     }
   }
 
@@ -125,13 +129,13 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
       String type, Optional<String> label, Instant since, String after, int limit) {
     return list(
         "list workflows",
-        session -> RecentWorkflows.page(session, type, label, since, after, limit));
+        session -> RecentWorkflowsQuery.page(session, type, label, since, after, limit));
   }
 
   @Override
   public Optional<List<Row>> newest(Search search, int limit) {
     return Optional.of(
-        list("list workflows", session -> NewestWorkflows.page(session, search, limit)));
+        list("list workflows", session -> NewestWorkflowsQuery.page(session, search, limit)));
   }
 
   @Override
@@ -156,7 +160,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
         false,
         session ->
             ErasedRows.hasData(session, actor)
-                || (MapRows.hasTable(session) && MapMarks.hasAny(session, actor)));
+                || (MapRows.hasTable(session) && StoredMapMarkerColumns.hasAny(session, actor)));
   }
 
   @Override
@@ -242,7 +246,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
 
   @Override
   public Map<String, Long> marks(String type) {
-    return read("read its marks", Map.of(), session -> Marks.CRASH.all(session, type));
+    return read("read its marks", Map.of(), session -> MarkKind.CRASH.all(session, type));
   }
 
   @Override

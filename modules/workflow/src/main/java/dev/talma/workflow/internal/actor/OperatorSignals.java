@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.talma.ActorSystem;
 import dev.talma.admin.Operation;
 import dev.talma.codec.JsonTranslator;
-import dev.talma.codec.format.json.JsonForm;
+import dev.talma.codec.format.json.SqlValidationSchema;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
@@ -15,9 +15,9 @@ import dev.talma.spi.PlainText;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
-import dev.talma.workflow.internal.type.Codecs;
-import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.SignalForm;
+import dev.talma.workflow.internal.type.WorkflowCodecs;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.List;
 import java.util.Objects;
@@ -27,13 +27,16 @@ import java.util.Optional;
 /// workflow itself may run on a node of an earlier release.
 ///
 /// *Threading*: any thread.
-record OperatorSignals(Definition<?, ?> type) {
+record OperatorSignals(WorkflowDefinition<?, ?> type) {
   /// The page accepts no longer request either.
   private static final int MAX_LENGTH = 64 * 1024;
 
   List<SignalForm> forms() {
     return type.operatorMessages().classes().values().stream()
-        .map(it -> new SignalForm(it.getSimpleName(), receivedAs(it), JsonForm.whole(it).example()))
+        .map(
+            it ->
+                new SignalForm(
+                    it.getSimpleName(), receivedAs(it), SqlValidationSchema.whole(it).example()))
         .toList();
   }
 
@@ -79,7 +82,8 @@ record OperatorSignals(Definition<?, ?> type) {
     } catch (UnreadableStateException | IllegalArgumentException wrong) {
       return refusal(
           "The JSON is no valid %s, so nothing was sent. An example: %s\n%s"
-              .formatted(messageClass, JsonForm.whole(allowed).example(), wrong.getMessage()));
+              .formatted(
+                  messageClass, SqlValidationSchema.whole(allowed).example(), wrong.getMessage()));
     }
     if (hasMessage(system, name, id)) {
       return refusal(
@@ -97,7 +101,9 @@ record OperatorSignals(Definition<?, ?> type) {
   private Object read(ActorSystem system, Class<?> allowed, String json) {
     Object value =
         JsonTranslator.ofValues(
-                type.actors(), ValueType.of(Codecs.boxed(allowed)), Storage.of(system).references())
+                type.actors(),
+                ValueType.of(WorkflowCodecs.boxed(allowed)),
+                Storage.of(system).references())
             .values()
             .readStrictly(json);
     if (Objects.isNull(value)) {

@@ -9,8 +9,8 @@ import dev.talma.SystemClosedException;
 import dev.talma.admin.LogSubject;
 import dev.talma.admission.WorkGate;
 import dev.talma.workflow.WorkflowStatus;
-import dev.talma.workflow.internal.decide.Action;
-import dev.talma.workflow.internal.decide.Event;
+import dev.talma.workflow.internal.decide.MachineAction;
+import dev.talma.workflow.internal.decide.MachineEvent;
 import dev.talma.workflow.internal.frozen.Frozen;
 import dev.talma.workflow.internal.limit.RunQueue;
 import dev.talma.workflow.internal.model.Call;
@@ -19,15 +19,15 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.RunUpdate;
 import dev.talma.workflow.internal.run.LocalRuns;
 import dev.talma.workflow.internal.run.ParallelCode;
 import dev.talma.workflow.internal.run.Run;
 import dev.talma.workflow.internal.run.RunStart;
 import dev.talma.workflow.internal.run.Runner;
-import dev.talma.workflow.internal.run.Uncommitted;
-import dev.talma.workflow.internal.type.Instruments;
-import dev.talma.workflow.internal.type.WorkflowLog;
+import dev.talma.workflow.internal.run.UncommittedOutcomes;
+import dev.talma.workflow.internal.type.StepTelemetry;
+import dev.talma.workflow.internal.type.WorkflowLogContext;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The runners of one workflow's actor, by their [slots][Event]. The system owns them, and not that
+/// The runners of one workflow's actor, by their [slots][MachineEvent]. The system owns them, and not that
 /// actor. So a workflow can move while a step finishes.
 ///
 /// *Threading*: the actor. Its end reads the slots on any thread, also after a kill.
@@ -61,11 +61,11 @@ final class Runners {
   private final WorkflowRef<?, ?> self;
   private final RunQueue queue;
   private final LocalRuns runs;
-  private final WorkflowLog log;
-  private final Consumer<Event> answers;
+  private final WorkflowLogContext log;
+  private final Consumer<MachineEvent> answers;
   private final Map<Integer, Started> slots = new ConcurrentHashMap<>(2);
 
-  final Uncommitted uncommitted = new Uncommitted();
+  final UncommittedOutcomes uncommitted = new UncommittedOutcomes();
 
   /// The room that the queue has granted, until a run takes it.
   private RunQueue.@Nullable Room room;
@@ -77,8 +77,8 @@ final class Runners {
       Context<Command> ctx,
       WorkflowRef<?, ?> self,
       WorkflowCompanion companion,
-      WorkflowLog log,
-      Consumer<Event> answers) {
+      WorkflowLogContext log,
+      Consumer<MachineEvent> answers) {
     this.ctx = ctx;
     this.self = self;
     this.queue = companion.queue;
@@ -99,7 +99,7 @@ final class Runners {
 
   /// {@return the step that the function runs now}
   Optional<Call> step() {
-    return in(Event.FUNCTION).flatMap(Run::step);
+    return in(MachineEvent.FUNCTION).flatMap(Run::step);
   }
 
   /// Called when the sender of the present message waits for the end of the workflow.
@@ -119,55 +119,56 @@ final class Runners {
   // --- events
 
   /// {@return the reports that wait; empty if there is none}
-  Optional<Event> reports() {
-    SortedMap<Integer, RunNews> news = new TreeMap<>();
+  Optional<MachineEvent> reports() {
+    SortedMap<Integer, RunUpdate> news = new TreeMap<>();
     slots.forEach((slot, each) -> each.run.takeReport().ifPresent(it -> news.put(slot, it)));
     news.keySet().forEach(uncommitted::taken);
-    return news.isEmpty() ? Optional.empty() : Optional.of(new Event.Reported(news));
+    return news.isEmpty() ? Optional.empty() : Optional.of(new MachineEvent.Reported(news));
   }
 
   /// {@return the end of a runner; empty if its slot has forgotten it}
-  Optional<Event> ended(long number) {
+  Optional<MachineEvent> ended(long number) {
     for (Map.Entry<Integer, Started> each : slots.entrySet()) {
       Run run = each.getValue().run;
       if (each.getValue().number == number) {
         run.cutOff();
         uncommitted.taken(each.getKey());
-        return Optional.of(new Event.RunEnded(each.getKey(), run.take()));
+        return Optional.of(new MachineEvent.RunEnded(each.getKey(), run.take()));
       }
     }
     return Optional.empty();
   }
 
-  Event asked(Command.NeedsPermit question) {
-    boolean isAskedFor = in(Event.FUNCTION).filter(it -> it.has(question.ticket())).isPresent();
-    return new Event.PermitAsked(
+  MachineEvent asked(Command.NeedsPermit question) {
+    boolean isAskedFor =
+        in(MachineEvent.FUNCTION).filter(it -> it.has(question.ticket())).isPresent();
+    return new MachineEvent.PermitAsked(
         question, isAskedFor, !question.isOffer() && runs.usesPermit(question.ticket()));
   }
 
   /// Lets each running step finish, and no further one begin. A step that is handed off has no time
   /// limit but its own.
-  Event leave() {
-    SortedMap<Integer, RunNews> news = new TreeMap<>();
+  MachineEvent leave() {
+    SortedMap<Integer, RunUpdate> news = new TreeMap<>();
     boolean handsOff = !slots.isEmpty() && !self.codecs().storage().isClosing();
     slots.forEach(
         (slot, each) -> {
-          RunNews last = each.run.takeLast();
+          RunUpdate last = each.run.takeLast();
           news.put(slot, last);
           if (!handsOff || last.step().isEmpty()) {
             each.run.stop(ctx.system().settings().timeSource(), self.type().stopTimeout());
           }
           each.run.dismiss();
         });
-    return new Event.Leaving(
+    return new MachineEvent.Leaving(
         news, handsOff ? Optional.of(UUID.randomUUID().toString()) : Optional.empty());
   }
 
   // --- actions
 
-  void run(Action.OnRun action) {
+  void run(MachineAction.OnRun action) {
     switch (action) {
-      case Action.AskForRoom(boolean isUrgent) -> {
+      case MachineAction.AskForRoom(boolean isUrgent) -> {
         freeUnusedRoom();
         room = queue.enter(self.name(), isUrgent).orElse(null);
         isQueued = room == null;
@@ -175,32 +176,32 @@ final class Runners {
           runs.gate.queued(queue);
         }
         hurry();
-        answers.accept(new Event.Room(room != null));
+        answers.accept(new MachineEvent.Room(room != null));
       }
-      case Action.TakeRoom() -> in(Event.FUNCTION).ifPresent(this::takeRoom);
-      case Action.StartFunction(Progress state, List<Entry> journal, Next next) -> {
+      case MachineAction.TakeRoom() -> in(MachineEvent.FUNCTION).ifPresent(this::takeRoom);
+      case MachineAction.StartFunction(Progress state, List<Entry> journal, Next next) -> {
         runs.gate.loaded(
             RUNNER_BYTES
                 + journal.stream().mapToLong(it -> 300 + 6L * it.value().json().length()).sum());
         var start = new RunStart(self, state, journal, runs, new Frozen(state));
-        start(Event.FUNCTION, next, run -> new Runner<>(self, start, run));
+        start(MachineEvent.FUNCTION, next, run -> new Runner<>(self, start, run));
       }
-      case Action.StartStep step -> startStep(step);
-      case Action.Go(int slot, List<Entry> arrivals, Cancels cancel) ->
+      case MachineAction.StartStep step -> startStep(step);
+      case MachineAction.Go(int slot, List<Entry> arrivals, Cancels cancel) ->
           go(slot, new Run.Signal(arrivals, cancel));
-      case Action.Rest() -> in(Event.FUNCTION).ifPresent(Run::rest);
-      case Action.FreeThreadAfter(Optional<Duration> time) ->
+      case MachineAction.Rest() -> in(MachineEvent.FUNCTION).ifPresent(Run::rest);
+      case MachineAction.FreeThreadAfter(Optional<Duration> time) ->
           time.ifPresentOrElse(
               it -> ctx.timers().start(TIMER, new Command.FreeThread(), it),
               () -> ctx.timers().cancel(TIMER));
-      case Action.Signal signal -> in(signal.slot()).ifPresent(run -> signal(run, signal));
-      case Action.CutOff(Command request, WorkflowStatus before) -> {
-        Run run = in(Event.FUNCTION).orElseThrow();
+      case MachineAction.Signal signal -> in(signal.slot()).ifPresent(run -> signal(run, signal));
+      case MachineAction.CutOff(Command request, WorkflowStatus before) -> {
+        Run run = in(MachineEvent.FUNCTION).orElseThrow();
         run.cutOff();
-        uncommitted.taken(Event.FUNCTION);
-        answers.accept(new Event.CutOff(run.take(), request, before));
+        uncommitted.taken(MachineEvent.FUNCTION);
+        answers.accept(new MachineEvent.CutOff(run.take(), request, before));
       }
-      case Action.HandOff(int slot, String id) -> runs.handOff(in(slot).orElseThrow(), id);
+      case MachineAction.HandOff(int slot, String id) -> runs.handOff(in(slot).orElseThrow(), id);
     }
   }
 
@@ -216,7 +217,7 @@ final class Runners {
     }
   }
 
-  private void startStep(Action.StartStep step) {
+  private void startStep(MachineAction.StartStep step) {
     var start = new RunStart(self, step.state(), List.of(), runs, new Frozen(step.state()));
     var code = (ParallelCode) step.code();
     start(
@@ -227,21 +228,21 @@ final class Runners {
   private void start(int slot, Next next, Function<Run, Actor<Run.Signal>> work) {
     ActorSystem system = ctx.system();
     long number = NUMBERS.incrementAndGet();
-    var run = new Run(self, log, ctx.self(), next, new Uncommitted.Slot(uncommitted, slot));
+    var run = new Run(self, log, ctx.self(), next, new UncommittedOutcomes.Slot(uncommitted, slot));
     run.awaitedBy(demand);
     Actor<Run.Signal> code =
         new LogSubject.Loop<>(log, work.apply(run)).stopTimeout(self.type().stopTimeout());
     try {
       ActorRef<Run.Signal> runner =
-          Instruments.untraced(system, () -> system.spawn(nameOf(number), code));
+          StepTelemetry.untraced(system, () -> system.spawn(nameOf(number), code));
       run.startedBy(runner);
       runs.add(run);
       slots.put(slot, new Started(number, run, runner));
       Cancellable _ =
-          Instruments.untraced(
+          StepTelemetry.untraced(
               system, () -> ctx.monitor(runner, _ -> new Command.RunEnded(number)));
     } catch (SystemClosedException _) {
-      answers.accept(new Event.NotStarted(slot));
+      answers.accept(new MachineEvent.NotStarted(slot));
     }
   }
 
@@ -256,11 +257,11 @@ final class Runners {
   private void go(int slot, Run.Signal signal) {
     Started started = slots.get(slot);
     if (started != null) { // its mailbox has no bound
-      boolean _ = Instruments.untraced(ctx.system(), () -> started.runner.trySend(signal));
+      boolean _ = StepTelemetry.untraced(ctx.system(), () -> started.runner.trySend(signal));
     }
   }
 
-  private void signal(Run run, Action.Signal signal) {
+  private void signal(Run run, MachineAction.Signal signal) {
     switch (signal.kind()) {
       case CANCEL -> run.cancel();
       case INTERRUPT -> run.interrupt();

@@ -16,10 +16,10 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus;
-import dev.talma.workflow.internal.decide.Action;
-import dev.talma.workflow.internal.decide.Conditions;
-import dev.talma.workflow.internal.decide.Event;
-import dev.talma.workflow.internal.decide.Reminder;
+import dev.talma.workflow.internal.decide.MachineAction;
+import dev.talma.workflow.internal.decide.MachineEnvironment;
+import dev.talma.workflow.internal.decide.MachineEvent;
+import dev.talma.workflow.internal.decide.ReminderKind;
 import dev.talma.workflow.internal.decide.WorkflowMachine;
 import dev.talma.workflow.internal.limit.LimitClient;
 import dev.talma.workflow.internal.model.Call;
@@ -29,11 +29,11 @@ import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Recipient;
-import dev.talma.workflow.internal.run.SqlMessages;
-import dev.talma.workflow.internal.type.Definition;
-import dev.talma.workflow.internal.type.Instruments;
-import dev.talma.workflow.internal.type.Outcomes;
-import dev.talma.workflow.internal.type.WorkflowLog;
+import dev.talma.workflow.internal.run.SqlMessageFetcher;
+import dev.talma.workflow.internal.type.OutcomeMessages;
+import dev.talma.workflow.internal.type.StepTelemetry;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
+import dev.talma.workflow.internal.type.WorkflowLogContext;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -64,36 +64,40 @@ public final class WorkflowActor {
   private final Context<Command> ctx;
   private final WorkflowRef<?, ?> self;
   private final WorkflowCompanion companion;
-  private final StoredWorkflow stored;
+  private final WorkflowStorage stored;
   private final Runners runners;
-  private final ClosingNodes closingNodes = new ClosingNodes();
-  private final SqlValues<?> sqlValues;
+  private final DrainingNodeWatcher drainingNodes = new DrainingNodeWatcher();
+  private final SqlInputValidator<?> sqlInputValidator;
   private final WorkflowMachine machine;
   private final List<ReplyTo<End>> askers = new ArrayList<>(1);
 
   /// The events that the machine has not taken yet.
-  private final Deque<Event> events = new ArrayDeque<>(2);
+  private final Deque<MachineEvent> events = new ArrayDeque<>(2);
 
-  private WorkflowActor(Context<Command> ctx, WorkflowRef<?, ?> self, WorkflowLog log) {
+  private WorkflowActor(Context<Command> ctx, WorkflowRef<?, ?> self, WorkflowLogContext log) {
     this.ctx = ctx;
     this.self = self;
     this.companion = (WorkflowCompanion) self.codecs().storage().companion(self.type().name());
-    this.stored = new StoredWorkflow(ctx, self, log);
+    this.stored = new WorkflowStorage(ctx, self, log);
     log.identify(self, stored::input);
     this.runners = new Runners(ctx, self, companion, log, events::add);
     this.machine = stored.machine();
     boolean isOverdue =
-        ctx.reminder(Reminder.WAKE.key()).filter(it -> it.due().isBefore(ctx.now())).isPresent();
-    this.sqlValues = new SqlValues<>(self, isOverdue ? SqlMessages.times(self) : Map.of());
+        ctx.reminder(ReminderKind.WAKE.key())
+            .filter(it -> it.due().isBefore(ctx.now()))
+            .isPresent();
+    this.sqlInputValidator =
+        new SqlInputValidator<>(self, isOverdue ? SqlMessageFetcher.times(self) : Map.of());
   }
 
   /// {@return the factory for the handlers of a workflow's actor}
-  public static Supplier<Handler<Command>> handlers(Definition<?, ?> type, String name) {
-    var log = new WorkflowLog(type.name(), name);
+  public static Supplier<Handler<Command>> handlers(WorkflowDefinition<?, ?> type, String name) {
+    var log = new WorkflowLogContext(type.name(), name);
     return new LogSubject.Handlers<>(log, () -> handler(type, name, log));
   }
 
-  private static Handler<Command> handler(Definition<?, ?> type, String name, WorkflowLog log) {
+  private static Handler<Command> handler(
+      WorkflowDefinition<?, ?> type, String name, WorkflowLogContext log) {
     return new Handler<>() {
       private @Nullable WorkflowActor actor;
 
@@ -101,7 +105,7 @@ public final class WorkflowActor {
       public void init(Context<Command> ctx) {
         BehaviourContext.of(ctx).managesMoves();
         actor = new WorkflowActor(ctx, type.on(ctx.system(), name), log);
-        actor.decide(new Event.Loaded());
+        actor.decide(new MachineEvent.Loaded());
         actor.endHalts();
       }
 
@@ -116,7 +120,8 @@ public final class WorkflowActor {
         log.enter();
         if (reason instanceof ExitReason.Crashed(StateNotStoredException rejected)
             && actor != null) {
-          actor.companion.runs.rejections.add(name, actor.runners.uncommitted.attempts(), rejected);
+          actor.companion.runs.rejectedOutcomes.add(
+              name, actor.runners.uncommitted.attempts(), rejected);
         } else if (!(reason instanceof ExitReason.Crashed)) {
           WorkflowActor leaving = Objects.requireNonNull(actor);
           leaving.companion.runs.leave(() -> leaving.decide(leaving.runners.leave()));
@@ -131,7 +136,7 @@ public final class WorkflowActor {
         || message instanceof Command.RestartNow
         || message instanceof Command.Rerun) {
       companion.runs.gate.forgive(self.name());
-      companion.runs.rejections.forget(self.name());
+      companion.runs.rejectedOutcomes.forget(self.name());
     } else if (message instanceof Command.Admit) {
       takeInvitations();
     } else if (message instanceof Command.StoreValue(Optional<String> step, Encoded value)) {
@@ -145,10 +150,10 @@ public final class WorkflowActor {
       case Command.Fetched fetched -> fetched(fetched);
       case Command.Deliver signal when signal.isFromActor() -> signals().receive(signal);
       case Command.Cancel cancel when cancel.isFromActor() -> signals().receive(cancel);
-      case Command _ when SqlValues.isFromSql(message) -> fromSql(message);
+      case Command _ when SqlInputValidator.isFromSql(message) -> fromSql(message);
       default -> decide(eventOf(message));
     }
-    for (Command lost : closingNodes.lostSteps(self.type().name(), message, ctx)) {
+    for (Command lost : drainingNodes.lostSteps(self.type().name(), message, ctx)) {
       decideWithoutAsker(lost);
     }
   }
@@ -157,7 +162,7 @@ public final class WorkflowActor {
   private void endHalts() {
     machine.failingCalls().stream()
         .filter(companion.runs::endsHaltOf)
-        .forEach(step -> decide(new Event.MayRetry(step.key())));
+        .forEach(step -> decide(new MachineEvent.MayRetry(step.key())));
   }
 
   /// Continues the calls for which a retry lane has room.
@@ -166,18 +171,18 @@ public final class WorkflowActor {
     for (String key : lanes.invited(self.name())) {
       if (machine.failingCalls().stream()
           .anyMatch(it -> it.key().equals(key) && !it.waitsForHelp())) {
-        decide(new Event.MayRetry(key));
+        decide(new MachineEvent.MayRetry(key));
       } else {
         lanes.withdraw(self.name(), key);
       }
     }
   }
 
-  private Event eventOf(Command message) {
+  private MachineEvent eventOf(Command message) {
     return WorkflowMachine.mayBegin(message)
-        ? new Event.MayBegin(
-            message, UUID.randomUUID().toString(), Instruments.currentTrace(ctx.system()))
-        : new Event.Received(message);
+        ? new MachineEvent.MayBegin(
+            message, UUID.randomUUID().toString(), StepTelemetry.currentTrace(ctx.system()))
+        : new MachineEvent.Received(message);
   }
 
   /// The transaction of a call from SQL has ended, so no caller would hear a refusal. The call is
@@ -185,7 +190,7 @@ public final class WorkflowActor {
   private void fromSql(Command message) {
     Command checked;
     try {
-      checked = sqlValues.checked(message);
+      checked = sqlInputValidator.checked(message);
     } catch (UnreadableStateException | IllegalArgumentException unreadable) {
       BehaviourContext.of(ctx).reject(unreadable, true);
       return;
@@ -199,7 +204,7 @@ public final class WorkflowActor {
                 .ifPresentOrElse(
                     why -> BehaviourContext.of(ctx).reject(new IllegalStateException(why), isFinal),
                     () -> {
-                      if (!(action instanceof Action.Reply<?>)) {
+                      if (!(action instanceof MachineAction.Reply<?>)) {
                         run(action);
                       }
                     }));
@@ -209,7 +214,7 @@ public final class WorkflowActor {
   private void fetched(Command.Fetched request) {
     Command checked;
     try {
-      checked = sqlValues.checked(request.message());
+      checked = sqlInputValidator.checked(request.message());
     } catch (UnreadableStateException | IllegalArgumentException _) {
       ctx.reply(request, Done.DONE);
       return;
@@ -218,18 +223,18 @@ public final class WorkflowActor {
     ctx.reply(request, Done.DONE);
   }
 
-  private ActorSignals signals() {
-    return new ActorSignals(ctx, self, this::answer, machine::hasClosedInbox);
+  private DurableActorSignals signals() {
+    return new DurableActorSignals(ctx, self, this::answer, machine::hasClosedInbox);
   }
 
   private Optional<Object> answer(Command request, Consumer<ActorRef<Command>> forward) {
     List<Object> replies = new ArrayList<>(1);
     decide(
-        new Event.Received(request),
+        new MachineEvent.Received(request),
         action -> {
           switch (action) {
-            case Action.Reply<?> reply -> replies.add(reply.value());
-            case Action.Forward(_, String fork) -> forward.accept(actorOf(fork));
+            case MachineAction.Reply<?> reply -> replies.add(reply.value());
+            case MachineAction.Forward(_, String fork) -> forward.accept(actorOf(fork));
             default -> run(action);
           }
         });
@@ -238,101 +243,106 @@ public final class WorkflowActor {
 
   private void decideWithoutAsker(Command message) {
     decide(
-        new Event.Received(message),
+        new MachineEvent.Received(message),
         action -> {
-          if (!(action instanceof Action.Reply<?> || action instanceof Action.Forward)) {
+          if (!(action instanceof MachineAction.Reply<?>
+              || action instanceof MachineAction.Forward)) {
             run(action);
           }
         });
   }
 
-  private static Optional<String> refusalIn(Action action) {
+  private static Optional<String> refusalIn(MachineAction action) {
     return switch (action) {
-      case Action.Notice.NotLaunched(String refusal) -> Optional.of(refusal);
-      case Action.Reply<?> reply when reply.value() instanceof Command.Answer answer ->
+      case MachineAction.Notice.NotLaunched(String refusal) -> Optional.of(refusal);
+      case MachineAction.Reply<?> reply when reply.value() instanceof Command.Answer answer ->
           answer.refusal();
       default -> Optional.empty();
     };
   }
 
-  private void decide(Event event) {
+  private void decide(MachineEvent event) {
     decide(event, this::run);
   }
 
   /// Gives the machine an event, and then the answers to its actions.
-  private void decide(Event first, Consumer<Action> actions) {
+  private void decide(MachineEvent first, Consumer<MachineAction> actions) {
     try {
-      for (Event event = first; event != null; event = events.poll()) {
-        var conditions =
-            new Conditions(
+      for (MachineEvent event = first; event != null; event = events.poll()) {
+        var environment =
+            new MachineEnvironment(
                 ctx.now(),
                 companion.runs.isDraining(),
                 companion.runs.beginsWithStep(),
                 runners.step());
-        machine.on(event, conditions).forEach(actions);
+        machine.on(event, environment).forEach(actions);
       }
     } finally {
       runners.freeUnusedRoom();
     }
   }
 
-  private void run(Action action) {
+  private void run(MachineAction action) {
     switch (action) {
-      case Action.Save save -> {
+      case MachineAction.Save save -> {
         stored.run(save);
         companion.failing.saved(self, save.state());
         if (!save.state().isOpen()) {
-          companion.runs.rejections.forget(self.name());
+          companion.runs.rejectedOutcomes.forget(self.name());
         }
       }
-      case Action.OnStore change -> stored.run(change);
-      case Action.OnRun order -> runners.run(order);
-      case Action.Notice notice -> log(notice);
-      case Action.Reply<?> reply -> reply(reply);
-      case Action.Defer(Command.AwaitEnd request) -> {
+      case MachineAction.OnStore change -> stored.run(change);
+      case MachineAction.OnRun order -> runners.run(order);
+      case MachineAction.Notice notice -> log(notice);
+      case MachineAction.Reply<?> reply -> reply(reply);
+      case MachineAction.Defer(Command.AwaitEnd request) -> {
         askers.removeIf(asker -> !asker.isOpen());
         askers.add(ctx.deferReply(request));
         runners.awaited();
       }
-      case Action.AnswerWaiting(End end) -> {
+      case MachineAction.AnswerWaiting(End end) -> {
         askers.forEach(asker -> asker.reply(end));
         askers.clear();
       }
-      case Action.Send(String workflow, Command message) -> self.actorOf(workflow).send(message);
-      case Action.Forward(Command message, String fork) -> ctx.forward(message, actorOf(fork));
-      case Action.Tell(Recipient recipient, End end) -> tell(recipient, end);
-      case Action.Refuse(Recipient recipient, End end) -> new Outcomes<>(self).tell(recipient, end);
-      case Action.Discard(Entry message) -> new Outcomes<>(self).discard(message);
-      case Action.ReleasePermit(Permit permit) -> new LimitClient(self).release(permit);
-      case Action.SearchDeadlock() -> companion.deadlocks.check(self);
-      case Action.ReserveFork(String fork, Command request) -> events.add(reserve(fork, request));
-      case Action.AskWorkflows question ->
-          events.add(new Event.Answered(ask(question), question.rerun()));
-      case Action.AwaitFork(String fork) -> awaitStart(fork);
-      case Action.Count(String event, String cause) ->
+      case MachineAction.Send(String workflow, Command message) ->
+          self.actorOf(workflow).send(message);
+      case MachineAction.Forward(Command message, String fork) ->
+          ctx.forward(message, actorOf(fork));
+      case MachineAction.Tell(Recipient recipient, End end) -> tell(recipient, end);
+      case MachineAction.Refuse(Recipient recipient, End end) ->
+          new OutcomeMessages<>(self).tell(recipient, end);
+      case MachineAction.Discard(Entry message) -> new OutcomeMessages<>(self).discard(message);
+      case MachineAction.ReleasePermit(Permit permit) -> new LimitClient(self).release(permit);
+      case MachineAction.SearchDeadlock() -> companion.deadlockDetector.check(self);
+      case MachineAction.ReserveFork(String fork, Command request) ->
+          events.add(reserve(fork, request));
+      case MachineAction.AskWorkflows question ->
+          events.add(new MachineEvent.Answered(ask(question), question.rerun()));
+      case MachineAction.AwaitFork(String fork) -> awaitStart(fork);
+      case MachineAction.Count(String event, String cause) ->
           BehaviourContext.of(ctx)
               .record(metrics -> metrics.workflow(self.type().name(), event, cause));
     }
   }
 
-  private <T> void reply(Action.Reply<T> reply) {
+  private <T> void reply(MachineAction.Reply<T> reply) {
     ctx.reply(reply.request(), reply.value());
   }
 
   private void tell(Recipient recipient, End end) {
     try {
-      new Outcomes<>(self).tell(recipient, end);
+      new OutcomeMessages<>(self).tell(recipient, end);
     } catch (RuntimeException refused) {
       LOG.error(
           "The outcome of the workflow {} cannot be sent to {}, and is tried again each minute",
           self,
           PlainText.of(recipient.actor().toString()),
           refused);
-      events.add(new Event.NotTold(recipient));
+      events.add(new MachineEvent.NotTold(recipient));
     }
   }
 
-  private Map<String, Command.Standing> ask(Action.AskWorkflows question) {
+  private Map<String, Command.Standing> ask(MachineAction.AskWorkflows question) {
     List<String> workflows =
         Stream.concat(question.above().stream(), question.below().stream()).toList();
     Map<String, Command.Standing> answers = new HashMap<>();
@@ -363,21 +373,21 @@ public final class WorkflowActor {
     return self.type().on(ctx.system(), fork).actor();
   }
 
-  private Event reserve(String fork, Command request) {
+  private MachineEvent reserve(String fork, Command request) {
     try {
       Optional<String> refusal = actorOf(fork).ask(new Command.Reserve(self.name())).refusal();
       if (refusal.isEmpty()) {
         companion.runs.steps.forked(fork);
       }
-      return new Event.ForkReserved(request, refusal, false);
+      return new MachineEvent.ForkReserved(request, refusal, false);
     } catch (AskException | StoreException failure) {
       String why =
           "the new name could not be reserved. Repeat the request with the same name. "
               + failure.getMessage();
-      return new Event.ForkReserved(request, Optional.of(why), true);
+      return new MachineEvent.ForkReserved(request, Optional.of(why), true);
     } catch (IllegalArgumentException failure) {
       String why = String.valueOf(failure.getMessage());
-      return new Event.ForkReserved(request, Optional.of(why), false);
+      return new MachineEvent.ForkReserved(request, Optional.of(why), false);
     }
   }
 
@@ -389,58 +399,58 @@ public final class WorkflowActor {
     }
   }
 
-  private void log(Action.Notice notice) {
+  private void log(MachineAction.Notice notice) {
     if (companion.repeatsAdvice(notice)) {
       return;
     }
     switch (notice) {
-      case Action.Notice.BacksOff(int runs, Duration delay) ->
+      case MachineAction.Notice.BacksOff(int runs, Duration delay) ->
           LOG.warn(
               "The workflow {} was interrupted {} times without progress, and waits {} s. Check whether its next step crashes the JVM",
               self,
               runs,
               delay.toSeconds());
-      case Action.Notice.Deadlocked(String advice) ->
+      case MachineAction.Notice.Deadlocked(String advice) ->
           LOG.error("The workflow {} is stuck in {}", self, advice);
-      case Action.Notice.NotLaunched(String refusal) ->
+      case MachineAction.Notice.NotLaunched(String refusal) ->
           LOG.error("A durable actor or a transaction could not start a workflow. {}", refusal);
-      case Action.Notice.StartedAgain(ActorId starter) -> startedAgain(starter);
-      case Action.Notice.Shared(String parent, String other) ->
+      case MachineAction.Notice.StartedAgain(ActorId starter) -> startedAgain(starter);
+      case MachineAction.Notice.Shared(String parent, String other) ->
           LOG.warn(
               "The workflow {} is the child of both {} and {}. It runs once, and each can cancel it. Put flow.name() into the name of a child, and also flow.id(). If workflows are open, put the new name behind flow.changed. This is logged once for each type",
               self,
               PlainText.of(parent),
               PlainText.of(other));
-      case Action.Notice.CancelIgnored(String why) ->
+      case MachineAction.Notice.CancelIgnored(String why) ->
           LOG.warn(
               "A cancellation of the workflow {} has no effect: {}. With WorkflowType.strict(), a cancellation stays",
               self,
               why);
-      case Action.Notice.UnusedUndos(String calls) ->
+      case MachineAction.Notice.UnusedUndos(String calls) ->
           LOG.warn(
               "The workflow {} is done, but {}. Check for a side effect that was not compensated. With WorkflowType.strict(), these undos run. This is logged once for each type",
               self,
               calls);
-      case Action.Notice.Uncompensated(String steps) ->
+      case MachineAction.Notice.Uncompensated(String steps) ->
           LOG.warn(
               "The workflow {} may have left a side effect that was not compensated: {}. Before a fallback, give such a step its own undo. This is logged once for each type",
               self,
               steps);
-      case Action.Notice.FailedAfterPivot(String steps) -> failedAfterPivot(steps);
-      case Action.Notice.StartedOver(String successor) ->
+      case MachineAction.Notice.FailedAfterPivot(String steps) -> failedAfterPivot(steps);
+      case MachineAction.Notice.StartedOver(String successor) ->
           LOG.info("The workflow {} starts over as {}", self, successor);
-      case Action.Notice.UndoSkipped(Call undo) ->
+      case MachineAction.Notice.UndoSkipped(Call undo) ->
           LOG.warn("The {} of the workflow {} is skipped", undo, self);
-      case Action.Notice.Restarted(WorkflowStatus before) ->
+      case MachineAction.Notice.Restarted(WorkflowStatus before) ->
           LOG.info(
               "The workflow {} is restarted. It was {}", self, PlainText.of(before.toString()));
-      case Action.Notice.Forked(String fork, int entry) ->
+      case MachineAction.Notice.Forked(String fork, int entry) ->
           LOG.info("The workflow {} is forked as {}, from its entry {}", self, fork, entry);
     }
   }
 
   private void startedAgain(ActorId starter) {
-    if (companion.runs.logged.isDue(Action.Notice.StartedAgain.class)) {
+    if (companion.runs.logged.isDue(MachineAction.Notice.StartedAgain.class)) {
       LOG.warn(
           "The workflow {} has ended, and was started again by {}, which was already sent its outcome. The workflow does not run again, so that actor may wait forever. If the repeat is deliberate, as for an order that is named by its id, ignore this warning. Otherwise, give each start a name with a random part, because a counter begins again after an erasure or an expiry. This is logged at most once a minute for each type",
           self,
@@ -450,7 +460,7 @@ public final class WorkflowActor {
 
   private void failedAfterPivot(String steps) {
     BehaviourContext.of(ctx).record(metrics -> metrics.failedAfterPivot(self.type().name()));
-    if (companion.runs.logged.isDue(Action.Notice.FailedAfterPivot.class)) {
+    if (companion.runs.logged.isDue(MachineAction.Notice.FailedAfterPivot.class)) {
       LOG.warn(
           "The workflow {} has failed after its point of no return, and {}. Unless a later step has reversed that work, finish or reverse it by hand, and let the function catch the StepFailedException. This is logged at most once a minute for each type",
           self,

@@ -15,9 +15,9 @@ import dev.talma.jdbc.Instances;
 import dev.talma.jdbc.Pinned;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.decide.Action;
+import dev.talma.workflow.internal.decide.MachineAction;
 import dev.talma.workflow.internal.frozen.Frozen;
-import dev.talma.workflow.internal.limit.Deadlocks;
+import dev.talma.workflow.internal.limit.PermitDeadlockDetector;
 import dev.talma.workflow.internal.limit.RetiredLimits;
 import dev.talma.workflow.internal.limit.RunQueue;
 import dev.talma.workflow.internal.model.Command;
@@ -25,9 +25,9 @@ import dev.talma.workflow.internal.model.GuardedBy;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.run.DryRun;
 import dev.talma.workflow.internal.run.LocalRuns;
-import dev.talma.workflow.internal.type.ChildTypes;
-import dev.talma.workflow.internal.type.Definition;
-import dev.talma.workflow.internal.type.StoredTypes;
+import dev.talma.workflow.internal.type.StoredTypeResolver;
+import dev.talma.workflow.internal.type.UnregisteredChildTypeCheck;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -58,11 +58,11 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
 
   final LocalRuns runs;
   final RunQueue queue;
-  final Deadlocks deadlocks;
+  final PermitDeadlockDetector deadlockDetector;
   final FailingSteps failing = new FailingSteps();
 
   private final Set<Class<?>> loggedAdvice = ConcurrentHashMap.newKeySet();
-  private final Definition<?, ?> type;
+  private final WorkflowDefinition<?, ?> type;
   private final ActorSystem system;
   private final Storage storage;
   private final TimeSource time;
@@ -78,7 +78,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
   @GuardedBy("this")
   private long nextSearch;
 
-  public WorkflowCompanion(Definition<?, ?> type, ActorSystem system) {
+  public WorkflowCompanion(WorkflowDefinition<?, ?> type, ActorSystem system) {
     this.type = type;
     this.system = system;
     this.storage = Storage.of(system);
@@ -91,7 +91,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
             MOST_REMEMBERED,
             this);
     this.runs = new LocalRuns(type.name(), system, gate, queue::refill);
-    this.deadlocks = new Deadlocks(runs::inActor);
+    this.deadlockDetector = new PermitDeadlockDetector(runs::inActor);
     this.nextSearch = time.nanoTime();
   }
 
@@ -122,10 +122,10 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
 
   /// Notes that a notice is due. {@return whether it repeats advice about the code of this type} A correct
   /// program can cause such a notice in each workflow, for example at each declined card.
-  boolean repeatsAdvice(Action.Notice notice) {
-    return (notice instanceof Action.Notice.UnusedUndos
-            || notice instanceof Action.Notice.Uncompensated
-            || notice instanceof Action.Notice.Shared)
+  boolean repeatsAdvice(MachineAction.Notice notice) {
+    return (notice instanceof MachineAction.Notice.UnusedUndos
+            || notice instanceof MachineAction.Notice.Uncompensated
+            || notice instanceof MachineAction.Notice.Shared)
         && !loggedAdvice.add(notice.getClass());
   }
 
@@ -160,7 +160,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
           .settings()
           .store()
           .flatMap(Store::admin)
-          .ifPresent(it -> ChildTypes.search(system, it, type.name()));
+          .ifPresent(it -> UnregisteredChildTypeCheck.search(system, it, type.name()));
       hasSearchedChildren = true;
     } catch (StoreException outage) { // the system reports it
       LOG.debug("The search for undeclared children has failed", outage);
@@ -252,7 +252,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
   @Override
   public Map<String, ValueType<?>> valueTypes(Set<String> stored) {
     Map<String, ValueType<?>> types = new HashMap<>();
-    StoredTypes present = StoredTypes.of(type);
+    StoredTypeResolver present = StoredTypeResolver.of(type);
     stored.forEach(name -> present.find(name).ifPresent(it -> types.put(name, it)));
     Stream.<ValueType<?>>concat(
             Stream.of(type.input(), type.result()),

@@ -2,12 +2,12 @@ package dev.talma.workflow.internal.decide;
 
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Cancels;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.JoinCondition;
@@ -38,7 +38,7 @@ final class FunctionScheduler {
   private static final Duration LONGEST_QUEUE = Duration.ofDays(1);
 
   private final WorkflowState state;
-  private @Nullable LiveRun run;
+  private @Nullable CurrentRunState run;
 
   /// How far the last run of this actor has come. The store may know less.
   private Optional<Next> next = Optional.empty();
@@ -46,22 +46,22 @@ final class FunctionScheduler {
   /// Whether the function has a reason to go on, which [#settle()] has not looked at.
   private boolean isDue;
 
-  /// Whether an [Action.AskForRoom] has no answer yet.
+  /// Whether an [MachineAction.AskForRoom] has no answer yet.
   private boolean awaitsRoom;
 
   FunctionScheduler(WorkflowState state) {
     this.state = state;
   }
 
-  Optional<LiveRun> run() {
+  Optional<CurrentRunState> run() {
     return Optional.ofNullable(run);
   }
 
   /// {@return the status that callers see}
   WorkflowStatus status() {
-    Optional<Call> step = state.conditions().runningStep();
+    Optional<Call> step = state.environment().runningStep();
     return run != null && step.isPresent() && state.phase() == Phase.RUNNING
-        ? new Activity.Running(step).status()
+        ? new ExecutionState.Running(step).status()
         : state.status();
   }
 
@@ -75,11 +75,11 @@ final class FunctionScheduler {
     return run != null
         && !run.isWaiting
         && next.isEmpty()
-        && state.conditions().runningStep().isEmpty();
+        && state.environment().runningStep().isEmpty();
   }
 
   boolean isQueued() {
-    return state.activity() instanceof Activity.Queued;
+    return state.executionState() instanceof ExecutionState.Queued;
   }
 
   /// Whether no code of the function has had an effect, also in an earlier run.
@@ -87,7 +87,7 @@ final class FunctionScheduler {
     return run == null
         && isQueued()
         && state.progress().pending().isEmpty()
-        && state.history.calls() == 0
+        && state.journalCache.calls() == 0
         && state.extras().lineage().effects().isEmpty()
         && state.frontier().next() == Next.NOT_BEGUN;
   }
@@ -96,12 +96,12 @@ final class FunctionScheduler {
   boolean canReplay() {
     return !isQueued()
         && state.extras().bug().isEmpty()
-        && !(state.activity() instanceof Activity.BackingOff);
+        && !(state.executionState() instanceof ExecutionState.BackingOff);
   }
 
   /// {@return the step that still runs on the former node}
   Optional<Frontier.Finishing> finishing() {
-    return state.activity() instanceof Activity.Finishing
+    return state.executionState() instanceof ExecutionState.Finishing
         ? state.frontier().finishing()
         : Optional.empty();
   }
@@ -124,7 +124,9 @@ final class FunctionScheduler {
   void load() {
     boolean wasRunning = state.status().phase() == Phase.RUNNING && finishing().isEmpty();
     boolean wasTrying =
-        state.phase() == Phase.STUCK && state.reminder(Reminder.WAKE).isEmpty() && !waitsForHelp();
+        state.phase() == Phase.STUCK
+            && state.reminder(ReminderKind.WAKE).isEmpty()
+            && !waitsForHelp();
     if (isQueued()) {
       resume();
     } else if (wasRunning || wasTrying) {
@@ -140,13 +142,13 @@ final class FunctionScheduler {
 
   /// Continues a workflow whose run was cut off.
   void recover() {
-    Progress.Restarts restarts = state.progress().restarts().next(state.history.size());
+    Progress.Restarts restarts = state.progress().restarts().next(state.journalCache.size());
     state.change(it -> it.with(restarts));
     if (restarts.delay().isZero()) {
       resume();
     } else {
-      state.emit(new Action.Notice.BacksOff(restarts.count(), restarts.delay()));
-      pause(new Activity.BackingOff(restarts.count(), state.now().plus(restarts.delay())));
+      state.emit(new MachineAction.Notice.BacksOff(restarts.count(), restarts.delay()));
+      pause(new ExecutionState.BackingOff(restarts.count(), state.now().plus(restarts.delay())));
     }
   }
 
@@ -154,9 +156,9 @@ final class FunctionScheduler {
   void wake() {
     Optional<Frontier.Finishing> awaited = finishing();
     if (isQueued()) {
-      state.remind(Reminder.WAKE, state.now().plus(LONGEST_QUEUE));
+      state.remind(ReminderKind.WAKE, state.now().plus(LONGEST_QUEUE));
     } else if (awaited.isPresent()) {
-      Handoffs.extended(awaited.get(), state.now())
+      StepHandoffDecider.extended(awaited.get(), state.now())
           .ifPresentOrElse(
               this::awaitFinishing,
               () -> state.changeFrontier(it -> it.withFinishing(Optional.empty())));
@@ -181,33 +183,36 @@ final class FunctionScheduler {
 
   /// Whether a waiting function has to see an arrival now.
   boolean mayEndWait(Entry arrival) {
-    return joinCondition().map(it -> it.mayBeMetBy(arrival, state.history.size())).orElse(true);
+    return joinCondition()
+        .map(it -> it.mayBeMetBy(arrival, state.journalCache.size()))
+        .orElse(true);
   }
 
   /// Each arrival continues a function in a deadlock, because that removes the outdated advice.
   private Optional<JoinCondition> joinCondition() {
-    return state.activity() instanceof Activity.Waiting && state.extras().deadlock().isEmpty()
+    return state.executionState() instanceof ExecutionState.Waiting
+            && state.extras().deadlock().isEmpty()
         ? state.progress().pending().flatMap(Pending::joinCondition)
         : Optional.empty();
   }
 
   /// Called when a cancelled child has ended, or has passed a pivot.
   void childHasNews() {
-    boolean isBeforeUndos = state.history.hasEnding() && state.progress().pending().isEmpty();
+    boolean isBeforeUndos = state.journalCache.hasEnding() && state.progress().pending().isEmpty();
     if (state.isOpen() && (isBeforeUndos || state.isCancelDue())) {
       run().ifPresent(it -> it.hasOffer = true);
       resume();
     }
   }
 
-  /// See [Event.MayRetry].
+  /// See [MachineEvent.MayRetry].
   void mayRetry(String key) {
     Optional<Pending> call = state.progress().pending().filter(it -> it.key().equals(key));
     if (call.flatMap(Pending::halted).isPresent()) {
       retry();
     } else if (call.isPresent() && run != null) {
       run.hasOffer = true;
-    } else if (call.isPresent() && state.activity() instanceof Activity.AwaitingLane) {
+    } else if (call.isPresent() && state.executionState() instanceof ExecutionState.AwaitingLane) {
       resume();
     }
   }
@@ -225,7 +230,7 @@ final class FunctionScheduler {
               .pending()
               .map(it -> it.failure().isPresent() ? it.with(Optional.of(state.now())) : it);
       state.change(it -> it.withPending(due).with(frontier));
-      state.become(new Activity.Running());
+      state.become(new ExecutionState.Running());
       resume();
     }
   }
@@ -240,7 +245,7 @@ final class FunctionScheduler {
       leaveToSuccessor();
     } else if (goesOn) {
       awaitsRoom = true;
-      state.emit(new Action.AskForRoom(state.cancels().isCancelled()));
+      state.emit(new MachineAction.AskForRoom(state.cancels().isCancelled()));
     }
   }
 
@@ -262,28 +267,28 @@ final class FunctionScheduler {
     Cancels cancels = state.cancels();
     markRunning();
     if (run == null) {
-      if (state.history.calls() == 0
+      if (state.journalCache.calls() == 0
           && known == Next.NOT_BEGUN
-          && state.conditions().beginsWithStep()) {
+          && state.environment().beginsWithStep()) {
         state.changeFrontier(it -> it.with(Next.BEGUN));
       }
-      run = new LiveRun();
+      run = new CurrentRunState();
       state.emit(
-          new Action.StartFunction(
-              state.withFrontier(), List.copyOf(state.history.entries()), known));
+          new MachineAction.StartFunction(
+              state.withFrontier(), List.copyOf(state.journalCache.entries()), known));
     } else {
-      state.emit(new Action.FreeThreadAfter(Optional.empty()));
+      state.emit(new MachineAction.FreeThreadAfter(Optional.empty()));
     }
-    state.emit(new Action.TakeRoom());
+    state.emit(new MachineAction.TakeRoom());
     state.emit(run.go(cancels));
   }
 
   /// A stuck workflow stays so until it makes progress.
   private void markRunning() {
     if (state.phase() != Phase.STUCK) {
-      state.become(new Activity.Running());
+      state.become(new ExecutionState.Running());
     }
-    state.cancel(Reminder.WAKE);
+    state.cancel(ReminderKind.WAKE);
     state.markWork(true);
   }
 
@@ -296,35 +301,35 @@ final class FunctionScheduler {
 
   private void queue() {
     freeThread();
-    if (state.activity() instanceof Activity.Stuck(String why, _)) {
+    if (state.executionState() instanceof ExecutionState.Stuck(String why, _)) {
       stuck(why);
     } else if (!isQueued()) {
-      pause(new Activity.Queued());
-      state.remind(Reminder.WAKE, state.now().plus(LONGEST_QUEUE));
+      pause(new ExecutionState.Queued());
+      state.remind(ReminderKind.WAKE, state.now().plus(LONGEST_QUEUE));
     }
   }
 
   // --- pauses
 
-  void pause(Activity activity) {
-    state.become(activity);
+  void pause(ExecutionState executionState) {
+    state.become(executionState);
     state.markWork(false);
-    activity.until().ifPresent(due -> state.remind(Reminder.WAKE, due));
+    executionState.until().ifPresent(due -> state.remind(ReminderKind.WAKE, due));
   }
 
   /// A halted step has no next try. Its reminder only lets a new start of the application find it.
   void stuck(String why) {
     Instant next = state.now().plus(RetryRule.WHILE_STUCK);
     boolean isHalted = state.progress().pending().flatMap(Pending::halted).isPresent();
-    pause(new Activity.Stuck(why, isHalted ? Optional.empty() : Optional.of(next)));
+    pause(new ExecutionState.Stuck(why, isHalted ? Optional.empty() : Optional.of(next)));
     if (isHalted) {
-      state.remind(Reminder.WAKE, next);
+      state.remind(ReminderKind.WAKE, next);
     }
   }
 
   void awaitFinishing(Frontier.Finishing step) {
     state.changeFrontier(it -> it.withFinishing(Optional.of(step)));
-    state.remind(Reminder.WAKE, step.until());
+    state.remind(ReminderKind.WAKE, step.until());
   }
 
   // --- the end of a run
@@ -342,19 +347,20 @@ final class FunctionScheduler {
 
   void freeThread() {
     if (run != null && run.isWaiting) {
-      state.emit(new Action.Signal(Event.FUNCTION, Action.Signal.Kind.DISMISS));
+      state.emit(
+          new MachineAction.Signal(MachineEvent.FUNCTION, MachineAction.Signal.Kind.DISMISS));
       forgetRun();
     }
   }
 
   void forgetRun() {
     run = null;
-    state.emit(new Action.Signal(Event.FUNCTION, Action.Signal.Kind.FORGET));
+    state.emit(new MachineAction.Signal(MachineEvent.FUNCTION, MachineAction.Signal.Kind.FORGET));
   }
 
   /// Ends the run for a request, which goes on with the run's last news.
   void cutOff(Command request) {
-    state.emit(new Action.CutOff(request, status()));
+    state.emit(new MachineAction.CutOff(request, status()));
     forgetRun();
   }
 }

@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Branch;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -9,6 +8,7 @@ import dev.talma.workflow.internal.model.Cancels;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Frontier.Next;
@@ -16,8 +16,8 @@ import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.model.Report;
-import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.RunReport;
+import dev.talma.workflow.internal.model.RunUpdate;
 import dev.talma.workflow.internal.model.StepFailures;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,8 +36,8 @@ final class ParallelScheduler {
 
   /// Callers see the status of the first step.
   private static final Comparator<ParallelStep> URGENCY =
-      Comparator.<ParallelStep>comparingInt(it -> URGENT_FIRST.indexOf(it.activity.phase()))
-          .thenComparing(it -> it.activity.until().orElse(Instant.MAX));
+      Comparator.<ParallelStep>comparingInt(it -> URGENT_FIRST.indexOf(it.executionState.phase()))
+          .thenComparing(it -> it.executionState.until().orElse(Instant.MAX));
 
   private final WorkflowState state;
   private final FunctionScheduler function;
@@ -45,7 +45,7 @@ final class ParallelScheduler {
   /// The open steps, by their labels.
   private final Map<String, ParallelStep> open = new LinkedHashMap<>();
 
-  private final Map<Integer, RunNews.StepCode> codes = new HashMap<>();
+  private final Map<Integer, RunUpdate.StepCode> codes = new HashMap<>();
   private final Map<Call, Integer> occurrences = new HashMap<>();
   private final StepFailures failures = new StepFailures();
 
@@ -62,7 +62,7 @@ final class ParallelScheduler {
   ParallelScheduler(WorkflowState state, FunctionScheduler function) {
     this.state = state;
     this.function = function;
-    this.inherited = state.history.size();
+    this.inherited = state.journalCache.size();
   }
 
   List<ParallelStep> all() {
@@ -86,7 +86,7 @@ final class ParallelScheduler {
   /// Whether no attempt may begin: the undos are near, or the function may still catch its
   /// cancellation.
   boolean isHeld() {
-    return state.isCancelDue() || state.history.hasEnding();
+    return state.isCancelDue() || state.journalCache.hasEnding();
   }
 
   Optional<Pending> failing() {
@@ -96,7 +96,7 @@ final class ParallelScheduler {
         .map(it -> it.pending);
   }
 
-  void add(Map<Integer, RunNews.StepCode> offered) {
+  void add(Map<Integer, RunUpdate.StepCode> offered) {
     codes.putAll(offered);
   }
 
@@ -112,7 +112,7 @@ final class ParallelScheduler {
     Instant now = state.now();
     for (ParallelStep each : all()) {
       if (each.until().filter(time -> !time.isAfter(now)).isPresent()) {
-        each.finishing = each.finishing.flatMap(it -> Handoffs.extended(it, now));
+        each.finishing = each.finishing.flatMap(it -> StepHandoffDecider.extended(it, now));
         if (each.finishing.isEmpty()) {
           each.wake(now);
         }
@@ -132,7 +132,7 @@ final class ParallelScheduler {
 
   private void readJournal() {
     Map<String, Branch.Stored> stored = null;
-    for (List<Entry> entries = state.history.entries(); seen < entries.size(); seen++) {
+    for (List<Entry> entries = state.journalCache.entries(); seen < entries.size(); seen++) {
       Entry entry = entries.get(seen);
       Call call = entry.call();
       ParallelStep named = open.get(call.name());
@@ -145,7 +145,7 @@ final class ParallelScheduler {
         named.isCancelled = true;
         if (entry.value().equals(Encoded.plain(true))) {
           named.isInterrupted = true;
-          signal(named, Action.Signal.Kind.INTERRUPT);
+          signal(named, MachineAction.Signal.Kind.INTERRUPT);
         }
       }
     }
@@ -171,12 +171,12 @@ final class ParallelScheduler {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    ParallelStep step = StoredSteps.read(stored, ++started, implied);
+    ParallelStep step = StoredParallelSteps.read(stored, ++started, implied);
     open.put(step.label, step);
   }
 
   private void launch(ParallelStep step) {
-    RunNews.StepCode code = codes.get(step.number);
+    RunUpdate.StepCode code = codes.get(step.number);
     if (code == null && !hasAskedForCode) {
       hasAskedForCode = true;
       if (function.canReplay()) {
@@ -185,7 +185,7 @@ final class ParallelScheduler {
     }
     if (code != null && !state.isDraining()) {
       Progress own =
-          Progress.of(state.progress().id(), state.progress().trace(), new Activity.Running())
+          Progress.of(state.progress().id(), state.progress().trace(), new ExecutionState.Running())
               .withPending(Optional.of(step.pending))
               .with(
                   step.next == Next.NOT_BEGUN
@@ -196,30 +196,36 @@ final class ParallelScheduler {
       step.hasRun = true;
       step.hasOffer = false;
       state.emit(
-          new Action.StartStep(
-              step.number, step.label, code, own, step.next, state.history.has(Encoded.PIVOT)));
-      state.emit(new Action.Go(step.number, List.of(), Cancels.NONE));
+          new MachineAction.StartStep(
+              step.number,
+              step.label,
+              code,
+              own,
+              step.next,
+              state.journalCache.has(Encoded.PIVOT)));
+      state.emit(new MachineAction.Go(step.number, List.of(), Cancels.NONE));
     }
   }
 
   private void save() {
     List<ParallelStep> all = all();
-    var stored = StoredSteps.write(all);
+    var stored = StoredParallelSteps.write(all);
     failing()
         .map(Pending::key)
         .ifPresent(key -> stored.putFirst(key, Objects.requireNonNull(stored.get(key))));
     failures.shorten(stored);
     state.changeParallel(
         stored,
-        all.stream().min(URGENCY).map(it -> it.activity.status()),
+        all.stream().min(URGENCY).map(it -> it.executionState.status()),
         all.stream().anyMatch(it -> it.isActive() && (it.hasRun || function.canReplay())));
     Optional<Instant> first =
         all.stream()
             .flatMap(each -> each.until().or(() -> nextLook(each)).stream())
             .min(Comparator.naturalOrder());
-    if (!first.equals(state.reminder(Reminder.PARALLEL))) {
+    if (!first.equals(state.reminder(ReminderKind.PARALLEL))) {
       first.ifPresentOrElse(
-          due -> state.remind(Reminder.PARALLEL, due), () -> state.cancel(Reminder.PARALLEL));
+          due -> state.remind(ReminderKind.PARALLEL, due),
+          () -> state.cancel(ReminderKind.PARALLEL));
     }
   }
 
@@ -228,14 +234,15 @@ final class ParallelScheduler {
     Instant latest = state.now().plus(RetryRule.WHILE_STUCK);
     return step.pending
         .halted()
-        .map(_ -> state.reminder(Reminder.PARALLEL).filter(latest::isAfter).orElse(latest));
+        .map(_ -> state.reminder(ReminderKind.PARALLEL).filter(latest::isAfter).orElse(latest));
   }
 
-  /// See [Event.MayRetry].
+  /// See [MachineEvent.MayRetry].
   void mayRetry(String key) {
     for (ParallelStep step : withKey(key).stream().toList()) {
       step.hasOffer |= step.hasRun;
-      if (step.activity instanceof Activity.AwaitingLane || step.pending.halted().isPresent()) {
+      if (step.executionState instanceof ExecutionState.AwaitingLane
+          || step.pending.halted().isPresent()) {
         step.wake(state.now());
       }
     }
@@ -244,7 +251,7 @@ final class ParallelScheduler {
   // --- the end of an attempt
 
   /// Called with the report of a run, or at its end.
-  void ended(int slot, RunNews news) {
+  void ended(int slot, RunUpdate news) {
     inSlot(slot).ifPresent(step -> ended(step, news));
   }
 
@@ -252,35 +259,36 @@ final class ParallelScheduler {
     return open.values().stream().filter(it -> it.number == slot && it.hasRun).findFirst();
   }
 
-  private void ended(ParallelStep step, RunNews news) {
+  private void ended(ParallelStep step, RunUpdate news) {
     news.report().ifPresent(report -> pause(step, report));
     forgetRun(step);
     step.next = news.next();
     end(step, news.entries());
   }
 
-  private void pause(ParallelStep step, Report report) {
+  private void pause(ParallelStep step, RunReport report) {
     switch (report) {
-      case Report.Waiting waiting -> {
-        signal(step, Action.Signal.Kind.DISMISS);
+      case RunReport.Waiting waiting -> {
+        signal(step, MachineAction.Signal.Kind.DISMISS);
         await(step, waiting);
       }
-      case Report.Stuck(_, _, _, Optional<Pending> halted) when halted.isPresent() ->
-          await(step, new Report.Waiting(halted.get(), true));
-      case Report.AwaitsLane(Activity.AwaitingLane pause) -> {
+      case RunReport.Stuck(_, _, _, Optional<Pending> halted) when halted.isPresent() ->
+          await(step, new RunReport.Waiting(halted.get(), true));
+      case RunReport.AwaitsLane(ExecutionState.AwaitingLane pause) -> {
         if (!step.hasOffer) {
-          step.activity = pause;
+          step.executionState = pause;
         }
       }
-      case Report.Stuck(_, _, Failure why, _) -> {
+      case RunReport.Stuck(_, _, Failure why, _) -> {
         Optional<Instant> nextTry = Optional.of(state.now().plus(RetryRule.WHILE_STUCK));
         await(
             step,
-            new Report.Waiting(step.pending.failed(why, step.pending.attempts(), nextTry), true));
+            new RunReport.Waiting(
+                step.pending.failed(why, step.pending.attempts(), nextTry), true));
       }
-      case Report.Queued(Permit.Queue queue, Activity.AwaitingPermit pause) -> {
+      case RunReport.Queued(Permit.Queue queue, ExecutionState.AwaitingPermit pause) -> {
         if (!step.hasOffer) {
-          step.activity = pause;
+          step.executionState = pause;
           step.wanted = Optional.of(queue.wanted());
         }
       }
@@ -288,11 +296,11 @@ final class ParallelScheduler {
     }
   }
 
-  private void await(ParallelStep step, Report.Waiting waiting) {
+  private void await(ParallelStep step, RunReport.Waiting waiting) {
     step.pending = waiting.pending();
-    step.activity = waiting.activity();
+    step.executionState = waiting.executionState();
     if (waiting.needsHelp()) {
-      state.emit(new Action.Count("stuck", "step"));
+      state.emit(new MachineAction.Count("stuck", "step"));
     }
   }
 
@@ -321,7 +329,7 @@ final class ParallelScheduler {
   Command.StepOrder runsElsewhere(String id) {
     for (ParallelStep each : all()) {
       if (each.finishing.filter(it -> it.id().equals(id)).isPresent()) {
-        each.finishing = each.finishing.map(it -> Handoffs.renewed(it, state.now()));
+        each.finishing = each.finishing.map(it -> StepHandoffDecider.renewed(it, state.now()));
         if (each.isInterrupted) {
           return Command.StepOrder.INTERRUPT;
         }
@@ -338,13 +346,13 @@ final class ParallelScheduler {
   }
 
   private void forgetRun(ParallelStep step) {
-    signal(step, Action.Signal.Kind.FORGET);
+    signal(step, MachineAction.Signal.Kind.FORGET);
     step.hasRun = false;
   }
 
-  private void signal(ParallelStep step, Action.Signal.Kind kind) {
+  private void signal(ParallelStep step, MachineAction.Signal.Kind kind) {
     if (step.hasRun) {
-      state.emit(new Action.Signal(step.number, kind));
+      state.emit(new MachineAction.Signal(step.number, kind));
     }
   }
 
@@ -352,7 +360,7 @@ final class ParallelScheduler {
 
   void cancel() {
     for (ParallelStep each : open.values()) {
-      signal(each, Action.Signal.Kind.CANCEL);
+      signal(each, MachineAction.Signal.Kind.CANCEL);
       each.finishing = each.finishing.map(Frontier.Finishing::cancelled);
     }
   }
@@ -366,7 +374,7 @@ final class ParallelScheduler {
   /// Called at the end of the workflow, and at its start with a new journal.
   void reset() {
     for (ParallelStep each : open.values()) {
-      signal(each, Action.Signal.Kind.KILL);
+      signal(each, MachineAction.Signal.Kind.KILL);
       forgetRun(each);
     }
     open.clear();
@@ -374,25 +382,27 @@ final class ParallelScheduler {
     occurrences.clear();
     seen = 0;
     started = 0;
-    inherited = state.history.size();
+    inherited = state.journalCache.size();
     if (state.hasParallelSteps()) {
       save();
     }
   }
 
   /// Called when the actor ends in order. The results of running steps follow the workflow.
-  void leave(Event.Leaving leaving) {
+  void leave(MachineEvent.Leaving leaving) {
     if (isUnused()) {
       return;
     }
     readJournal();
     for (ParallelStep each : all()) {
-      RunNews news = leaving.news().get(each.number);
+      RunUpdate news = leaving.news().get(each.number);
       if (news != null) {
         if (news.entries().isEmpty()) {
-          each.finishing = Handoffs.begin(state, leaving, each.number);
+          each.finishing = StepHandoffDecider.begin(state, leaving, each.number);
           each.finishing.ifPresent(
-              _ -> each.activity = new Activity.Finishing(each.pending.toCall().toString()));
+              _ ->
+                  each.executionState =
+                      new ExecutionState.Finishing(each.pending.toCall().toString()));
         }
         ended(each, news);
       }

@@ -1,12 +1,12 @@
 package dev.talma.workflow.internal.decide;
 
-import dev.talma.workflow.internal.model.Activity;
-import dev.talma.workflow.internal.model.ActivityReader;
 import dev.talma.workflow.internal.model.Branch;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
+import dev.talma.workflow.internal.model.ExecutionStateParser;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.Pending;
@@ -21,7 +21,7 @@ final class ParallelStep {
   final String label;
   Pending pending;
   Next next;
-  Activity activity;
+  ExecutionState executionState;
   Optional<Frontier.Finishing> finishing;
 
   /// The limit for which the step is queued.
@@ -45,28 +45,28 @@ final class ParallelStep {
     this.label = Branch.label(number, stored.pending().toCall().name());
     this.pending = stored.pending();
     this.next = stored.next();
-    this.activity = ActivityReader.of(stored);
+    this.executionState = ExecutionStateParser.of(stored);
     this.finishing = stored.finishing();
     this.wanted = stored.wanted();
   }
 
   /// Whether an attempt runs here, or is due.
   boolean isActive() {
-    return activity instanceof Activity.Running;
+    return executionState instanceof ExecutionState.Running;
   }
 
   boolean isQueued() {
-    return activity instanceof Activity.AwaitingPermit;
+    return executionState instanceof ExecutionState.AwaitingPermit;
   }
 
   /// {@return when the pause ends by itself}
   Optional<Instant> until() {
-    return finishing.map(Frontier.Finishing::until).or(activity::until);
+    return finishing.map(Frontier.Finishing::until).or(executionState::until);
   }
 
   /// Lets the next attempt begin.
   void wake(Instant now) {
-    activity = new Activity.Running(Optional.of(pending.toCall()));
+    executionState = new ExecutionState.Running(Optional.of(pending.toCall()));
     finishing = Optional.empty();
     served = wanted.map(it -> new Permit.Queue(pending.key(), it));
     wanted = Optional.empty();

@@ -4,14 +4,14 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
-import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.RunUpdate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,39 +26,42 @@ public final class WorkflowMachine {
   private final WorkflowState state;
   private final FunctionScheduler function;
   private final ParallelScheduler parallel;
-  private final Recipients recipients;
-  private final Lifecycle lifecycle;
-  private final Retention retention;
-  private final Reports reports;
-  private final Arrivals arrivals;
-  private final Cancellations cancellations;
-  private final Reruns reruns;
-  private final Repairs repairs;
-  private final NewStarts newStarts;
-  private final PermitQuestions permits;
+  private final CompletionNotifier completionNotifier;
+  private final LifecycleDecider lifecycle;
+  private final RetentionDecider retention;
+  private final RunReportDecider reports;
+  private final IncomingMessageDecider incoming;
+  private final CancellationDecider cancellationDecider;
+  private final RerunDecider reruns;
+  private final RepairDecider repairs;
+  private final StartOverDecider startOverDecider;
+  private final PermitQueryResponder permits;
 
   /// Makes the machine for what the store has of a workflow.
   ///
   /// @param stored [Progress#NONE] if there is no state
   /// @param reminders when each stored reminder is due
   public WorkflowMachine(
-      Rules rules, Progress stored, History history, Map<Reminder, Instant> reminders) {
-    state = new WorkflowState(rules, stored, history, reminders);
+      WorkflowTypeRules rules,
+      Progress stored,
+      JournalCache journalCache,
+      Map<ReminderKind, Instant> reminders) {
+    state = new WorkflowState(rules, stored, journalCache, reminders);
     function = new FunctionScheduler(state);
     parallel = new ParallelScheduler(state, function);
-    recipients = new Recipients(state);
-    lifecycle = new Lifecycle(state, function, parallel, recipients);
-    retention = new Retention(state);
-    reports = new Reports(state, function, parallel, recipients, lifecycle);
-    arrivals = new Arrivals(state, function, recipients);
-    cancellations = new Cancellations(state, function, parallel, lifecycle);
-    reruns = new Reruns(state, function, parallel, recipients, lifecycle);
-    newStarts = new NewStarts(state);
-    repairs = new Repairs(state, function, parallel, reports, lifecycle, reruns);
-    permits = new PermitQuestions(state, function, parallel);
+    completionNotifier = new CompletionNotifier(state);
+    lifecycle = new LifecycleDecider(state, function, parallel, completionNotifier);
+    retention = new RetentionDecider(state);
+    reports = new RunReportDecider(state, function, parallel, completionNotifier, lifecycle);
+    incoming = new IncomingMessageDecider(state, function, completionNotifier);
+    cancellationDecider = new CancellationDecider(state, function, parallel, lifecycle);
+    reruns = new RerunDecider(state, function, parallel, completionNotifier, lifecycle);
+    startOverDecider = new StartOverDecider(state);
+    repairs = new RepairDecider(state, function, parallel, reports, lifecycle, reruns);
+    permits = new PermitQueryResponder(state, function, parallel);
   }
 
-  /// Whether a message has to come as an [Event.MayBegin].
+  /// Whether a message has to come as an [MachineEvent.MayBegin].
   public static boolean mayBegin(Command message) {
     return message instanceof Command.Start
         || message instanceof Command.Launch
@@ -70,34 +73,38 @@ public final class WorkflowMachine {
   }
 
   /// Takes an event. {@return what has to be done now}
-  public List<Action> on(Event event, Conditions conditions) {
-    state.begin(conditions);
+  public List<MachineAction> on(MachineEvent event, MachineEnvironment environment) {
+    state.begin(environment);
     switch (event) {
-      case Event.Loaded() -> function.load();
-      case Event.Received(Command message) -> received(message);
-      case Event.MayBegin begin -> begin(begin);
-      case Event.PermitAsked asked -> permits.asked(asked);
-      case Event.MayRetry(String key) -> {
+      case MachineEvent.Loaded() -> function.load();
+      case MachineEvent.Received(Command message) -> received(message);
+      case MachineEvent.MayBegin begin -> begin(begin);
+      case MachineEvent.PermitAsked asked -> permits.asked(asked);
+      case MachineEvent.MayRetry(String key) -> {
         function.mayRetry(key);
         parallel.mayRetry(key);
       }
-      case Event.Reported(SortedMap<Integer, RunNews> news) -> news.forEach(this::reported);
-      case Event.RunEnded(int slot, RunNews news) when slot == Event.FUNCTION ->
+      case MachineEvent.Reported(SortedMap<Integer, RunUpdate> news) ->
+          news.forEach(this::reported);
+      case MachineEvent.RunEnded(int slot, RunUpdate news) when slot == MachineEvent.FUNCTION ->
           reports.runEnded(news);
-      case Event.RunEnded(int slot, RunNews news) -> parallel.ended(slot, news);
-      case Event.Leaving leaving -> reports.leave(leaving);
-      case Event.Room(boolean isGranted) -> function.room(isGranted);
-      case Event.CutOff ended -> repairs.cutOff(ended);
-      case Event.ForkReserved answer when answer.request() instanceof Command.StartOver request ->
-          newStarts.reserved(request, answer);
-      case Event.ForkReserved answer -> reruns.reserved(answer);
-      case Event.Answered(Map<String, Command.Standing> answers, Optional<Event.MayBegin> rerun) ->
+      case MachineEvent.RunEnded(int slot, RunUpdate news) -> parallel.ended(slot, news);
+      case MachineEvent.Leaving leaving -> reports.leave(leaving);
+      case MachineEvent.Room(boolean isGranted) -> function.room(isGranted);
+      case MachineEvent.CutOff ended -> repairs.cutOff(ended);
+      case MachineEvent.ForkReserved answer
+          when answer.request() instanceof Command.StartOver request ->
+          startOverDecider.reserved(request, answer);
+      case MachineEvent.ForkReserved answer -> reruns.reserved(answer);
+      case MachineEvent.Answered(
+              Map<String, Command.Standing> answers,
+              Optional<MachineEvent.MayBegin> rerun) ->
           rerun.ifPresentOrElse(
               it -> answered(it, answers), () -> retention.holdersAnswered(answers));
-      case Event.NotStarted(int slot) -> notStarted(slot);
-      case Event.NotTold(Recipient recipient) -> recipients.notTold(recipient);
+      case MachineEvent.NotStarted(int slot) -> notStarted(slot);
+      case MachineEvent.NotTold(Recipient recipient) -> completionNotifier.notTold(recipient);
     }
-    if (!(event instanceof Event.Leaving)) {
+    if (!(event instanceof MachineEvent.Leaving)) {
       parallel.settle();
     }
     function.settle();
@@ -105,24 +112,24 @@ public final class WorkflowMachine {
   }
 
   /// {@return what an operator can do} This needs no event, so a tool can ask it of a stored workflow.
-  public Options options() {
+  public AvailableOperatorActions options() {
     boolean rests =
         state.status().phase() != WorkflowStatus.Phase.RUNNING
-            || state.activity() instanceof Activity.Queued;
-    return new Options(
+            || state.executionState() instanceof ExecutionState.Queued;
+    return new AvailableOperatorActions(
         repairs.canRetry(),
         rests ? reruns.forkPoints() : List.of(),
         rests && reruns.canRestart(),
-        newStarts.isPossible(),
-        state.history.isStrict(),
+        startOverDecider.isPossible(),
+        state.journalCache.isStrict(),
         repairs.stuckUndo(),
-        cancellations.canCancel(),
-        cancellations.outcome());
+        cancellationDecider.canCancel(),
+        cancellationDecider.outcome());
   }
 
-  private void answered(Event.MayBegin event, Map<String, Command.Standing> answers) {
+  private void answered(MachineEvent.MayBegin event, Map<String, Command.Standing> answers) {
     if (event.message() instanceof Command.StartOver request) {
-      newStarts.answered(request, answers);
+      startOverDecider.answered(request, answers);
     } else {
       reruns.rerun(event, answers);
     }
@@ -135,7 +142,7 @@ public final class WorkflowMachine {
 
   /// Whether the function has closed its inbox. This stays true after the workflow's end.
   public boolean hasClosedInbox() {
-    return state.history.has(Encoded.CLOSED);
+    return state.journalCache.has(Encoded.CLOSED);
   }
 
   /// {@return the stored checkpoint of a step}
@@ -143,8 +150,8 @@ public final class WorkflowMachine {
     return Optional.ofNullable(state.extras().checkpoints().get(key));
   }
 
-  private void reported(int slot, RunNews news) {
-    if (slot == Event.FUNCTION) {
+  private void reported(int slot, RunUpdate news) {
+    if (slot == MachineEvent.FUNCTION) {
       reports.reported(news);
     } else {
       parallel.ended(slot, news);
@@ -154,20 +161,20 @@ public final class WorkflowMachine {
   /// The mark "has work" stays for the next system.
   private void notStarted(int slot) {
     state.leave();
-    if (slot == Event.FUNCTION) {
+    if (slot == MachineEvent.FUNCTION) {
       function.forgetRun();
     } else {
       parallel.notStarted(slot);
     }
   }
 
-  private void begin(Event.MayBegin event) {
+  private void begin(MachineEvent.MayBegin event) {
     retention.expireIfDue();
     switch (event.message()) {
       case Command.Start start -> state.reply(start, lifecycle.start(start, event));
       case Command.Launch launch -> lifecycle.launch(launch, event);
       case Command.Forked forked -> reruns.forked(forked, event.trace());
-      case Command.StartOver request -> newStarts.asked(request, event);
+      case Command.StartOver request -> startOverDecider.asked(request, event);
       default -> reruns.rerun(event);
     }
   }
@@ -179,41 +186,42 @@ public final class WorkflowMachine {
     }
     switch (message) {
       // callers and operators
-      case Command.Deliver deliver -> state.reply(deliver, arrivals.deliver(deliver));
-      case Command.Cancel cancel -> answer(cancel, cancellations.byCaller());
+      case Command.Deliver deliver -> state.reply(deliver, incoming.deliver(deliver));
+      case Command.Cancel cancel -> answer(cancel, cancellationDecider.byCaller());
       case Command.AwaitEnd await -> lifecycle.await(await);
       case Command.RetryNow retry -> state.reply(retry, repairs.retry());
       case Command.SkipUndo skip -> repairs.skipUndo(skip);
       case Command.Abandon abandon -> repairs.abandon(abandon);
-      case Command.Show show -> state.reply(show, state.undoNote().addTo(function.status()));
+      case Command.Show show ->
+          state.reply(show, state.pendingUndoSuffix().addTo(function.status()));
       case Command.ShowCause show -> state.reply(show, cause());
-      case Command.ShowValue show -> state.reply(show, arrivals.show(show));
-      case Command.ShowCancellation show -> state.reply(show, cancellations.outcome());
+      case Command.ShowValue show -> state.reply(show, incoming.show(show));
+      case Command.ShowCancellation show -> state.reply(show, cancellationDecider.outcome());
       // other workflows
       case Command.Watch(Recipient parent, boolean isStored) when isStored ->
           retention.confirmedBy(parent);
-      case Command.Watch(Recipient parent, _) -> recipients.add(parent);
-      case Command.Ended ended -> arrivals.ended(ended);
+      case Command.Watch(Recipient parent, _) -> completionNotifier.add(parent);
+      case Command.Ended ended -> incoming.ended(ended);
       case Command.ShowPivot show -> {
-        show.parent().ifPresent(_ -> cancellations.byWaitingParent());
-        state.reply(show, recipients.standing(show.parent()));
+        show.parent().ifPresent(_ -> cancellationDecider.byWaitingParent());
+        state.reply(show, completionNotifier.standing(show.parent()));
       }
       case Command.ShowBlockers show -> state.reply(show, permits.blockers());
       case Command.Deadlock(Optional<String> advice) -> permits.deadlock(advice);
       case Command.Reserve reserve -> answer(reserve, reruns.reserve(reserve.origin()));
       case Command.Inherit(Entry entry) -> state.append(entry);
       // reminders
-      case Command.Wake() -> reminded(Reminder.WAKE, function::wake);
-      case Command.WakeBranches() -> state.reminded(Reminder.PARALLEL);
-      case Command.Overdue() -> reminded(Reminder.DEADLINE, cancellations::byDeadline);
-      case Command.TellAgain() -> reminded(Reminder.TELL, recipients::tell);
-      case Command.Expire() -> reminded(Reminder.EXPIRE, retention::expire);
+      case Command.Wake() -> reminded(ReminderKind.WAKE, function::wake);
+      case Command.WakeBranches() -> state.reminded(ReminderKind.PARALLEL);
+      case Command.Overdue() -> reminded(ReminderKind.DEADLINE, cancellationDecider::byDeadline);
+      case Command.TellAgain() -> reminded(ReminderKind.TELL, completionNotifier::tell);
+      case Command.Expire() -> reminded(ReminderKind.EXPIRE, retention::expire);
       // runs
       case Command.Admit admit -> admit(admit);
 
       case Command.FreeThread() -> function.freeThread();
       case Command.StoreValue value -> {
-        arrivals.store(value);
+        incoming.store(value);
         state.reply(value, Done.DONE);
       }
       case Command.StepRuns step -> state.reply(step, reports.runsElsewhere(step.id()));
@@ -240,7 +248,7 @@ public final class WorkflowMachine {
     state.reply(request, new Command.Answer(refusal));
   }
 
-  private void reminded(Reminder reminder, Runnable decision) {
+  private void reminded(ReminderKind reminder, Runnable decision) {
     state.reminded(reminder);
     decision.run();
   }

@@ -3,8 +3,6 @@ package dev.talma.workflow.internal.decide;
 import dev.talma.Request;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
-import dev.talma.workflow.internal.model.ActivityReader;
 import dev.talma.workflow.internal.model.Branch;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -12,11 +10,13 @@ import dev.talma.workflow.internal.model.Cancels;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
+import dev.talma.workflow.internal.model.ExecutionStateParser;
 import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.PendingUndoSuffix;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.model.UndoNote;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -27,20 +27,21 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// What the store has of one workflow, as the decisions change it. It also collects the actions of
-/// the present event, and adds one [Action.Save] if the state has changed.
+/// the present event, and adds one [MachineAction.Save] if the state has changed.
 final class WorkflowState {
-  final Rules rules;
-  final History history;
+  final WorkflowTypeRules rules;
+  final JournalCache journalCache;
 
-  private final Map<Reminder, Instant> reminders = new EnumMap<>(Reminder.class);
-  private final List<Action> actions = new ArrayList<>();
-  private Conditions conditions = new Conditions(Instant.EPOCH, false, false, Optional.empty());
+  private final Map<ReminderKind, Instant> reminders = new EnumMap<>(ReminderKind.class);
+  private final List<MachineAction> actions = new ArrayList<>();
+  private MachineEnvironment environment =
+      new MachineEnvironment(Instant.EPOCH, false, false, Optional.empty());
 
   /// Its status is that of `activity`.
   private Progress progress;
 
   /// What the function alone is doing.
-  private Activity activity;
+  private ExecutionState executionState;
 
   /// The state after the last event, with the status that callers see.
   private Progress stored;
@@ -55,70 +56,76 @@ final class WorkflowState {
   /// The started workflows that have run again since their failure, as the present rerun has found.
   Set<String> mended = Set.of();
 
-  private UndoNote undoNote;
+  private PendingUndoSuffix pendingUndoSuffix;
   private boolean hasChanged;
   private boolean marksWork;
   private boolean isLeaving;
 
-  WorkflowState(Rules rules, Progress stored, History history, Map<Reminder, Instant> reminders) {
+  WorkflowState(
+      WorkflowTypeRules rules,
+      Progress stored,
+      JournalCache journalCache,
+      Map<ReminderKind, Instant> reminders) {
     this.rules = rules;
-    this.history = history;
+    this.journalCache = journalCache;
     this.reminders.putAll(reminders);
     this.stored = stored;
-    this.undoNote = UndoNote.in(stored.status());
-    Progress plain = UndoNote.removeFrom(stored);
+    this.pendingUndoSuffix = PendingUndoSuffix.in(stored.status());
+    Progress plain = PendingUndoSuffix.removeFrom(stored);
     this.progress = plain.ofFunction();
-    this.activity = ActivityReader.of(plain);
+    this.executionState = ExecutionStateParser.of(plain);
     this.parallel = plain.parts().own().map(_ -> plain.status());
   }
 
   // --- the present event
 
-  void begin(Conditions present) {
-    conditions = present;
+  void begin(MachineEnvironment present) {
+    environment = present;
   }
 
-  Conditions conditions() {
-    return conditions;
+  MachineEnvironment environment() {
+    return environment;
   }
 
   Instant now() {
-    return conditions.now();
+    return environment.now();
   }
 
   /// Whether this actor begins no further run.
   boolean isDraining() {
-    return isLeaving || conditions.isDraining();
+    return isLeaving || environment.isDraining();
   }
 
   void leave() {
     isLeaving = true;
   }
 
-  void emit(Action action) {
+  void emit(MachineAction action) {
     actions.add(action);
   }
 
   <T> void reply(Request<Command, T> request, T value) {
-    emit(new Action.Reply<>(request, value));
+    emit(new MachineAction.Reply<>(request, value));
   }
 
   /// {@return the actions of the event} The state comes first, because an action that waits for
   /// another actor ends the commit.
-  List<Action> end() {
+  List<MachineAction> end() {
     if (marksWork) {
-      actions.addFirst(new Action.MarkWork(functionRuns || stepRuns));
+      actions.addFirst(new MachineAction.MarkWork(functionRuns || stepRuns));
     }
-    UndoNote before = undoNote;
-    undoNote = history.pendingUndos(progress).map(UndoNote::of).orElse(before);
-    Progress whole = hasChanged || !undoNote.equals(before) ? undoNote.addTo(whole()) : stored;
+    PendingUndoSuffix before = pendingUndoSuffix;
+    pendingUndoSuffix =
+        journalCache.pendingUndos(progress).map(PendingUndoSuffix::of).orElse(before);
+    Progress whole =
+        hasChanged || !pendingUndoSuffix.equals(before) ? pendingUndoSuffix.addTo(whole()) : stored;
     if (!whole.equals(stored)) {
       stored = whole;
-      actions.addFirst(new Action.Save(whole));
+      actions.addFirst(new MachineAction.Save(whole));
     }
     marksWork = false;
     hasChanged = false;
-    List<Action> all = List.copyOf(actions);
+    List<MachineAction> all = List.copyOf(actions);
     actions.clear();
     return all;
   }
@@ -133,16 +140,21 @@ final class WorkflowState {
   private Optional<WorkflowStatus> shown() {
     return extras()
         .deadlock()
-        .map(advice -> new Activity.Stuck(advice, Optional.empty()).status())
+        .map(advice -> new ExecutionState.Stuck(advice, Optional.empty()).status())
         .or(() -> parallel.map(this::combined));
   }
 
   private WorkflowStatus combined(WorkflowStatus steps) {
     boolean endsFirst =
         steps.phase() == Phase.WAITING
-            && activity.until().filter(steps.until().orElse(Instant.MAX)::isAfter).isPresent();
+            && executionState
+                .until()
+                .filter(steps.until().orElse(Instant.MAX)::isAfter)
+                .isPresent();
     boolean isOwn =
-        phase() != Phase.WAITING || endsFirst || activity instanceof Activity.BackingOff;
+        phase() != Phase.WAITING
+            || endsFirst
+            || executionState instanceof ExecutionState.BackingOff;
     return isOwn ? progress.status() : steps;
   }
 
@@ -156,8 +168,8 @@ final class WorkflowState {
     return progress.parts();
   }
 
-  Activity activity() {
-    return activity;
+  ExecutionState executionState() {
+    return executionState;
   }
 
   /// {@return the phase of the function alone}
@@ -183,8 +195,8 @@ final class WorkflowState {
     return shown().orElse(progress.status());
   }
 
-  UndoNote undoNote() {
-    return undoNote;
+  PendingUndoSuffix pendingUndoSuffix() {
+    return pendingUndoSuffix;
   }
 
   /// {@return why the workflow has no result}
@@ -202,8 +214,8 @@ final class WorkflowState {
     change(it -> it.with(change.apply(it.parts())));
   }
 
-  void become(Activity next) {
-    activity = next;
+  void become(ExecutionState next) {
+    executionState = next;
     change(it -> it.with(next.status()));
     if (next.phase() != Phase.WAITING && extras().deadlock().isPresent()) {
       changeExtras(it -> it.withDeadlock(Optional.empty()));
@@ -212,12 +224,12 @@ final class WorkflowState {
 
   /// {@return what the store knows of the next call} Reads the journal.
   Frontier frontier() {
-    return withFrontier().frontierAt(history.calls());
+    return withFrontier().frontierAt(journalCache.calls());
   }
 
   /// {@return the state of the function, also with a frontier that only the journal has}
   Progress withFrontier() {
-    return progress.knowing(history.calls(), history.next());
+    return progress.knowing(journalCache.calls(), journalCache.next());
   }
 
   /// Changes the state only if the journal does not imply the new frontier.
@@ -231,16 +243,16 @@ final class WorkflowState {
 
   Cancels cancels() {
     return progress.isCancelled()
-        ? progress.cancels(history.has(Encoded.OVERDUE), history.calls())
+        ? progress.cancels(journalCache.has(Encoded.OVERDUE), journalCache.calls())
         : Cancels.NONE;
   }
 
   /// Whether a cancellation is on its way to the function. None passes a pivot (law 4).
   boolean isCancelDue() {
     return progress.isCancelled()
-        && !history.hasEnding()
-        && !history.isPastPivot()
-        && cancels().isDue(history.cancellations(), history.has(Encoded.RETURNED));
+        && !journalCache.hasEnding()
+        && !journalCache.isPastPivot()
+        && cancels().isDue(journalCache.cancellations(), journalCache.has(Encoded.RETURNED));
   }
 
   // --- parallel steps, and the mark "has work"
@@ -269,37 +281,37 @@ final class WorkflowState {
   /// {@return the entry, with the time of this event unless it has one}
   Entry append(Entry given) {
     Entry entry = given.at(now());
-    history.add(entry);
-    emit(new Action.Append(entry));
+    journalCache.add(entry);
+    emit(new MachineAction.Append(entry));
     return entry;
   }
 
   void clearJournal() {
-    history.clear();
-    emit(new Action.ClearJournal());
+    journalCache.clear();
+    emit(new MachineAction.ClearJournal());
   }
 
-  Optional<Instant> reminder(Reminder reminder) {
+  Optional<Instant> reminder(ReminderKind reminder) {
     return Optional.ofNullable(reminders.get(reminder));
   }
 
-  void remind(Reminder reminder, Instant due) {
+  void remind(ReminderKind reminder, Instant due) {
     reminders.put(reminder, due);
-    emit(new Action.Remind(reminder, due));
+    emit(new MachineAction.Remind(reminder, due));
   }
 
-  void cancel(Reminder reminder) {
+  void cancel(ReminderKind reminder) {
     reminders.remove(reminder);
-    emit(new Action.CancelReminder(reminder));
+    emit(new MachineAction.CancelReminder(reminder));
   }
 
   /// Called for the message of a reminder.
-  void reminded(Reminder reminder) {
+  void reminded(ReminderKind reminder) {
     reminders.remove(reminder);
   }
 
   void delete() {
-    become(new Activity.NotStarted());
+    become(new ExecutionState.NotStarted());
     change(_ -> Progress.NONE);
     clearJournal();
   }

@@ -1,5 +1,5 @@
 /// The decisions of a workflow's actor, without clock, context or thread. `WorkflowMachine` takes an
-/// `Event`, and returns `Action`s. The comments name the laws of workflows where a decision keeps one.
+/// `MachineEvent`, and returns `MachineAction`s. The comments name the laws of workflows where a decision keeps one.
 /// This package may use `model` and `rerun`.
 @NullMarked
 package dev.talma.workflow.internal.decide;

@@ -3,7 +3,6 @@ package dev.talma.workflow.internal.frozen;
 import dev.talma.AskException;
 import dev.talma.TalmaException;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
@@ -11,13 +10,14 @@ import dev.talma.workflow.internal.model.Command.Standing;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Remains;
-import dev.talma.workflow.internal.model.Report;
-import dev.talma.workflow.internal.run.Calls;
-import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.model.RunReport;
+import dev.talma.workflow.internal.run.CallRecorder;
+import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
 import dev.talma.workflow.internal.run.RunContext;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -57,11 +57,11 @@ final class ChildPivots {
           List.of(),
           Optional.empty());
 
-  private final Calls calls;
+  private final CallRecorder calls;
   private final RunContext context;
   private final Lineage lineage;
 
-  ChildPivots(Calls calls, Lineage lineage) {
+  ChildPivots(CallRecorder calls, Lineage lineage) {
     this.calls = calls;
     this.context = calls.context;
     this.lineage = lineage;
@@ -102,7 +102,7 @@ final class ChildPivots {
   /// {@return the children of earlier runs that this run has not reached} A pivot protects them.
   private Stream<Child> missed() {
     Set<String> reached = all().stream().map(it -> it.workflow()).collect(Collectors.toSet());
-    return lineage.past().filter(_ -> !calls.stage.isPastPivot()).stream()
+    return lineage.past().filter(_ -> !calls.cancellationScope.isPastPivot()).stream()
         .flatMap(it -> it.children().stream())
         .filter(it -> !reached.contains(it))
         .sorted()
@@ -139,7 +139,8 @@ final class ChildPivots {
     context.flush();
     Optional<Standing> answer = ask(workflow, cancels);
     if (answer.map(it -> cancels && it.isOpen() && !it.isPastPivot()).orElse(true)) {
-      throw context.stopWith(new Report.AwaitsChild(pauseFor(workflow, answer), Optional.empty()));
+      throw context.stopWith(
+          new RunReport.AwaitsChild(pauseFor(workflow, answer), Optional.empty()));
     }
     Standing standing = answer.orElseThrow();
     List<String> below =
@@ -194,7 +195,7 @@ final class ChildPivots {
   /// Cancels the children of a wait. Returns when one rejects that, or none can get a result any more.
   /// If it has to wait, the run ends.
   void awaitResults(List<Child> awaited, Pending wait) {
-    Optional<Activity.AwaitingChild> pause = Optional.empty();
+    Optional<ExecutionState.AwaitingChild> pause = Optional.empty();
     for (Child child : awaited) {
       Optional<Standing> standing = cancel(child);
       if (context.has(Encoded.TOO_LATE)) {
@@ -206,7 +207,7 @@ final class ChildPivots {
       }
     }
     if (pause.isPresent()) {
-      throw context.stopWith(new Report.AwaitsChild(pause.get(), Optional.of(wait)));
+      throw context.stopWith(new RunReport.AwaitsChild(pause.get(), Optional.of(wait)));
     }
   }
 
@@ -230,7 +231,7 @@ final class ChildPivots {
         Optional<Standing> standing = cancel(child);
         if (standing.map(it -> it.isOpen() && !it.isPastPivot()).orElse(true)) {
           throw context.stopWith(
-              new Report.AwaitsChild(pauseFor(child.workflow(), standing), Optional.empty()));
+              new RunReport.AwaitsChild(pauseFor(child.workflow(), standing), Optional.empty()));
         }
         if (missed.contains(child)
             && remains(child).hasPivot()
@@ -242,8 +243,8 @@ final class ChildPivots {
     lookBehindEnds(hasUndoUpTo);
   }
 
-  private Activity.AwaitingChild pauseFor(String child, Optional<Standing> standing) {
-    return new Activity.AwaitingChild(
+  private ExecutionState.AwaitingChild pauseFor(String child, Optional<Standing> standing) {
+    return new ExecutionState.AwaitingChild(
         child, Optional.of(calls.after(ASK_AGAIN)).filter(_ -> standing.isEmpty()));
   }
 
@@ -254,7 +255,7 @@ final class ChildPivots {
       rejects(child.workflow());
     }
     if (standing.filter(it -> it.is(Phase.NOT_STARTED)).isPresent()) {
-      context.exchange(new Report.Stepped(Optional.empty())); // brings an end that has just come
+      context.exchange(new RunReport.Stepped(Optional.empty())); // brings an end that has just come
       boolean _ = takeEarlierEnd(child.key());
     } else if (isOpen(child)) {
       standing

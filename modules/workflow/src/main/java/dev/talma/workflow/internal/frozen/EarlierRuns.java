@@ -8,7 +8,7 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Misuse;
-import dev.talma.workflow.internal.run.Calls;
+import dev.talma.workflow.internal.run.CallRecorder;
 import dev.talma.workflow.internal.run.FrozenRules;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Replay;
@@ -96,7 +96,8 @@ record EarlierRuns(Lineage lineage) implements FrozenRules.Reruns {
   }
 
   @Override
-  public void afterRepeatedStart(Calls calls, FrozenRules.Start start, Command.Answer answer) {
+  public void afterRepeatedStart(
+      CallRecorder calls, FrozenRules.Start start, Command.Answer answer) {
     var children = new ChildPivots(calls, lineage);
     if (answer.reason().isPresent()) {
       if (!children.takeEarlierEnd(start.end()) && start.isChild()) {
@@ -117,7 +118,7 @@ record EarlierRuns(Lineage lineage) implements FrozenRules.Reruns {
   }
 
   /// Whether `flow.now()` is the only result that has changed since the first start.
-  private boolean differsByTime(Calls calls, String key) {
+  private boolean differsByTime(CallRecorder calls, String key) {
     Basis current = Basis.of(calls.context.journal(), calls.id).getLast();
     return lineage
         .past()

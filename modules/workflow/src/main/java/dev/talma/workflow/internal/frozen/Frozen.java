@@ -2,9 +2,9 @@ package dev.talma.workflow.internal.frozen;
 
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.run.Calls;
+import dev.talma.workflow.internal.run.CallRecorder;
 import dev.talma.workflow.internal.run.FrozenRules;
-import dev.talma.workflow.internal.run.Undos;
+import dev.talma.workflow.internal.run.UndoRegistry;
 
 /// Chooses the frozen rules for one run.
 public final class Frozen implements FrozenRules {
@@ -16,7 +16,7 @@ public final class Frozen implements FrozenRules {
   }
 
   @Override
-  public Mode mode(Calls calls, boolean isStrict) {
+  public Mode mode(CallRecorder calls, boolean isStrict) {
     return isStrict ? Mode.STRICT : new NonStrict(calls, new ChildPivots(calls, lineage), memory);
   }
 
@@ -28,7 +28,7 @@ public final class Frozen implements FrozenRules {
   }
 
   @Override
-  public Checks checks(Calls calls, Undos undos) {
+  public Checks checks(CallRecorder calls, UndoRegistry undos) {
     return new UndoChecks(calls, undos, lineage);
   }
 }

@@ -1,9 +1,9 @@
 package dev.talma.workflow.internal.frozen;
 
 import dev.talma.spi.PlainText;
-import dev.talma.workflow.internal.model.Inbox;
-import dev.talma.workflow.internal.run.Calls;
-import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.model.WorkflowInbox;
+import dev.talma.workflow.internal.run.CallRecorder;
+import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
 import dev.talma.workflow.internal.run.Rollback;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +16,9 @@ final class LastQuestion {
   private static final int MAX_NAMED = 10;
 
   private final List<String> doubts = new ArrayList<>();
-  private final Calls calls;
+  private final CallRecorder calls;
 
-  LastQuestion(Calls calls) {
+  LastQuestion(CallRecorder calls) {
     this.calls = calls;
   }
 
@@ -35,7 +35,7 @@ final class LastQuestion {
   ///
   /// @param hasFreeUndo whether the parent has a `flow.undo`, which may be meant for these children
   void addChildren(List<Child> children, boolean hasFreeUndo, Rollback rollback) {
-    Inbox inbox = calls.context.inbox();
+    WorkflowInbox inbox = calls.context.inbox();
     List<Child> unclaimed =
         children.stream()
             .filter(it -> calls.children.seenAt(it).isEmpty())

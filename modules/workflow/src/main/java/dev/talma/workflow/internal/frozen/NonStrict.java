@@ -7,8 +7,8 @@ import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Misuse;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.StepRules;
-import dev.talma.workflow.internal.run.Calls;
-import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.run.CallRecorder;
+import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
 import dev.talma.workflow.internal.run.FrozenRules;
 import dev.talma.workflow.internal.run.RunContext;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 ///
 /// *Threading*: the runner.
 final class NonStrict implements FrozenRules.Mode {
-  private final Calls calls;
+  private final CallRecorder calls;
   private final ChildPivots children;
   private final Memory memory;
 
@@ -51,7 +51,7 @@ final class NonStrict implements FrozenRules.Mode {
     }
   }
 
-  NonStrict(Calls calls, ChildPivots children, Memory memory) {
+  NonStrict(CallRecorder calls, ChildPivots children, Memory memory) {
     this.calls = calls;
     this.children = children;
     this.memory = memory;
@@ -116,7 +116,7 @@ final class NonStrict implements FrozenRules.Mode {
   /// cancellation.
   @Override
   public void duringWait(Pending wait, Supplier<Optional<Integer>> outcome) {
-    if (!calls.stage.isCancelDue() || outcome.get().isPresent()) {
+    if (!calls.cancellationScope.isCancelDue() || outcome.get().isPresent()) {
       return;
     }
     List<Child> open = calls.children.awaited().stream().filter(children::isOpen).toList();
@@ -126,7 +126,7 @@ final class NonStrict implements FrozenRules.Mode {
     }
     if (memory.uncaughtAt != place) {
       trial = Optional.of(calls.entry(wait.toCall(), Encoded.CANCELLED));
-      throw calls.stage.cancelAt(wait.toCall());
+      throw calls.cancellationScope.cancelAt(wait.toCall());
     }
     memory.markChildrenCancelled(place);
     calls.context.outsideTransaction(() -> children.awaitResults(open, wait));

@@ -7,13 +7,13 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Lineage.Undone;
-import dev.talma.workflow.internal.run.Calls;
-import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.run.CallRecorder;
+import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
 import dev.talma.workflow.internal.run.FrozenRules;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Replay;
 import dev.talma.workflow.internal.run.Rollback;
-import dev.talma.workflow.internal.run.Undos;
+import dev.talma.workflow.internal.run.UndoRegistry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,8 +35,8 @@ final class RollbackQuestions implements FrozenRules.RollbackChecks {
       "Its step stands from an earlier run, whose results differ from those of this run. So the undo could miss it, for example by another id. Take it back by hand, and skip this undo";
 
   private final UndoChecks checks;
-  private final Calls calls;
-  private final Undos undos;
+  private final CallRecorder calls;
+  private final UndoRegistry undos;
   private final ChildPivots children;
   private final Rollback rollback;
   private final Phase phase;

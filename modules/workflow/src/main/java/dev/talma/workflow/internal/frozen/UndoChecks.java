@@ -8,12 +8,12 @@ import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.model.Remains;
 import dev.talma.workflow.internal.model.StepRules;
-import dev.talma.workflow.internal.run.Calls;
-import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.run.CallRecorder;
+import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
 import dev.talma.workflow.internal.run.FrozenRules;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Rollback;
-import dev.talma.workflow.internal.run.Undos;
+import dev.talma.workflow.internal.run.UndoRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,8 +30,8 @@ import java.util.stream.IntStream;
 ///
 /// *Threading*: the runner.
 final class UndoChecks implements FrozenRules.Checks {
-  final Calls calls;
-  final Undos undos;
+  final CallRecorder calls;
+  final UndoRegistry undos;
   final Lineage lineage;
   final ChildPivots children;
   private final List<Child> undeclared = new ArrayList<>();
@@ -39,7 +39,7 @@ final class UndoChecks implements FrozenRules.Checks {
   /// The keys of the missed steps that an operator has dealt with.
   private final Set<String> settled = new HashSet<>();
 
-  UndoChecks(Calls calls, Undos undos, Lineage lineage) {
+  UndoChecks(CallRecorder calls, UndoRegistry undos, Lineage lineage) {
     this.calls = calls;
     this.undos = undos;
     this.lineage = lineage;

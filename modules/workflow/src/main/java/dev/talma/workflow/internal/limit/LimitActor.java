@@ -16,12 +16,12 @@ import dev.talma.spi.TimeSource;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.internal.limit.Permits.Holder;
 import dev.talma.workflow.internal.model.Command;
-import dev.talma.workflow.internal.model.Durations;
 import dev.talma.workflow.internal.model.LimitCommand;
 import dev.talma.workflow.internal.model.LimitCommand.Ticket;
 import dev.talma.workflow.internal.model.LimitRules;
-import dev.talma.workflow.internal.type.Codecs;
-import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.model.StorableDurations;
+import dev.talma.workflow.internal.type.StepTelemetry;
+import dev.talma.workflow.internal.type.WorkflowCodecs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -66,7 +66,7 @@ public final class LimitActor {
   private final Context<LimitCommand> ctx;
   private final String name;
   private final Permits permits;
-  private final Backlog backlog;
+  private final PermitWaitQueue waitQueue;
 
   /// When the holder of each serial number is asked next.
   private final Map<Long, Instant> audits = new HashMap<>();
@@ -86,8 +86,8 @@ public final class LimitActor {
     this.permits =
         new Permits(
             ctx.saved(Permits.State.class).orElseGet(() -> Permits.State.of(declared)), declared);
-    var codecs = new Codecs(Storage.of(ctx.system()), declaredIn(ctx.system(), name));
-    this.backlog = new Backlog(ctx.journal(), codecs.own(Ticket.class));
+    var codecs = new WorkflowCodecs(Storage.of(ctx.system()), declaredIn(ctx.system(), name));
+    this.waitQueue = new PermitWaitQueue(ctx.journal(), codecs.own(Ticket.class));
     ctx.journal().label(Optional.of(LABEL));
   }
 
@@ -109,7 +109,7 @@ public final class LimitActor {
   public static ActorType<LimitCommand> type(String name, LimitRules rules) {
     Actor<LimitCommand> actor = new Declared(name, rules);
     return ActorType.of(
-            name, LimitCommand.class, new LimitOperations(new ActorId(name, NAME), actor))
+            name, LimitCommand.class, new LimitInterventions(new ActorId(name, NAME), actor))
         .withState(Permits.State.class)
         .durable()
         .withJournal()
@@ -138,7 +138,7 @@ public final class LimitActor {
     try {
       boolean _ =
           !Storage.of(system).isClosing()
-              && Instruments.untraced(system, () -> of(system, name).trySend(message));
+              && StepTelemetry.untraced(system, () -> of(system, name).trySend(message));
     } catch (TalmaException | IllegalStateException unreachable) {
       LOG.debug("The limit {} cannot be reached", name, unreachable);
     }
@@ -155,17 +155,17 @@ public final class LimitActor {
       case LimitCommand.ChangeLimit change -> {
         LOG.info("The limit {} is changed from {} to {}", name, permits.rules, change.rules());
         permits.rules = change.rules();
-        backlog.unblockAll();
+        waitQueue.unblockAll();
         ctx.reply(change, new Command.Answer(Optional.empty()));
       }
       case LimitCommand.ShowLimit show ->
           ctx.reply(
               show,
-              new Limit.Status(permits.all().size(), backlog.size(), permits.rules.toString()));
+              new Limit.Status(permits.all().size(), waitQueue.size(), permits.rules.toString()));
       case LimitCommand.ShowHolders show -> ctx.reply(show, permits.keeping(show.key()));
       case LimitCommand.Refill() -> {
         refill = Optional.empty();
-        backlog.unblockAll();
+        waitQueue.unblockAll();
       }
       case LimitCommand.Audit() -> audit();
     }
@@ -184,13 +184,13 @@ public final class LimitActor {
     Optional<Holder> former = permits.of(ticket.name());
     former.ifPresent(this::free);
     boolean isItsTurn =
-        former.isPresent() || (!backlog.hasReady() && !backlog.isBlocked(ticket.key()));
+        former.isPresent() || (!waitQueue.hasReady() && !waitQueue.isBlocked(ticket.key()));
     if (isItsTurn && permits.hasRoom(now) && permits.hasRoomFor(ticket.key(), now)) {
       ctx.reply(request, take(request));
       return;
     }
-    backlog.add(ticket);
-    if (backlog.size() < SHORT_BACKLOG && isRecent(lastRelease)) {
+    waitQueue.add(ticket);
+    if (waitQueue.size() < SHORT_BACKLOG && isRecent(lastRelease)) {
       askers.put(ticket.name(), new Asker(request, ctx.deferReply(request), System.nanoTime()));
     } else {
       ctx.reply(request, Optional.empty());
@@ -230,26 +230,26 @@ public final class LimitActor {
     lastRelease = System.nanoTime();
     permits.remove(holder);
     audits.remove(holder.serial());
-    backlog.unblock(holder.ticket().key());
+    waitQueue.unblock(holder.ticket().key());
   }
 
   /// Offers all free permits, stores the state, and sets the timers.
   private void settle() {
     Instant now = ctx.now();
-    while (backlog.hasReady() && permits.offers() < MOST_OFFERS && permits.hasRoom(now)) {
-      backlog
+    while (waitQueue.hasReady() && permits.offers() < MOST_OFFERS && permits.hasRoom(now)) {
+      waitQueue
           .take(key -> permits.hasRoomFor(key, now))
           .filter(ticket -> permits.of(ticket.name()).isEmpty()) // it has asked again at its turn
           .ifPresent(this::grant);
     }
-    Permits.State state = permits.state(backlog.size());
+    Permits.State state = permits.state(waitQueue.size());
     if (!ctx.saved(Permits.State.class).equals(Optional.of(state))) {
       ctx.save(state);
     }
-    Optional<Instant> room = backlog.size() == 0 ? Optional.empty() : permits.nextRoom(now);
+    Optional<Instant> room = waitQueue.size() == 0 ? Optional.empty() : permits.nextRoom(now);
     if (room.isPresent() && room.get().isBefore(refill.orElse(Instant.MAX))) {
       refill = room;
-      Duration left = Durations.bounded(Duration.between(ctx.now(), room.get()));
+      Duration left = StorableDurations.bounded(Duration.between(ctx.now(), room.get()));
       ctx.timers()
           .start(
               "refill", new LimitCommand.Refill(), Collections.min(List.of(left, LONGEST_PAUSE)));
@@ -320,7 +320,7 @@ public final class LimitActor {
   private void unanswered(Holder holder) {
     if (holder.isOffer() && holder.since().plus(LONGEST_OFFER).isBefore(ctx.now())) {
       free(holder);
-      backlog.add(holder.ticket());
+      waitQueue.add(holder.ticket());
     }
   }
 }

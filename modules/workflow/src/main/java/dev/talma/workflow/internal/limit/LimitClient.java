@@ -5,7 +5,7 @@ import dev.talma.durable.StoreException;
 import dev.talma.workflow.internal.model.LimitCommand;
 import dev.talma.workflow.internal.model.LimitUse;
 import dev.talma.workflow.internal.model.Permit;
-import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.type.StepTelemetry;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public record LimitClient(WorkflowRef<?, ?> workflow) {
     var ticket = new LimitCommand.Ticket(workflow.id(), id, limit.wanted().key(), limit.priority());
     var request = new LimitCommand.Acquire(ticket, timeout);
     try {
-      return Instruments.untraced(
+      return StepTelemetry.untraced(
               workflow.system(), () -> LimitActor.of(workflow.system(), limit.name()).ask(request))
           .map(serial -> new Permit(limit.name(), id, serial));
     } catch (TalmaException away) {

@@ -10,8 +10,8 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.LimitCommand.Ticket;
-import dev.talma.workflow.internal.model.Phases;
-import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.model.PhaseLabels;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// The rows of such a limit stay as they are: another service or an older node may still run it.
 ///
 /// *Threading*: any thread. The methods wait for the store and for the workflows.
-public record RetiredLimits(Definition<?, ?> type, ActorSystem system, Store store) {
+public record RetiredLimits(WorkflowDefinition<?, ?> type, ActorSystem system, Store store) {
   private static final int PAGE = 200;
 
   /// {@return the names of the limits that only the store has}
@@ -48,7 +48,9 @@ public record RetiredLimits(Definition<?, ?> type, ActorSystem system, Store sto
             .map(Permits.Holder::ticket));
     List<JournalEntry> page = store.entries(id, 0, PAGE);
     while (!page.isEmpty()) {
-      wake(limit, page.stream().filter(Backlog::isTicket).map(it -> read(Ticket.class, it.json())));
+      wake(
+          limit,
+          page.stream().filter(PermitWaitQueue::isTicket).map(it -> read(Ticket.class, it.json())));
       page = store.entries(id, page.getLast().number(), PAGE);
     }
   }
@@ -69,7 +71,7 @@ public record RetiredLimits(Definition<?, ?> type, ActorSystem system, Store sto
     }
     List<JournalHead> heads = store.journals(own.stream().map(Ticket::workflow).toList());
     IntStream.range(0, own.size())
-        .filter(i -> heads.get(i).label().filter(Phases::isOpen).isPresent())
+        .filter(i -> heads.get(i).label().filter(PhaseLabels::isOpen).isPresent())
         .mapToObj(own::get)
         .map(
             it ->

@@ -64,7 +64,7 @@ public sealed interface Command extends Pinned {
   ///
   /// @param messageClass the simple name of the declared class
   /// @param sent when a transaction has sent the message, which may have waited since
-  /// @param isFromActor whether this is a stored message of a durable actor: see `ActorSignals`
+  /// @param isFromActor whether this is a stored message of a durable actor: see `DurableActorSignals`
   /// @param parksIfLate whether the sender's node parks a rejected signal at once. A node of release 11
   ///   lacks this field. It would retry, and the sender's later calls would wait meanwhile
   record Deliver(
@@ -217,7 +217,7 @@ public sealed interface Command extends Pinned {
     }
   }
 
-  /// Brings the result of a search for `Deadlocks`.
+  /// Brings the result of a search for `PermitDeadlockDetector`.
   ///
   /// @param advice empty if the workflow is in no deadlock
   record Deadlock(Optional<String> advice) implements Command {}

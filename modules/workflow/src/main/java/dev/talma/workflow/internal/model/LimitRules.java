@@ -20,7 +20,7 @@ public record LimitRules(
   /// At most `count` begins in any time of this length.
   public record Rate(int count, Duration time) {
     public Rate {
-      if (count < 1 || !time.isPositive() || time.compareTo(Durations.LONGEST) > 0) {
+      if (count < 1 || !time.isPositive() || time.compareTo(StorableDurations.LONGEST) > 0) {
         throw new IllegalArgumentException(
             "A rate must allow at least 1 start in a positive period of at most 100 years, but allows %d in %s"
                 .formatted(count, time));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 ///
 /// @param id see `Workflow.id()`
 /// @param trace the trace in which the workflow was started
-/// @param status the text of an [Activity]. Only [ActivityReader] looks into its detail
+/// @param status the text of an [ExecutionState]. Only [ExecutionStateParser] looks into its detail
 /// @param isCancelled whether a caller or the deadline has cancelled the workflow
 /// @param recipients the actors that have not been told of the end yet
 /// @param frontier what is known of the next call; it may be outdated
@@ -43,7 +43,7 @@ public record Progress(
     Optional<Ties> starters,
     Optional<Remains> remains) {
 
-  public static final Progress NONE = of("", Map.of(), new Activity.NotStarted());
+  public static final Progress NONE = of("", Map.of(), new ExecutionState.NotStarted());
 
   /// Counts the runs that were cut off without progress: a step may kill its process.
   ///
@@ -65,11 +65,11 @@ public record Progress(
     }
   }
 
-  public static Progress of(String id, Map<String, String> trace, Activity activity) {
+  public static Progress of(String id, Map<String, String> trace, ExecutionState executionState) {
     return new Progress(
         id,
         trace,
-        activity.status(),
+        executionState.status(),
         Optional.empty(),
         false,
         Restarts.NONE,

@@ -6,8 +6,8 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
-import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.WorkflowInbox;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -90,7 +90,7 @@ public record Fork(List<Entry> journal) {
 
   /// {@return the messages that the calls before a place have not received}
   List<Entry> unreadAt(int place) {
-    return Inbox.unread(
+    return WorkflowInbox.unread(
         IntStream.range(0, journal.size())
             .filter(i -> i < place || journal.get(i).call().kind() == Kind.MESSAGE)
             .mapToObj(journal::get)

@@ -4,8 +4,8 @@ import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
-import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.WorkflowInbox;
 import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -19,7 +19,7 @@ final class StandingUndos {
   private final Progress progress;
   private final BitSet tied;
   private final List<Basis> bases;
-  private final Inbox inbox = new Inbox();
+  private final WorkflowInbox inbox = new WorkflowInbox();
 
   /// How many calls stand before each place.
   private final int[] calls;

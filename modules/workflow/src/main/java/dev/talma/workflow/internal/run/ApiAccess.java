@@ -9,7 +9,7 @@ import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.StepRules;
-import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ public abstract class ApiAccess {
     return Objects.requireNonNull(installed);
   }
 
-  protected abstract <I, R> Definition<I, R> definition(WorkflowType<I, R> type);
+  protected abstract <I, R> WorkflowDefinition<I, R> definition(WorkflowType<I, R> type);
 
   protected abstract <T> StepRules<T> rules(StepOptions<T> options);
 

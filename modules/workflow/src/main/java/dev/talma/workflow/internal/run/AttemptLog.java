@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Logs the failed attempts of one call.
-record AttemptLog(Calls calls, Call call, RetryRule rule, StepRules<?> options) {
+record AttemptLog(CallRecorder calls, Call call, RetryRule rule, StepRules<?> options) {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
   /// After a timeout, the caller is not the thread of the attempt.
@@ -50,7 +50,7 @@ record AttemptLog(Calls calls, Call call, RetryRule rule, StepRules<?> options) 
           call,
           call.kind() == Kind.UNDO
               ? "Later undos wait. Repair the cause, or skip this undo"
-              : calls.stage.isPastPivot()
+              : calls.cancellationScope.isPastPivot()
                   ? "It is past its point of no return, so nothing is undone. Repair the cause"
                   : "Nothing is undone. After the time of withKeepTrying, it waits for help",
           cause.text,

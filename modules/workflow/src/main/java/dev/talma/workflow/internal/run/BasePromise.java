@@ -1,8 +1,8 @@
 package dev.talma.workflow.internal.run;
 
 import dev.talma.workflow.Promise;
-import dev.talma.workflow.internal.model.Inbox;
-import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.model.WorkflowInbox;
+import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +11,13 @@ import java.util.Optional;
 ///
 /// *Threading*: the runner.
 abstract class BasePromise<T> implements Promise<T> {
-  final Parallel owner;
+  final PromiseCoordinator owner;
   final String name;
   private boolean isResolved;
   private boolean isHandled;
   private boolean isOfFailedAll;
 
-  BasePromise(Parallel owner, String name) {
+  BasePromise(PromiseCoordinator owner, String name) {
     this.owner = owner;
     this.name = name;
   }
@@ -50,7 +50,7 @@ abstract class BasePromise<T> implements Promise<T> {
   }
 
   /// {@return the place of its end in the order of arrival; empty if it has not ended}
-  abstract Optional<Inbox.Place> place();
+  abstract Optional<WorkflowInbox.Place> place();
 
   abstract T result();
 

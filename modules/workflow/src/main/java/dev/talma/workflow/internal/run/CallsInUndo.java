@@ -15,12 +15,12 @@ import java.util.Set;
 ///
 /// *Threading*: the runner.
 final class CallsInUndo {
-  private final Calls calls;
+  private final CallRecorder calls;
 
   /// The names of the calls that the current attempt of an undo has made.
   private final Set<String> nested = new HashSet<>();
 
-  CallsInUndo(Calls calls) {
+  CallsInUndo(CallRecorder calls) {
     this.calls = calls;
   }
 
@@ -54,7 +54,7 @@ final class CallsInUndo {
       if (call.kind() == Kind.ASK) {
         calls.countRejectedAsk(call.name());
       }
-      throw ApiAccess.get().failed(call, Attempts.failureOf(refused));
+      throw ApiAccess.get().failed(call, AttemptExecutor.failureOf(refused));
     } catch (RuntimeException failure) {
       throw failure;
     } catch (Exception failure) {

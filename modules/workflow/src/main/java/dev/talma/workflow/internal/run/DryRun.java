@@ -10,19 +10,19 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Frontier;
-import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.model.Report;
-import dev.talma.workflow.internal.type.Outcomes;
-import dev.talma.workflow.internal.type.StoredTypes;
-import dev.talma.workflow.internal.type.WorkflowLog;
+import dev.talma.workflow.internal.model.RunReport;
+import dev.talma.workflow.internal.model.WorkflowInbox;
+import dev.talma.workflow.internal.type.OutcomeMessages;
+import dev.talma.workflow.internal.type.StoredTypeResolver;
+import dev.talma.workflow.internal.type.WorkflowLogContext;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /// Executes the function of a stored workflow as a [Runner] does, in the calling thread.
-/// [Calls#stored] ends the execution at the first call without a stored result, so no step runs.
+/// [CallRecorder#stored] ends the execution at the first call without a stored result, so no step runs.
 public record DryRun<I, R>(
     WorkflowRef<I, R> self, LocalRuns runs, Function<Progress, FrozenRules> frozen) {
 
@@ -44,7 +44,7 @@ public record DryRun<I, R>(
       Progress state = stored.ofFunction().knowing(Entry.callsIn(journal), next);
       replay(new RunStart(self, state, journal, runs, frozen.apply(state)));
       extras.checkpoints().values().forEach(this::readCheckpoint);
-      for (Entry message : Inbox.unread(journal)) {
+      for (Entry message : WorkflowInbox.unread(journal)) {
         self.type()
             .messageClass(message.messageClass())
             .ifPresent(it -> read(ValueType.of(it), message.value()));
@@ -60,14 +60,14 @@ public record DryRun<I, R>(
         .recipients()
         .forEach(
             each -> {
-              Object _ = new Outcomes<>(self).message(each, stored.end());
+              Object _ = new OutcomeMessages<>(self).message(each, stored.end());
             });
   }
 
   /// Only the code of its step says which class reads a checkpoint, and that code does not run.
   private void readCheckpoint(Encoded value) {
     ValueType<?> type =
-        StoredTypes.of(self.type())
+        StoredTypeResolver.of(self.type())
             .find(value.type())
             .orElseThrow(
                 () ->
@@ -83,8 +83,8 @@ public record DryRun<I, R>(
 
   private void replay(RunStart start) throws Exception {
     Frontier frontier = start.progress().frontierAt(Entry.callsIn(start.journal()));
-    var log = new WorkflowLog(self.type().name(), self.name());
-    var slot = new Uncommitted.Slot(new Uncommitted(), 0);
+    var log = new WorkflowLogContext(self.type().name(), self.name());
+    var slot = new UncommittedOutcomes.Slot(new UncommittedOutcomes(), 0);
     var run = new Run(self, log, self.actorOf(self.id().toString()), frontier.next(), slot);
     boolean isOverdue = start.journal().stream().anyMatch(it -> it.value().is(Encoded.OVERDUE));
     Cancels cancels =
@@ -93,7 +93,7 @@ public record DryRun<I, R>(
             : Cancels.NONE;
     var context = new RunContext(start, run, cancels);
     var runner = new Runner<>(self, start, run);
-    Optional<Undos> undos = Optional.empty();
+    Optional<UndoRegistry> undos = Optional.empty();
     try {
       if (self.type().limit().isPresent()) {
         context.requireDeclared(
@@ -101,10 +101,10 @@ public record DryRun<I, R>(
       }
       var execution = new Execution<>(runner, context, null);
       undos = Optional.of(execution.flow.undos);
-      Report.Finished _ = execution.run();
+      RunReport.Finished _ = execution.run();
       context.requireLive();
     } catch (Throwable thrown) {
-      Optional<String> lost = undos.flatMap(Undos::firstLost);
+      Optional<String> lost = undos.flatMap(UndoRegistry::firstLost);
       if (context.isUnwinding() && lost.isPresent()) {
         throw new UnreadableStateException(lost.get(), thrown);
       }

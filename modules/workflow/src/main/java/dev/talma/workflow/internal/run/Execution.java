@@ -10,11 +10,11 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Frontier;
-import dev.talma.workflow.internal.model.Inbox;
-import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunReport;
 import dev.talma.workflow.internal.model.Uncompensated;
-import dev.talma.workflow.internal.type.Definition;
-import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.model.WorkflowInbox;
+import dev.talma.workflow.internal.type.StepTelemetry;
+import dev.talma.workflow.internal.type.WorkflowDefinition;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,29 +23,29 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | the function | the workflow |
 /// |---|---|
-/// | returns | awaits its [OpenPromises], compensates its [FailedCalls], and is `DONE` |
+/// | returns | awaits its [OpenPromises], compensates its [FailedCallCompensator], and is `DONE` |
 /// | throws a `WorkflowFailedException`, as a failed step does | is `FAILED` after a [Rollback] |
 /// | has got a cancellation, caught or not | is `CANCELLED` after a [Rollback] |
 /// | throws anything else | is stuck, and nothing is undone until it is cancelled |
 ///
 /// *Threading*: the runner.
 final class Execution<I, R> {
-  final Flow flow;
-  private final Definition<I, R> type;
+  final WorkflowFacade flow;
+  private final WorkflowDefinition<I, R> type;
   private final RunContext context;
-  private final Calls calls;
-  private final Wrapping<I> wrapper;
+  private final CallRecorder calls;
+  private final WrapperInvoker<I> wrapper;
 
-  Execution(Runner<I, R> runner, RunContext context, @Nullable Instruments instruments) {
+  Execution(Runner<I, R> runner, RunContext context, @Nullable StepTelemetry telemetry) {
     this.type = runner.self().type();
     this.context = context;
-    this.calls = new Calls(runner.start(), context, false);
+    this.calls = new CallRecorder(runner.start(), context, false);
     requireKnown(context.inbox());
-    this.wrapper = new Wrapping<>(type.wrapper(), runner.input(context));
-    this.flow = new Flow(calls, instruments, wrapper);
+    this.wrapper = new WrapperInvoker<>(type.wrapper(), runner.input(context));
+    this.flow = new WorkflowFacade(calls, telemetry, wrapper);
   }
 
-  Report.Finished run() throws Throwable {
+  RunReport.Finished run() throws Throwable {
     try {
       return afterReturn(wrapper.around(context, () -> type.body().run(wrapper.input(), flow)));
     } catch (Throwable thrown) {
@@ -57,11 +57,11 @@ final class Execution<I, R> {
   }
 
   /// Can still throw a cancellation, or the failure of a parallel step that nobody has awaited.
-  private Report.Finished afterReturn(R result) {
+  private RunReport.Finished afterReturn(R result) {
     context.requireLive();
     calls.mode.functionContinues();
-    calls.stage.rethrowCancellation();
-    calls.stage.passReturn();
+    calls.cancellationScope.rethrowCancellation();
+    calls.cancellationScope.passReturn();
     flow.promises.finish();
     flow.failedCalls.compensateAndContinue();
     flow.checks.beforeDone();
@@ -69,22 +69,22 @@ final class Execution<I, R> {
     Encoded stored = context.converted(() -> calls.codecs.write(type.result(), present(result)));
     var end = new End(new WorkflowStatus(Phase.DONE, "", Optional.empty()), Optional.of(stored));
     var left = new Uncompensated(flow.undos.results.named.uncompensated(), "");
-    return new Report.Finished(flow.checks.annotate(end), Map.of(), left);
+    return new RunReport.Finished(flow.checks.annotate(end), Map.of(), left);
   }
 
-  private Report.Finished afterException(Throwable thrown) throws Throwable {
+  private RunReport.Finished afterException(Throwable thrown) throws Throwable {
     Throwable own = context.fault().orElse(thrown);
     Throwable cause =
         RunTask.isChange(own)
             ? own
-            : calls.stage.cancellation().<Throwable>map(it -> it).orElse(own);
+            : calls.cancellationScope.cancellation().<Throwable>map(it -> it).orElse(own);
     calls.mode.functionThrows(cause);
     Phase phase = phaseAfter(cause).orElseThrow(() -> thrown);
     context.forgetFault();
     boolean isOwn = cause instanceof WorkflowCancelledException || phase == Phase.FAILED;
     Failure why = isOwn ? Failure.of(cause) : Failure.of("Cancelled after " + Failure.of(cause));
     boolean isUncaughtStep = phase == Phase.FAILED && cause instanceof StepFailedException;
-    Report.Finished end =
+    RunReport.Finished end =
         wrapper.around(context, () -> new Rollback(flow).run(phase, why, isUncaughtStep));
     calls.replay.requireEnd();
     return end;
@@ -104,7 +104,8 @@ final class Execution<I, R> {
         !RunTask.isChange(cause)
             && calls.replay.isAtEnd()
             && context.run.next() != Frontier.Next.BEGUN;
-    return Optional.of(Phase.CANCELLED).filter(_ -> knowsUndos && calls.stage.isCancelDue());
+    return Optional.of(Phase.CANCELLED)
+        .filter(_ -> knowsUndos && calls.cancellationScope.isCancelDue());
   }
 
   private static <R> R present(R result) {
@@ -116,7 +117,7 @@ final class Execution<I, R> {
   }
 
   /// Without this check, the messages of a renamed class would never be received.
-  private void requireKnown(Inbox inbox) {
+  private void requireKnown(WorkflowInbox inbox) {
     for (String name : inbox.classes()) {
       if (type.messageClass(name).isEmpty()) {
         throw Replay.MismatchException.ofMessage(name);

@@ -8,7 +8,7 @@ import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.StepRules;
-import dev.talma.workflow.internal.run.Children.Child;
+import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Instant;
 import java.util.List;
@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 /// A strict workflow that was never restarted or forked gets the default methods of [Mode] and [Reruns].
 /// Its [Checks] ask nothing, unless a child of it was restarted or forked.
 public interface FrozenRules {
-  Mode mode(Calls calls, boolean isStrict);
+  Mode mode(CallRecorder calls, boolean isStrict);
 
   Reruns reruns();
 
-  Checks checks(Calls calls, Undos undos);
+  Checks checks(CallRecorder calls, UndoRegistry undos);
 
   /// Where a workflow that is not strict differs. `NonStrict` explains the differences.
   interface Mode {
@@ -37,7 +37,7 @@ public interface FrozenRules {
       return true;
     }
 
-    /// Whether [FailedCalls] watches a call with these options.
+    /// Whether [FailedCallCompensator] watches a call with these options.
     default boolean compensates(StepRules<?> options) {
       return options.undo().isPresent();
     }
@@ -126,7 +126,7 @@ public interface FrozenRules {
       return Optional.empty();
     }
 
-    default void afterRepeatedStart(Calls calls, Start start, Command.Answer answer) {}
+    default void afterRepeatedStart(CallRecorder calls, Start start, Command.Answer answer) {}
   }
 
   /// An attempt to start another workflow.

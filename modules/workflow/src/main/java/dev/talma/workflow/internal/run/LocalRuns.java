@@ -16,8 +16,8 @@ import dev.talma.workflow.internal.model.GuardedBy;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.StepInProgress;
-import dev.talma.workflow.internal.tx.StepSweep;
-import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.tx.StepRowSweep;
+import dev.talma.workflow.internal.type.StepTelemetry;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.HashSet;
@@ -46,10 +46,10 @@ public final class LocalRuns {
   private final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
 
   final HungSteps hung;
-  public final StepSweep steps;
+  public final StepRowSweep steps;
   public final WorkGate gate;
-  public final Rejections rejections = new Rejections();
-  public final OncePerMinute logged;
+  public final RejectedOutcomes rejectedOutcomes = new RejectedOutcomes();
+  public final WorkflowLogThrottle logged;
   final Runnable stepBegan;
 
   /// Names this start of the application: see [Pending.Halt].
@@ -89,10 +89,10 @@ public final class LocalRuns {
     this.system = system;
     this.storage = Storage.of(system);
     this.time = system.settings().timeSource();
-    this.logged = new OncePerMinute(time);
+    this.logged = new WorkflowLogThrottle(time);
     this.hung = new HungSteps(system, type);
     this.steps =
-        new StepSweep(type, system.settings().store().orElseThrow(), DatabaseCalls.of(system));
+        new StepRowSweep(type, system.settings().store().orElseThrow(), DatabaseCalls.of(system));
 
     this.nextStuck = time.nanoTime();
   }
@@ -192,7 +192,7 @@ public final class LocalRuns {
     Actor<Object> actor = (_, _) -> code.run();
     try {
       return Optional.of(
-          Instruments.untraced(system, () -> system.spawn(actor.stopTimeout(Duration.ZERO))));
+          StepTelemetry.untraced(system, () -> system.spawn(actor.stopTimeout(Duration.ZERO))));
     } catch (SystemClosedException _) {
       return Optional.empty(); // the store has all that the next system needs
     }

@@ -9,10 +9,10 @@ import dev.talma.NodeLostException;
 import dev.talma.TalmaException;
 import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
-import dev.talma.workflow.internal.decide.Handoffs;
+import dev.talma.workflow.internal.decide.StepHandoffDecider;
 import dev.talma.workflow.internal.model.Command;
-import dev.talma.workflow.internal.model.Report;
-import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.RunReport;
+import dev.talma.workflow.internal.model.RunUpdate;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -95,7 +95,7 @@ final class MovedStep {
     try {
       follow(workflow.actor().ask(new Command.StepRuns(id)));
       rejectedHeartbeats = 0;
-      awaitedUntil = time.nanoTime() + Handoffs.SILENCE.toNanos();
+      awaitedUntil = time.nanoTime() + StepHandoffDecider.SILENCE.toNanos();
     } catch (TalmaException failure) {
       rejectedHeartbeats = isRejection(failure) ? rejectedHeartbeats + 1 : 0;
     }
@@ -128,15 +128,15 @@ final class MovedStep {
   /// Waits through an outage. An older release runs the step again.
   private void deliver() {
     cancelHeartbeat();
-    RunNews last = run.take();
+    RunUpdate last = run.take();
     var outcome =
         new Command.StepEnded(
             id,
             last.entries(),
             last.published(),
             last.report()
-                .filter(Report.Waiting.class::isInstance)
-                .map(it -> ((Report.Waiting) it).pending()));
+                .filter(RunReport.Waiting.class::isInstance)
+                .map(it -> ((RunReport.Waiting) it).pending()));
     for (int rejections = 0; rejections < REJECTIONS && !storage.isClosing(); ) {
       try {
         var _ = workflow.actor().ask(outcome);

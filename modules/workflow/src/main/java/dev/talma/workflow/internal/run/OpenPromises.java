@@ -4,8 +4,8 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
-import dev.talma.workflow.internal.run.Children.Child;
-import dev.talma.workflow.internal.run.Parallel.Join;
+import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
+import dev.talma.workflow.internal.run.PromiseCoordinator.Join;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Awaits or cancels the parallel steps and children that are open when the function ends, or runs undos.
 ///
 /// *Threading*: the runner.
-record OpenPromises(Calls calls, Parallel parallel) {
+record OpenPromises(CallRecorder calls, PromiseCoordinator coordinator) {
   /// Called when the function has returned. Waits for all parallel steps, and for the children with undos.
   /// Throws the failure of a parallel step that the function has neither awaited nor cancelled.
   ///
@@ -26,21 +26,21 @@ record OpenPromises(Calls calls, Parallel parallel) {
     if (waits && !calls.context.has(Encoded.RETURNED) && !calls.replay.hasEnding()) {
       calls.context.add(Entry.note(Encoded.RETURNED, "function"));
     }
-    List<Object> _ = parallel.all(parallel.steps().filter(it -> !it.isHandled()).toList());
-    if (awaitSteps(true) == Parallel.OVERDUE) {
+    List<Object> _ = coordinator.all(coordinator.steps().filter(it -> !it.isHandled()).toList());
+    if (awaitSteps(true) == PromiseCoordinator.OVERDUE) {
       openSteps().forEach(this::cancelLoser);
       int _ = awaitSteps(false);
     }
-    List<Task<?>> open = compensatedChildren();
-    List<Task<?>> losers = open.stream().filter(Task::isHandled).toList();
-    if (awaitEnds(losers, true) == Parallel.OVERDUE) {
+    List<ParallelPromise<?>> open = compensatedChildren();
+    List<ParallelPromise<?>> losers = open.stream().filter(ParallelPromise::isHandled).toList();
+    if (awaitEnds(losers, true) == PromiseCoordinator.OVERDUE) {
       losers.forEach(this::cancelLoser);
     }
     int _ = awaitEnds(open.stream().filter(it -> !it.isHandled()).toList(), false);
   }
 
   /// A cancellation would compensate a loser that has succeeded in time.
-  private void cancelLoser(Task<?> loser) {
+  private void cancelLoser(ParallelPromise<?> loser) {
     if (calls.mode.cancelsEndedLosers()
         || calls.replay.takes(new Call(Kind.CANCEL, loser.target), () -> loser.place().isEmpty())) {
       loser.cancelGracefully();
@@ -48,19 +48,21 @@ record OpenPromises(Calls calls, Parallel parallel) {
   }
 
   /// {@return the children with undos whose ends the function has not seen}
-  private List<Task<?>> compensatedChildren() {
-    return parallel.children().filter(it -> it.hasWatchedUndo() && !it.isResolved()).toList();
+  private List<ParallelPromise<?>> compensatedChildren() {
+    return coordinator.children().filter(it -> it.hasWatchedUndo() && !it.isResolved()).toList();
   }
 
   /// Waits for the ends of the cancelled calls whose undos have not run.
-  void awaitCancelled(Set<CallEnd> ends) {
-    List<Task<?>> cancelled =
-        Stream.concat(parallel.steps(), parallel.children()).filter(ends::contains).toList();
-    Supplier<Optional<Integer>> outcome = () -> Parallel.allEnded(cancelled);
+  void awaitCancelled(Set<CallOutcome> ends) {
+    List<ParallelPromise<?>> cancelled =
+        Stream.concat(coordinator.steps(), coordinator.children()).filter(ends::contains).toList();
+    Supplier<Optional<Integer>> outcome = () -> PromiseCoordinator.allEnded(cancelled);
     // An earlier run had no wait here if its code lacked this pivot.
     if (!cancelled.isEmpty()
-        && calls.replay.takes(Parallel.joinCall(cancelled, Join.ALL), () -> true)) {
-      int _ = parallel.join(cancelled, Join.ALL, outcome, () -> !calls.stage.hasReturned());
+        && calls.replay.takes(PromiseCoordinator.joinCall(cancelled, Join.ALL), () -> true)) {
+      int _ =
+          coordinator.join(
+              cancelled, Join.ALL, outcome, () -> !calls.cancellationScope.hasReturned());
     }
   }
 
@@ -69,46 +71,49 @@ record OpenPromises(Calls calls, Parallel parallel) {
   ///
   /// Then waits for the steps, and for all children with undos: those before the pivot can still fail.
   void cancelAll(int pivot) {
-    for (Task<?> each : parallel.children().toList()) {
+    for (ParallelPromise<?> each : coordinator.children().toList()) {
       Child child = each.child().orElseThrow();
       if (calls.replay.takes(
           new Call(Kind.CANCEL, each.target), () -> child.place() > pivot && !child.isDetached())) {
         each.cancelGracefully();
       }
     }
-    parallel.steps().forEach(Task::cancelGracefully);
+    coordinator.steps().forEach(ParallelPromise::cancelGracefully);
     int _ = awaitSteps(false);
     int _ = awaitEnds(compensatedChildren(), false);
   }
 
-  private List<Task<?>> openSteps() {
-    return parallel.steps().filter(it -> !it.isResolved()).toList();
+  private List<ParallelPromise<?>> openSteps() {
+    return coordinator.steps().filter(it -> !it.isResolved()).toList();
   }
 
   private int awaitSteps(boolean untilDeadline) {
-    List<Task<?>> open = openSteps();
+    List<ParallelPromise<?>> open = openSteps();
     int outcome = awaitEnds(open, untilDeadline);
-    if (outcome == Parallel.ALL_ENDED) {
-      Parallel.resolve(open);
+    if (outcome == PromiseCoordinator.ALL_ENDED) {
+      PromiseCoordinator.resolve(open);
     }
     return outcome;
   }
 
-  private int awaitEnds(List<Task<?>> open, boolean untilDeadline) {
+  private int awaitEnds(List<ParallelPromise<?>> open, boolean untilDeadline) {
     Supplier<Optional<Integer>> overdue =
         () ->
-            Optional.of(Parallel.OVERDUE)
+            Optional.of(PromiseCoordinator.OVERDUE)
                 .filter(_ -> untilDeadline && calls.context.cancel().isOverdue());
     return open.isEmpty()
-        ? Parallel.ALL_ENDED
-        : parallel.join(
-            open, Join.ALL, () -> Parallel.allEnded(open).or(overdue), () -> !onlyCleansUp(open));
+        ? PromiseCoordinator.ALL_ENDED
+        : coordinator.join(
+            open,
+            Join.ALL,
+            () -> PromiseCoordinator.allEnded(open).or(overdue),
+            () -> !onlyCleansUp(open));
   }
 
   /// Whether a wait at the end of the function has only calls that the function has given up.
   /// For example, an order cancels a slow card, pays from the wallet, and delivers. The wait for the
   /// end of that card must not let a cancellation refund the delivery.
-  private boolean onlyCleansUp(List<Task<?>> open) {
-    return calls.mode.shieldsCleanUp() && open.stream().allMatch(Task::isLeftBehind);
+  private boolean onlyCleansUp(List<ParallelPromise<?>> open) {
+    return calls.mode.shieldsCleanUp() && open.stream().allMatch(ParallelPromise::isLeftBehind);
   }
 }

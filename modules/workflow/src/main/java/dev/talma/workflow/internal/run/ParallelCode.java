@@ -4,18 +4,18 @@ import dev.talma.Actor;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
-import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.RunUpdate;
 import java.util.Map;
 import org.slf4j.MDC;
 
 /// The code of a parallel step, from an execution of the function.
-public final class ParallelCode implements RunNews.StepCode {
+public final class ParallelCode implements RunUpdate.StepCode {
   private final Map<String, String> logContext;
   private final boolean isStrict;
   private final Attempting attempts;
 
   interface Attempting {
-    Encoded apply(Flow flow) throws Throwable;
+    Encoded apply(WorkflowFacade flow) throws Throwable;
   }
 
   /// @param logContext the MDC of the function
@@ -33,13 +33,14 @@ public final class ParallelCode implements RunNews.StepCode {
             start,
             new RunContext(start, run, mailbox, ctx),
             ctx,
-            (context, instruments) -> {
+            (context, telemetry) -> {
               logContext.forEach(MDC::put);
-              var calls = new Calls(start, context, isStrict);
+              var calls = new CallRecorder(start, context, isStrict);
               if (isPastPivot) {
-                calls.stage.passPivot();
+                calls.cancellationScope.passPivot();
               }
-              Encoded outcome = attempts.apply(new Flow(calls, instruments, Wrapping.NONE));
+              Encoded outcome =
+                  attempts.apply(new WorkflowFacade(calls, telemetry, WrapperInvoker.NONE));
               context.add(calls.entry(new Call(Kind.ENDED, label), outcome));
             });
   }

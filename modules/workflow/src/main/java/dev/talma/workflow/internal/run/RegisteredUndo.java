@@ -5,7 +5,7 @@ import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
-import dev.talma.workflow.internal.model.ServiceRules;
+import dev.talma.workflow.internal.model.ExternalServiceRules;
 import dev.talma.workflow.internal.model.StepRules;
 import dev.talma.workflow.internal.run.UndoPlan.Outcome;
 import java.util.Optional;
@@ -19,12 +19,12 @@ public record RegisteredUndo(
     Call call,
     int occurrence,
     int place,
-    CallEnd end,
+    CallOutcome end,
     StepRules<?> options,
     Workflow.Undo<Encoded> code,
     boolean isManual)
     implements UndoPlan.Candidate {
-  static final StepRules<?> UNTIED = StepRules.standard(ServiceRules.NONE);
+  static final StepRules<?> UNTIED = StepRules.standard(ExternalServiceRules.NONE);
 
   /// {@return an undo at which the workflow is stuck until an operator skips it} It reverses no call,
   /// so the [UndoPlan] never lets it run.
@@ -33,7 +33,7 @@ public record RegisteredUndo(
         new Call(Kind.UNDO, name),
         0,
         place,
-        CallEnd.Known.NO_EFFECT,
+        CallOutcome.Known.NO_EFFECT,
         UNTIED,
         failingWith(advice),
         true);

@@ -15,10 +15,10 @@ import org.slf4j.spi.LoggingEventBuilder;
 final class ReplayLogger extends AbstractLogger {
   private static final long serialVersionUID = 1L;
 
-  private final transient Calls calls;
+  private final transient CallRecorder calls;
   private final transient Logger target;
 
-  ReplayLogger(Calls calls) {
+  ReplayLogger(CallRecorder calls) {
     this.calls = calls;
     this.name = "workflow." + calls.self.type().name();
     this.target = LoggerFactory.getLogger(name);

@@ -7,7 +7,7 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Lineage.Undone;
-import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunReport;
 import dev.talma.workflow.internal.model.Uncompensated;
 import dev.talma.workflow.internal.run.UndoPlan.Round;
 import java.util.ArrayList;
@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 ///
 /// *Threading*: the runner.
 public final class Rollback {
-  private final Flow flow;
-  private final Calls calls;
-  private final Undos undos;
+  private final WorkflowFacade flow;
+  private final CallRecorder calls;
+  private final UndoRegistry undos;
 
   /// The parts of the final status.
   private final List<String> detail = new ArrayList<>();
 
-  Rollback(Flow flow) {
+  Rollback(WorkflowFacade flow) {
     this.flow = flow;
     this.calls = flow.calls;
     this.undos = flow.undos;
@@ -36,8 +36,8 @@ public final class Rollback {
   /// Stores why the workflow ends, stops its parallel steps and children, and runs the undos.
   ///
   /// @param isUncaughtStep whether the function has let the failure of a step pass
-  Report.Finished run(Phase phase, Failure why, boolean isUncaughtStep) {
-    calls.stage.beginRollback();
+  RunReport.Finished run(Phase phase, Failure why, boolean isUncaughtStep) {
+    calls.cancellationScope.beginRollback();
     FrozenRules.RollbackChecks checks = flow.checks.ofRollback(this, phase);
     Encoded stored = calls.stored(calls.call(Kind.THROW, phase.name()), () -> calls.failed(why));
     note(calls.context.converted(() -> calls.codecs.failure(stored)).message());
@@ -54,7 +54,7 @@ public final class Rollback {
     checks.forEach(UndoPlan.of(Round.ROLLBACK, undos.all(), pivot), this::undo);
 
     String kept = isUncaughtStep ? UndoResults.protectedBy(pivot, undos.all()) : "";
-    return new Report.Finished(
+    return new RunReport.Finished(
         End.without(phase, String.join("; ", detail)),
         undos.results.byStepKey(names),
         new Uncompensated(undos.results.named.uncompensated(), kept));

@@ -12,10 +12,10 @@ import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.GuardedBy;
 import dev.talma.workflow.internal.model.Pending;
-import dev.talma.workflow.internal.model.Report;
-import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.RunReport;
+import dev.talma.workflow.internal.model.RunUpdate;
 import dev.talma.workflow.internal.model.StepInProgress;
-import dev.talma.workflow.internal.type.WorkflowLog;
+import dev.talma.workflow.internal.type.WorkflowLogContext;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.List;
@@ -56,13 +56,13 @@ public final class Run {
   final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
   final WorkflowRef<?, ?> workflow;
-  final WorkflowLog log;
+  final WorkflowLogContext log;
 
   @GuardedBy("this")
   private Phase phase = Phase.LIVE;
 
   @GuardedBy("this")
-  private final Unstored unstored;
+  private final RunUpdateBuffer updateBuffer;
 
   @GuardedBy("this")
   private @Nullable Attempt attempt;
@@ -91,7 +91,7 @@ public final class Run {
   private volatile WorkGate.Demand demand = WorkGate.Demand.NONE;
 
   /// Where the run notes the outcomes that are on their way to the store.
-  final Uncommitted.Slot uncommitted;
+  final UncommittedOutcomes.Slot uncommitted;
 
   /// Makes a run that has no runner yet.
   ///
@@ -99,15 +99,15 @@ public final class Run {
   /// @param next how far earlier runs have come with the next call
   public Run(
       WorkflowRef<?, ?> workflow,
-      WorkflowLog log,
+      WorkflowLogContext log,
       ActorRef<Command> owner,
       Next next,
-      Uncommitted.Slot uncommitted) {
+      UncommittedOutcomes.Slot uncommitted) {
     this.uncommitted = uncommitted;
     this.workflow = workflow;
     this.log = log;
     this.owner = owner;
-    this.unstored = new Unstored(next);
+    this.updateBuffer = new RunUpdateBuffer(next);
   }
 
   // --- for the runner
@@ -118,7 +118,7 @@ public final class Run {
     if (phase != Phase.LIVE || (isInterruptible && isCancelled)) {
       return Optional.empty();
     }
-    unstored.begin(call);
+    updateBuffer.begin(call);
     attempt = new Attempt(new Object(), Thread.currentThread(), isInterruptible, step, begin);
     return Optional.of(attempt.identity);
   }
@@ -135,32 +135,32 @@ public final class Run {
 
   synchronized void add(Entry entry) {
     if (!isCutOff()) {
-      unstored.add(entry);
+      updateBuffer.add(entry);
     }
   }
 
   synchronized void publish(Encoded progress) {
     if (!isCutOff()) {
-      unstored.publish(progress);
+      updateBuffer.publish(progress);
     }
   }
 
   /// Leaves the code of an open parallel step.
-  synchronized void offer(int step, RunNews.StepCode code) {
-    unstored.offer(step, code);
+  synchronized void offer(int step, RunUpdate.StepCode code) {
+    updateBuffer.offer(step, code);
   }
 
   /// Says that the call with a number has a tied undo. That needs no commit of its own.
   synchronized void tie(int call) {
     if (!isCutOff()) {
-      unstored.tie(call);
+      updateBuffer.tie(call);
     }
   }
 
   /// Leaves a report, which the owner takes at its next message, or when the runner has ended.
-  synchronized void leave(Report report) {
+  synchronized void leave(RunReport report) {
     if (!isCutOff()) {
-      unstored.leave(report);
+      updateBuffer.leave(report);
     }
   }
 
@@ -169,7 +169,7 @@ public final class Run {
   void remind() {
     ActorRef<Command> receiver;
     synchronized (this) {
-      receiver = unstored.hasReport() ? owner : null;
+      receiver = updateBuffer.hasReport() ? owner : null;
     }
     if (receiver != null && !receiver.isEnding()) { // otherwise it would be a dead letter
       receiver.send(new Command.TakeReport());
@@ -177,11 +177,11 @@ public final class Run {
   }
 
   synchronized boolean hasNews() {
-    return unstored.hasNews();
+    return updateBuffer.hasNews();
   }
 
   synchronized Next next() {
-    return unstored.next();
+    return updateBuffer.next();
   }
 
   synchronized boolean isCancelled() {
@@ -227,17 +227,17 @@ public final class Run {
     runner = actor;
   }
 
-  public synchronized RunNews take() {
-    return unstored.take(isCutOff());
+  public synchronized RunUpdate take() {
+    return updateBuffer.take(isCutOff());
   }
 
   /// {@return the news, if the run has left a report}
-  public synchronized Optional<RunNews> takeReport() {
-    return unstored.hasReport() ? Optional.of(take()) : Optional.empty();
+  public synchronized Optional<RunUpdate> takeReport() {
+    return updateBuffer.hasReport() ? Optional.of(take()) : Optional.empty();
   }
 
   /// As [#take()], for an owner that ends. No further step begins.
-  public synchronized RunNews takeLast() {
+  public synchronized RunUpdate takeLast() {
     owner = null;
     advance(Phase.STOPPING);
     return take();
@@ -245,7 +245,7 @@ public final class Run {
 
   /// {@return the step that runs now}
   public synchronized Optional<Call> step() {
-    return unstored.step();
+    return updateBuffer.step();
   }
 
   /// {@return the attempt whose code runs now}
@@ -354,7 +354,7 @@ public final class Run {
   /// Cuts off an attempt that has passed its time limit, unless it has ended.
   ///
   /// @return whether the attempt was cut off
-  boolean cutOff(Object late, Report failure) {
+  boolean cutOff(Object late, RunReport failure) {
     boolean isFirst;
     synchronized (this) {
       if (attempt == null || !attempt.identity.equals(late)) {
@@ -377,7 +377,7 @@ public final class Run {
 
   void end() {
     synchronized (this) {
-      unstored.endStep();
+      updateBuffer.endStep();
     }
     boolean _ = ended.complete(true);
     rest();

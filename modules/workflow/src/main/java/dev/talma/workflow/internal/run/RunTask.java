@@ -5,13 +5,13 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Failure;
-import dev.talma.workflow.internal.model.Report;
-import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.model.RunReport;
+import dev.talma.workflow.internal.type.StepTelemetry;
 import dev.talma.workflow.internal.type.WorkflowRef;
 
 /// The work of one run: the function, or an attempt of a parallel step.
 interface RunTask {
-  void run(RunContext context, Instruments instruments) throws Throwable;
+  void run(RunContext context, StepTelemetry telemetry) throws Throwable;
 
   /// Runs the function or a parallel step, as soon as the workflow's actor has stored the begin of the run.
   static void perform(RunStart start, RunContext context, Context<Run.Signal> ctx, RunTask task) {
@@ -21,7 +21,7 @@ interface RunTask {
       context.awaitCommit();
       task.run(
           context,
-          new Instruments(
+          new StepTelemetry(
               BehaviourContext.of(ctx), self.type().name(), self.name(), start.progress().trace()));
     } catch (Throwable thrown) {
       if (!context.isStopping()) {
@@ -41,7 +41,7 @@ interface RunTask {
     Failure failure = Failure.of(cause);
     String detail = isChange(cause) ? failure.message() : failure.toString();
     context.run.leave(
-        new Report.Stuck(
+        new RunReport.Stuck(
             detail,
             isChange(cause) ? "changed code" : cause.getClass().getSimpleName(),
             failure,

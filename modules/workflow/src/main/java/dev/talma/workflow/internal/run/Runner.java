@@ -7,9 +7,9 @@ import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.LimitUse;
-import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunReport;
 import dev.talma.workflow.internal.model.Uncompensated;
-import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.type.StepTelemetry;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.Map;
 import java.util.Optional;
@@ -25,11 +25,11 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
         start,
         new RunContext(start, run, mailbox, ctx),
         ctx,
-        (context, instruments) -> {
-          Report.Finished end =
+        (context, telemetry) -> {
+          RunReport.Finished end =
               isAdmitted(context)
-                  ? executeUntilEnd(context, instruments)
-                  : new Report.Finished(End.CANCELLED_IN_QUEUE, Map.of(), Uncompensated.NONE);
+                  ? executeUntilEnd(context, telemetry)
+                  : new RunReport.Finished(End.CANCELLED_IN_QUEUE, Map.of(), Uncompensated.NONE);
           context.requireLive();
           run.leave(end);
         });
@@ -56,7 +56,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
       context.requireDeclared(limit, "the workflow");
     }
     context.exchange(
-        new Report.Admitted(
+        new RunReport.Admitted(
             context.request(limit, start.progress().id(), Optional.empty(), "the workflow")));
     return true;
   }
@@ -67,11 +67,11 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
   }
 
   /// Executes the function again each time that it has left an `OuterTransaction`.
-  private Report.Finished executeUntilEnd(RunContext context, Instruments instruments)
+  private RunReport.Finished executeUntilEnd(RunContext context, StepTelemetry telemetry)
       throws Throwable {
     while (true) {
       try {
-        return new Execution<>(this, context, instruments).run();
+        return new Execution<>(this, context, telemetry).run();
       } catch (Throwable thrown) {
         if (!context.continuesAfter(thrown)) {
           throw thrown;

@@ -96,7 +96,7 @@ public final class RunningAttempt {
           "This attempt of the %s of the workflow %s is over, and stores nothing more"
               .formatted(step.toCall(), workflow));
     }
-    context.run.uncommitted.leaves(Rejections.idOf(step));
+    context.run.uncommitted.leaves(RejectedOutcomes.idOf(step));
     Done _ = workflow.ask(new Command.StoreValue(key, value), "a value of the " + step.toCall());
     if (context.run.runs(identity)) {
       context.run.uncommitted.isStored();

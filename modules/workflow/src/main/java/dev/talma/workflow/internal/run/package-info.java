@@ -4,12 +4,12 @@
 /// |---|---|
 /// | which undos run, and in which order | `UndoPlan`, which has the table of cases |
 /// | the function, to its return or its exception | `Execution`, then `Rollback` |
-/// | a step | `Flow.perform`, then `Calls.stored` and `Attempts` |
-/// | a failure that the function catches | `FailedCalls` |
-/// | an undo that finds nothing | `Attempts.foundNothing` |
-/// | a pivot (point of no return) | `Flow.passPivot`, then `Undos` |
-/// | a cancellation | `Stage` |
-/// | parallel steps and children | `Task`, `OpenPromises`, `Parallel`, `Starts` |
+/// | a step | `WorkflowFacade.perform`, then `CallRecorder.stored` and `AttemptExecutor` |
+/// | a failure that the function catches | `FailedCallCompensator` |
+/// | an undo that finds nothing | `AttemptExecutor.foundNothing` |
+/// | a pivot (point of no return) | `WorkflowFacade.passPivot`, then `UndoRegistry` |
+/// | a cancellation | `CancellationScope` |
+/// | parallel steps and children | `ParallelPromise`, `OpenPromises`, `PromiseCoordinator`, `WorkflowStarter` |
 /// | the way of a result to the store | `RunContext`, then `Run` |
 ///
 /// A *run* lasts until the workflow ends, or frees its thread for a long wait. Each *execution* of

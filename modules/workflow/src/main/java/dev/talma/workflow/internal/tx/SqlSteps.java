@@ -5,7 +5,7 @@ import dev.talma.durable.ValueCodec;
 import dev.talma.jdbc.RecordTable;
 import dev.talma.jdbc.Standby;
 import dev.talma.workflow.internal.model.Misuse;
-import dev.talma.workflow.internal.type.Codecs;
+import dev.talma.workflow.internal.type.WorkflowCodecs;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -32,7 +32,7 @@ public final class SqlSteps {
       DataSource source,
       String key,
       ValueCodec<T> codec,
-      StepSweep.Writer writer,
+      StepRowSweep.Writer writer,
       OwnTransaction.Work<T> code)
       throws Exception {
     StepTable.Look earlier = read(manager, source, key);
@@ -96,7 +96,7 @@ public final class SqlSteps {
 
   private static <T> String jsonOf(T result, ValueCodec<T> codec) {
     try {
-      return Codecs.checked(result.getClass().getName(), codec.write(result)).json();
+      return WorkflowCodecs.checked(result.getClass().getName(), codec.write(result)).json();
     } catch (IllegalArgumentException unstorable) {
       throw new Misuse("The result of the code cannot be stored. " + unstorable.getMessage());
     }

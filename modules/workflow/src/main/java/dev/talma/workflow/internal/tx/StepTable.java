@@ -16,7 +16,7 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import javax.sql.DataSource;
 
-/// The statements with which the [StepSweep] reads and changes one table `talma_step`. Each is a
+/// The statements with which the [StepRowSweep] reads and changes one table `talma_step`. Each is a
 /// transaction of its own, and keeps its connection no longer.
 ///
 /// @param calls once they are closed, no statement begins

@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Branch;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -9,13 +8,14 @@ import dev.talma.workflow.internal.model.Cancels;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.model.Report;
-import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.RunReport;
+import dev.talma.workflow.internal.model.RunUpdate;
 import dev.talma.workflow.internal.model.Uncompensated;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,16 +26,16 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Stands for a runner. It follows a script of calls, and runs no code.
-final class ModelRun implements RunNews.StepCode {
+final class ModelRun implements RunUpdate.StepCode {
   static final String LIMIT = "bank";
 
   private final ModelWorld world;
   private final int slot;
   private final List<Entry> journal;
   private final List<Entry> entries = new ArrayList<>();
-  private final Map<Integer, RunNews.StepCode> codes = new HashMap<>();
+  private final Map<Integer, RunUpdate.StepCode> codes = new HashMap<>();
   private Optional<Pending> pending;
-  private Optional<Report> report = Optional.empty();
+  private Optional<RunReport> report = Optional.empty();
   private Optional<Call> step = Optional.empty();
   private Next next;
   private Cancels cancels = Cancels.NONE;
@@ -56,7 +56,7 @@ final class ModelRun implements RunNews.StepCode {
     openSteps().forEach(number -> codes.put(number, this));
   }
 
-  void go(Action.Go go) {
+  void go(MachineAction.Go go) {
     journal.addAll(go.arrivals());
     cancels = go.cancel();
     mayGo = true;
@@ -66,9 +66,9 @@ final class ModelRun implements RunNews.StepCode {
     return report.isPresent();
   }
 
-  RunNews take() {
+  RunUpdate take() {
     var news =
-        new RunNews(
+        new RunUpdate(
             report,
             List.copyOf(entries),
             next,
@@ -95,11 +95,11 @@ final class ModelRun implements RunNews.StepCode {
     int place = (int) Entry.callsIn(journal);
     if (step.isPresent()) {
       endAttempt(step.get());
-    } else if (slot != Event.FUNCTION) {
+    } else if (slot != MachineEvent.FUNCTION) {
       beginAttempt(pending.orElseThrow().toCall());
     } else if (cancels.isCancelled() || place == world.script.size()) {
       End end = End.without(cancels.isCancelled() ? Phase.CANCELLED : Phase.DONE, "");
-      endWith(new Report.Finished(end, Map.of(), Uncompensated.NONE));
+      endWith(new RunReport.Finished(end, Map.of(), Uncompensated.NONE));
     } else if (world.script.get(place).kind() == Kind.ASYNC) {
       add(world.script.get(place));
       openSteps().forEach(it -> codes.put(it, this));
@@ -128,10 +128,10 @@ final class ModelRun implements RunNews.StepCode {
         };
     if (call.kind() == Kind.STEP && (!entries.isEmpty() || !isAnnounced)) {
       isAnnounced = true;
-      leave(new Report.Stepped(Optional.of(call)));
+      leave(new RunReport.Stepped(Optional.of(call)));
     } else if (!isOver) {
       pending = Optional.of(wait);
-      leave(new Report.Waiting(wait, false));
+      leave(new RunReport.Waiting(wait, false));
     } else if (call.kind() == Kind.STEP) {
       pending = Optional.of(wait);
       beginAttempt(call);
@@ -157,7 +157,7 @@ final class ModelRun implements RunNews.StepCode {
     if (!world.offers.remove(ticket) && world.hasFault(3)) {
       world.backlog.add(ticket);
       var queue = new Permit.Queue(ticket, new Permit.Wanted(LIMIT, 0));
-      endWith(new Report.Queued(queue, new Activity.AwaitingPermit(LIMIT, "the " + call)));
+      endWith(new RunReport.Queued(queue, new ExecutionState.AwaitingPermit(LIMIT, "the " + call)));
     } else {
       world.begins(slot, Entry.callsIn(journal));
       step = Optional.of(call);
@@ -173,17 +173,20 @@ final class ModelRun implements RunNews.StepCode {
               it ->
                   it.failed(
                       Failure.of("no"), it.attempts() + 1, Optional.of(world.now.plusSeconds(5))));
-      leave(new Report.Waiting(pending.orElseThrow(), world.hasFault(3)));
+      leave(new RunReport.Waiting(pending.orElseThrow(), world.hasFault(3)));
     } else if (world.hasFault(8)) {
-      endWith(new Report.Stuck("a bug", "bug", Failure.of("a bug")));
+      endWith(new RunReport.Stuck("a bug", "bug", Failure.of("a bug")));
     } else {
       succeed(call);
     }
   }
 
   private void succeed(Call call) {
-    add(slot == Event.FUNCTION ? call : new Call(Kind.ENDED, Branch.label(slot, call.name())));
-    isOver = slot != Event.FUNCTION;
+    add(
+        slot == MachineEvent.FUNCTION
+            ? call
+            : new Call(Kind.ENDED, Branch.label(slot, call.name())));
+    isOver = slot != MachineEvent.FUNCTION;
   }
 
   private void add(Call call) {
@@ -194,12 +197,12 @@ final class ModelRun implements RunNews.StepCode {
     next = Next.NOT_BEGUN;
   }
 
-  private void leave(Report last) {
+  private void leave(RunReport last) {
     report = Optional.of(last);
     mayGo = false;
   }
 
-  private void endWith(Report last) {
+  private void endWith(RunReport last) {
     leave(last);
     isOver = true;
   }

@@ -7,16 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Activity;
-import dev.talma.workflow.internal.model.ActivityReader;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
+import dev.talma.workflow.internal.model.ExecutionStateParser;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.RunUpdate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /// Stands for all around one [WorkflowMachine]: its store, its runners, a queue and a limit. An actor
 /// starts only for a reason that a real system would have.
-final class ModelWorld implements Rules.Values {
+final class ModelWorld implements WorkflowTypeRules.Values {
   private static final Command.Deliver MAIL =
       new Command.Deliver("1", "Mail", Encoded.NOTHING, Optional.empty());
 
@@ -47,10 +47,10 @@ final class ModelWorld implements Rules.Values {
   Instant now = Instant.EPOCH;
 
   private final Random random;
-  private final Rules rules;
+  private final WorkflowTypeRules rules;
 
   /// The actions that a planted fault loses.
-  private final Predicate<Action> isLost;
+  private final Predicate<MachineAction> isLost;
 
   private final SortedMap<Integer, ModelRun> runs = new TreeMap<>();
   private final List<Command> travelling = new ArrayList<>();
@@ -61,7 +61,7 @@ final class ModelWorld implements Rules.Values {
   private static final class Stored {
     Progress state = Progress.NONE;
     final List<Entry> journal = new ArrayList<>();
-    final Map<Reminder, Instant> reminders = new EnumMap<>(Reminder.class);
+    final Map<ReminderKind, Instant> reminders = new EnumMap<>(ReminderKind.class);
     boolean hasWork;
     boolean isMarkedAsEnded;
 
@@ -75,25 +75,26 @@ final class ModelWorld implements Rules.Values {
       return copy;
     }
 
-    void run(Action.OnStore action) {
+    void run(MachineAction.OnStore action) {
       switch (action) {
-        case Action.Save(Progress next) -> state = next;
-        case Action.MarkWork(boolean value) -> hasWork = value;
-        case Action.MarkEnded _ -> isMarkedAsEnded = true;
-        case Action.Append(Entry entry) ->
+        case MachineAction.Save(Progress next) -> state = next;
+        case MachineAction.MarkWork(boolean value) -> hasWork = value;
+        case MachineAction.MarkEnded _ -> isMarkedAsEnded = true;
+        case MachineAction.Append(Entry entry) ->
             journal.add(Entry.of(new JournalEntry(1, entry.tag(), entry.value().json())));
-        case Action.ClearJournal() -> journal.clear();
-        case Action.Remind(Reminder reminder, Instant due) -> reminders.put(reminder, due);
-        case Action.CancelReminder(Reminder reminder) -> reminders.remove(reminder);
+        case MachineAction.ClearJournal() -> journal.clear();
+        case MachineAction.Remind(ReminderKind reminder, Instant due) ->
+            reminders.put(reminder, due);
+        case MachineAction.CancelReminder(ReminderKind reminder) -> reminders.remove(reminder);
       }
     }
   }
 
-  ModelWorld(long seed, Predicate<Action> isLost) {
+  ModelWorld(long seed, Predicate<MachineAction> isLost) {
     this.random = new Random(seed);
     this.isLost = isLost;
     this.rules =
-        new Rules(
+        new WorkflowTypeRules(
             new ActorId("job", "1"),
             1_000,
             Optional.empty(),
@@ -121,7 +122,7 @@ final class ModelWorld implements Rules.Values {
   void run() {
     while (stored.state.phase() == Phase.NOT_STARTED) {
       send(
-          new Event.MayBegin(
+          new MachineEvent.MayBegin(
               new Command.Start(Encoded.NOTHING, Optional.empty(), Optional.empty()),
               "id",
               Map.of()));
@@ -135,7 +136,7 @@ final class ModelWorld implements Rules.Values {
     }
     assertEquals(rules.isNewStore(), stored.isMarkedAsEnded);
     assertEquals(
-        rules.isNewStore() ? Set.of() : Set.of(Reminder.EXPIRE), stored.reminders.keySet());
+        rules.isNewStore() ? Set.of() : Set.of(ReminderKind.EXPIRE), stored.reminders.keySet());
     assertFalse(stored.hasWork);
     if (stored.state.phase() == Phase.DONE) {
       assertEquals(
@@ -165,7 +166,7 @@ final class ModelWorld implements Rules.Values {
           if (run.hasReport()) {
             moves.add(() -> handle(List.of()));
           } else if (run.isOver) {
-            moves.add(() -> handle(List.of(new Event.RunEnded(slot, run.take()))));
+            moves.add(() -> handle(List.of(new MachineEvent.RunEnded(slot, run.take()))));
           } else if (run.mayGo) {
             moves.add(run::work);
           }
@@ -181,7 +182,7 @@ final class ModelWorld implements Rules.Values {
   /// {@return what the store has for a workflow without the mark "has work"}
   private List<Runnable> storedContinuations() {
     List<Runnable> moves = new ArrayList<>();
-    boolean isQueued = ActivityReader.of(stored.state) instanceof Activity.Queued;
+    boolean isQueued = ExecutionStateParser.of(stored.state) instanceof ExecutionState.Queued;
     if (isQueued && stored.state.phase() == Phase.RUNNING) { // the search reads only this label
       moves.add(() -> send(new Command.Admit()));
     }
@@ -200,7 +201,7 @@ final class ModelWorld implements Rules.Values {
     return moves;
   }
 
-  private void remind(Reminder reminder, Instant due) {
+  private void remind(ReminderKind reminder, Instant due) {
     now = due.isAfter(now) ? due : now;
     handle(List.of()); // a load or a report may replace the reminder
     if (due.equals(stored.reminders.get(reminder))) {
@@ -211,10 +212,10 @@ final class ModelWorld implements Rules.Values {
   /// The limit repeats its offer until the workflow has taken or refused it.
   private void offer(String ticket) {
     var question = new Command.NeedsPermit(ticket, true, Optional.of(ModelRun.LIMIT));
-    for (Action each : send(new Event.PermitAsked(question, false, false))) {
-      if (each.equals(new Action.Reply<>(question, false))) {
+    for (MachineAction each : send(new MachineEvent.PermitAsked(question, false, false))) {
+      if (each.equals(new MachineAction.Reply<>(question, false))) {
         backlog.remove(ticket);
-      } else if (each instanceof Action.Reply) {
+      } else if (each instanceof MachineAction.Reply) {
         offers.add(ticket);
       }
     }
@@ -227,12 +228,12 @@ final class ModelWorld implements Rules.Values {
 
   private void leave() {
     if (actor.isPresent()) {
-      SortedMap<Integer, RunNews> news = new TreeMap<>();
+      SortedMap<Integer, RunUpdate> news = new TreeMap<>();
       runs.forEach((slot, run) -> news.put(slot, run.take()));
       var _ =
           commit(
               List.of(
-                  new Event.Leaving(
+                  new MachineEvent.Leaving(
                       news,
                       Optional.of("move " + random.nextInt()).filter(_ -> random.nextBoolean()))));
       kill();
@@ -241,7 +242,7 @@ final class ModelWorld implements Rules.Values {
 
   /// Called when an attempt begins.
   void begins(int slot, long callsBefore) {
-    if (slot == Event.FUNCTION) {
+    if (slot == MachineEvent.FUNCTION) {
       assertEquals(callsBefore, Entry.callsIn(stored.journal), "the stored calls before a step");
       assertFalse(stored.state.saysNotBegun(callsBefore), "the store denies a step that begins");
     }
@@ -250,20 +251,20 @@ final class ModelWorld implements Rules.Values {
   // --- the actor
 
   private void send(Command message) {
-    var _ = send(new Event.Received(message));
+    var _ = send(new MachineEvent.Received(message));
   }
 
   /// {@return the outputs; none if a kill has come before the commit}
-  private List<Action> send(Event event) {
+  private List<MachineAction> send(MachineEvent event) {
     return deliver(List.of(event));
   }
 
-  private void handle(List<Event> events) {
+  private void handle(List<MachineEvent> events) {
     var _ = deliver(events);
   }
 
-  private List<Action> deliver(List<Event> message) {
-    List<Event> events = new ArrayList<>();
+  private List<MachineAction> deliver(List<MachineEvent> message) {
+    List<MachineEvent> events = new ArrayList<>();
     if (actor.isEmpty()) {
       List<Entry> journal = List.copyOf(stored.journal);
       actor =
@@ -271,27 +272,27 @@ final class ModelWorld implements Rules.Values {
               new WorkflowMachine(
                   rules,
                   stored.state,
-                  new History(journal.size(), _ -> journal),
+                  new JournalCache(journal.size(), _ -> journal),
                   stored.reminders));
-      events.add(new Event.Loaded());
+      events.add(new MachineEvent.Loaded());
     }
-    SortedMap<Integer, RunNews> news = new TreeMap<>();
+    SortedMap<Integer, RunUpdate> news = new TreeMap<>();
     runs.entrySet().stream()
         .filter(it -> it.getValue().hasReport())
         .forEach(it -> news.put(it.getKey(), it.getValue().take()));
     if (!news.isEmpty()) {
-      events.add(new Event.Reported(news));
+      events.add(new MachineEvent.Reported(news));
     }
     events.addAll(message);
     return commit(events);
   }
 
   /// A kill can come before the commit, or between the commit and its outputs.
-  private List<Action> commit(List<Event> given) {
+  private List<MachineAction> commit(List<MachineEvent> given) {
     Stored next = stored.copy();
-    List<Action> outputs = new ArrayList<>();
-    for (Event first : given) {
-      if (first instanceof Event.Received(Command message)) {
+    List<MachineAction> outputs = new ArrayList<>();
+    for (MachineEvent first : given) {
+      if (first instanceof MachineEvent.Received(Command message)) {
         next.reminders
             .entrySet()
             .removeIf(
@@ -299,9 +300,10 @@ final class ModelWorld implements Rules.Values {
                     it.getKey().message().equals(message)
                         && it.getValue().equals(stored.reminders.get(it.getKey())));
       }
-      for (Deque<Event> events = new ArrayDeque<>(List.of(first)); !events.isEmpty(); ) {
-        var conditions = new Conditions(now, false, random.nextBoolean(), Optional.empty());
-        for (Action action : actor.orElseThrow().on(events.remove(), conditions)) {
+      for (Deque<MachineEvent> events = new ArrayDeque<>(List.of(first)); !events.isEmpty(); ) {
+        var environment =
+            new MachineEnvironment(now, false, random.nextBoolean(), Optional.empty());
+        for (MachineAction action : actor.orElseThrow().on(events.remove(), environment)) {
           if (!isLost.test(action)) {
             run(action, next, events, outputs);
           }
@@ -319,32 +321,34 @@ final class ModelWorld implements Rules.Values {
       kill();
       return List.of();
     }
-    for (Action each : outputs) {
-      if (each instanceof Action.Go go && runs.containsKey(go.slot())) {
+    for (MachineAction each : outputs) {
+      if (each instanceof MachineAction.Go go && runs.containsKey(go.slot())) {
         runs.get(go.slot()).go(go);
       }
     }
     return outputs;
   }
 
-  private void run(Action action, Stored next, Deque<Event> answers, List<Action> outputs) {
+  private void run(
+      MachineAction action, Stored next, Deque<MachineEvent> answers, List<MachineAction> outputs) {
     switch (action) {
-      case Action.OnStore change -> next.run(change);
-      case Action.AskForRoom _ -> answers.add(new Event.Room(!hasFault(3)));
-      case Action.StartFunction start ->
+      case MachineAction.OnStore change -> next.run(change);
+      case MachineAction.AskForRoom _ -> answers.add(new MachineEvent.Room(!hasFault(3)));
+      case MachineAction.StartFunction start ->
           start(
-              Event.FUNCTION,
-              new ModelRun(this, Event.FUNCTION, start.state(), start.journal(), start.next()));
-      case Action.StartStep start ->
+              MachineEvent.FUNCTION,
+              new ModelRun(
+                  this, MachineEvent.FUNCTION, start.state(), start.journal(), start.next()));
+      case MachineAction.StartStep start ->
           start(
               start.slot(),
               new ModelRun(this, start.slot(), start.state(), List.of(), start.next()));
-      case Action.Signal(int slot, Action.Signal.Kind kind)
-          when kind == Action.Signal.Kind.FORGET -> {
+      case MachineAction.Signal(int slot, MachineAction.Signal.Kind kind)
+          when kind == MachineAction.Signal.Kind.FORGET -> {
         runs.remove(slot);
-        outputs.removeIf(it -> it instanceof Action.Go go && go.slot() == slot);
+        outputs.removeIf(it -> it instanceof MachineAction.Go go && go.slot() == slot);
       }
-      case Action.HandOff(int slot, String id) -> {
+      case MachineAction.HandOff(int slot, String id) -> {
         travelling.add(new Command.StepRuns(id));
         travelling.add(
             new Command.StepEnded(

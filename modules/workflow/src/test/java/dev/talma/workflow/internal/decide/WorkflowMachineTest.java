@@ -22,7 +22,7 @@ class WorkflowMachineTest {
   /// A case is short, so that its timeout detects a hang, and not a busy machine.
   private static final int SEEDS_PER_CASE = 500;
 
-  private static void check(long first, int seeds, Predicate<Action> isLost) {
+  private static void check(long first, int seeds, Predicate<MachineAction> isLost) {
     for (long seed = first; seed < first + seeds; seed++) {
       try {
         new ModelWorld(seed, isLost).run();
@@ -42,21 +42,22 @@ class WorkflowMachineTest {
     check(first, SEEDS_PER_CASE, _ -> false);
   }
 
-  static Stream<Named<Predicate<Action>>> faults() {
+  static Stream<Named<Predicate<MachineAction>>> faults() {
     return Stream.of(
-        Named.of("a running workflow has no mark", new Action.MarkWork(true)::equals),
+        Named.of("a running workflow has no mark", new MachineAction.MarkWork(true)::equals),
         Named.of(
             "a paused step has no reminder",
-            it -> it instanceof Action.Remind set && set.reminder() == Reminder.PARALLEL),
+            it ->
+                it instanceof MachineAction.Remind set && set.reminder() == ReminderKind.PARALLEL),
         Named.of(
             "a step's result is not stored",
-            it -> it instanceof Action.Append(Entry entry) && entry.next().isPresent()));
+            it -> it instanceof MachineAction.Append(Entry entry) && entry.next().isPresent()));
   }
 
   @ParameterizedTest
   @MethodSource("faults")
   @Tag("long")
-  void modelFindsPlantedFault(Predicate<Action> isLost) {
+  void modelFindsPlantedFault(Predicate<MachineAction> isLost) {
     Throwable found =
         assertThrows(AssertionError.class, () -> check(FIRST, SEEDS, isLost)).getCause();
     assertInstanceOf(AssertionError.class, found);

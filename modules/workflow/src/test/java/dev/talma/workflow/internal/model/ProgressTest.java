@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgressTest {
   private static final Progress RUNNING =
-      Progress.of("order", Map.of("traceparent", "1"), new Activity.Running());
+      Progress.of("order", Map.of("traceparent", "1"), new ExecutionState.Running());
   private static final WorkflowStatus WAITING =
       new WorkflowStatus(Phase.WAITING, "the sleep", Optional.empty());
   private static final Optional<Pending> SLEEP =
@@ -97,7 +97,7 @@ class ProgressTest {
   void workflowIsOpenFromStartToEndAlsoWhileStuck() {
     assertFalse(Progress.NONE.isOpen());
     assertTrue(RUNNING.isOpen());
-    assertTrue(RUNNING.with(new Activity.Stuck("a bug", Optional.empty()).status()).isOpen());
+    assertTrue(RUNNING.with(new ExecutionState.Stuck("a bug", Optional.empty()).status()).isOpen());
     assertFalse(RUNNING.endedAs(End.CANCELLED_IN_QUEUE, Optional.empty()).isOpen());
   }
 

@@ -15,7 +15,7 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.LL_Result;
 import org.openjdk.jcstress.infra.results.L_Result;
 
-/// Tests races on the [Outbox], the queue of frames that wait to be sent.
+/// Tests races on the [SendQueue], the queue of frames that wait to be sent.
 public final class OutboxStress {
   private OutboxStress() {}
 
@@ -35,7 +35,7 @@ public final class OutboxStress {
   }
 
   /// Takes all waiting frames out of the outbox, so that it has room for new frames.
-  private static String taken(Outbox box) {
+  private static String taken(SendQueue box) {
     StringBuilder names = new StringBuilder();
     for (Frame frame = box.next(); frame != null; frame = box.next()) {
       boolean _ = box.release(1, frame.bytes().length);
@@ -57,7 +57,7 @@ public final class OutboxStress {
       expect = FORBIDDEN,
       desc = "A frame was lost, was sent twice or out of order, or still takes up room.")
   public static class PutsAndTakes {
-    private final Outbox box = new Outbox(new Room(100, 100));
+    private final SendQueue box = new SendQueue(new Room(100, 100));
     private String taken = "";
 
     @Actor
@@ -89,7 +89,7 @@ public final class OutboxStress {
   @Outcome(id = "FULL, true", expect = ACCEPTABLE, desc = "The sender hears that there is room.")
   @Outcome(expect = FORBIDDEN, desc = "The sender waits for ever.")
   public static class RefusedIsTold {
-    private final Outbox box = new Outbox(new Room(1, 100));
+    private final SendQueue box = new SendQueue(new Room(1, 100));
 
     /// Fills the outbox.
     public RefusedIsTold() {
@@ -118,7 +118,7 @@ public final class OutboxStress {
   @Outcome(id = "AB", expect = ACCEPTABLE, desc = "Both frames were refused.")
   @Outcome(expect = FORBIDDEN, desc = "A frame was neither sent nor reported as lost, or both.")
   public static class PutOrClose {
-    private final Outbox box = new Outbox(new Room(100, 100));
+    private final SendQueue box = new SendQueue(new Room(100, 100));
     private String refused = "";
     private String given = "";
 
@@ -152,7 +152,7 @@ public final class OutboxStress {
       desc = "One frame got in, and the other one found no room.")
   @Outcome(expect = FORBIDDEN, desc = "The outbox accepted both frames, or none.")
   public static class RoomForOne {
-    private final Outbox box = new Outbox(new Room(1, 100));
+    private final SendQueue box = new SendQueue(new Room(1, 100));
 
     @Actor
     public void one(LL_Result r) {

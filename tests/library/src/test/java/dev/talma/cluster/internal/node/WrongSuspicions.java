@@ -2,8 +2,8 @@ package dev.talma.cluster.internal.node;
 
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.agreement.Owners;
-import dev.talma.cluster.internal.agreement.Suspicion;
+import dev.talma.cluster.internal.agreement.ShardOwners;
+import dev.talma.cluster.internal.agreement.SuspicionReason;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -14,8 +14,8 @@ public final class WrongSuspicions {
 
   /// Makes a node report what it would report after a reset by a firewall.
   public static void report(Cluster reporter, Set<NodeId> suspects) {
-    Map<NodeId, Suspicion> all = new HashMap<>();
-    suspects.forEach(id -> all.put(id, Suspicion.REFUSED));
+    Map<NodeId, SuspicionReason> all = new HashMap<>();
+    suspects.forEach(id -> all.put(id, SuspicionReason.REFUSED));
     ((ClusterNode) reporter).parts().views.say(report -> report.withSuspects(all));
   }
 
@@ -24,10 +24,10 @@ public final class WrongSuspicions {
   public static boolean isSuspected(Cluster observer, NodeId member) {
     return ((ClusterNode) observer)
         .parts()
-        .mover
+        .driver
         .routing()
         .owners()
-        .map(Owners::view)
+        .map(ShardOwners::view)
         .flatMap(view -> view.find(member))
         .filter(each -> each.suspected() > 0)
         .isPresent();

@@ -2,8 +2,8 @@ package dev.talma.store.internal.sql.jdbc;
 
 import dev.talma.durable.StoreException;
 import dev.talma.jdbc.DatabaseCalls;
-import dev.talma.store.internal.sql.jdbc.Database.Trouble;
-import dev.talma.store.internal.sql.jdbc.Session.Mode;
+import dev.talma.store.internal.sql.jdbc.JdbcSession.Mode;
+import dev.talma.store.internal.sql.jdbc.SqlDialect.Trouble;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,7 +22,7 @@ public final class Sessions implements AutoCloseable {
 
   /// Code that uses a connection. After a timeout, the code may run again.
   public interface Work<T> {
-    T run(Session session) throws SQLException;
+    T run(JdbcSession session) throws SQLException;
   }
 
   /// How long a statement may take. The first attempt is short, to notice a dead connection soon.
@@ -62,20 +62,20 @@ public final class Sessions implements AutoCloseable {
     }
   }
 
-  private final Database database;
+  private final SqlDialect dialect;
   private final DatabaseCalls calls = new DatabaseCalls();
-  private final Connections connections;
+  private final StoreConnectionPool connections;
   private final AtomicInteger outages = new AtomicInteger();
 
   /// Why the last call that has got no connection has failed.
   private volatile @Nullable FailedException lastUnreachable;
 
-  public Sessions(Database database) {
-    this.database = database;
-    this.connections = new Connections(database, calls);
+  public Sessions(SqlDialect dialect) {
+    this.dialect = dialect;
+    this.connections = new StoreConnectionPool(dialect, calls);
   }
 
-  /// See [Connections#reserve()].
+  /// See [StoreConnectionPool#reserve()].
   public void reserve() {
     connections.reserve();
   }
@@ -86,7 +86,7 @@ public final class Sessions implements AutoCloseable {
   }
 
   /// As [#read], for data that the program or an operator gets to see: see
-  /// [Session#awaitSafety()].
+  /// [JdbcSession#awaitSafety()].
   public <T> T show(String what, Work<T> work) {
     return read(
         what,
@@ -101,7 +101,7 @@ public final class Sessions implements AutoCloseable {
     return inTurnOfLists(() -> show(what, work));
   }
 
-  /// Makes a call that can read many rows. The lists of programs and operators [take turns][ListTurns],
+  /// Makes a call that can read many rows. The lists of programs and operators [take turns][ListQueryLimiter],
   /// so that commits continue. Talma's own reads come from the threads of the store, and
   /// need no turn.
   public <T> T inTurnOfLists(Supplier<T> call) {
@@ -140,7 +140,7 @@ public final class Sessions implements AutoCloseable {
   ///
   /// @param what what the store could not do, if the call fails
   public <T> T run(String what, Mode mode, Patience patience, Work<T> work) {
-    if (!database.usesDataSource() || isThreadOfStore()) {
+    if (!dialect.usesDataSource() || isThreadOfStore()) {
       return runHere(what, mode, patience, work);
     }
     var call = new FutureTask<>(() -> runHere(what, mode, patience, work));
@@ -187,7 +187,7 @@ public final class Sessions implements AutoCloseable {
   }
 
   private <T> T attempt(String what, Mode mode, Patience patience, Work<T> work) {
-    Connections.Held held;
+    StoreConnectionPool.Held held;
     try {
       held = connections.take();
     } catch (SQLException e) {
@@ -203,7 +203,7 @@ public final class Sessions implements AutoCloseable {
       connections.giveBack(held);
       return result;
     } catch (SQLException e) {
-      failure = failure(what, e, database.trouble(e));
+      failure = failure(what, e, dialect.trouble(e));
       release(held, failure.trouble != Trouble.SILENT && failure.trouble != Trouble.BROKEN);
     } catch (RuntimeException | Error e) {
       release(held, e instanceof RuntimeException);
@@ -216,7 +216,7 @@ public final class Sessions implements AutoCloseable {
     return attempt(what, mode, Patience.LONG, work);
   }
 
-  private void release(Connections.Held held, boolean mayWork) {
+  private void release(StoreConnectionPool.Held held, boolean mayWork) {
     if (mayWork && rollsBack(held.session)) {
       connections.giveBack(held);
     } else {
@@ -224,7 +224,7 @@ public final class Sessions implements AutoCloseable {
     }
   }
 
-  private static boolean rollsBack(Session session) {
+  private static boolean rollsBack(JdbcSession session) {
     try {
       session.rollBack();
       return true;
@@ -239,7 +239,7 @@ public final class Sessions implements AutoCloseable {
     }
     return new FailedException(
         "The store %s could not %s: %s. %s"
-            .formatted(database.name(), what, reason(cause), database.advice(cause)),
+            .formatted(dialect.name(), what, reason(cause), dialect.advice(cause)),
         cause,
         trouble);
   }
@@ -258,6 +258,6 @@ public final class Sessions implements AutoCloseable {
   public void close() {
     connections.close();
     calls.close();
-    database.close();
+    dialect.close();
   }
 }

@@ -1,6 +1,6 @@
 package dev.talma.store.internal.sql.postgres;
 
-import dev.talma.store.internal.sql.jdbc.Rows;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public final class CommitShapes {
 
   private final Set<List<?>> ofOneActor = ConcurrentHashMap.newKeySet();
   private final Set<List<?>> ofGroups = ConcurrentHashMap.newKeySet();
-  private final Map<Statement, Rows> common = new ConcurrentHashMap<>();
+  private final Map<Statement, ParameterTable> common = new ConcurrentHashMap<>();
 
   private volatile long pausedUntil = System.nanoTime();
 
@@ -72,14 +72,14 @@ public final class CommitShapes {
 
   /// Adds a statement to the common shape. Called only after a success, so that a missing grant for one
   /// table does not stop the actors that never use that table.
-  void succeeded(Statement statement, Rows rows) {
+  void succeeded(Statement statement, ParameterTable rows) {
     if (!common.containsKey(statement)) {
       common.put(statement, rows.withoutValues());
     }
   }
 
   /// {@return the empty parameters of a statement of the common shape}
-  Optional<Rows> inCommonShape(Statement statement) {
+  Optional<ParameterTable> inCommonShape(Statement statement) {
     return Optional.ofNullable(common.get(statement));
   }
 }

@@ -1,12 +1,12 @@
 package dev.talma.store.internal.sql.postgres;
 
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.CommitShapes.Place;
 import dev.talma.store.internal.sql.postgres.CommitShapes.Statement;
-import dev.talma.store.internal.sql.postgres.PostgresForms.Guard;
+import dev.talma.store.internal.sql.postgres.PlaceholderExpander.Guard;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// statements of their own, for two reasons. The parts of one statement run in no defined order. And
 /// the fence may wait for the lock of a state, so a delete with the fence's snapshot would miss the
 /// rows that the holder of that lock has written.
-public final class GroupCommit implements Writes {
+public final class GroupCommit implements StatementSink {
   private static final String NO_PRIVILEGE = "42501";
   private static final String ACCEPTED = " select type, name from changed";
 
@@ -47,9 +47,9 @@ public final class GroupCommit implements Writes {
        union all select null, null from changed having set_config('%s', case when count(*) = ? then %s
         else (select coalesce(json_agg(changed), '[]')::text from changed) end, true) is null\
       """
-          .formatted(PostgresForms.CHANGED, PostgresForms.ALL);
+          .formatted(PlaceholderExpander.CHANGED, PlaceholderExpander.ALL);
 
-  private record Part(Statement statement, Rows rows) {}
+  private record Part(Statement statement, ParameterTable rows) {}
 
   private final PostgresSession session;
   private final int actors;
@@ -69,17 +69,17 @@ public final class GroupCommit implements Writes {
   }
 
   /// Adds a statement that runs before the fence, for all changes.
-  public void beforeFence(String sql, Rows rows) {
+  public void beforeFence(String sql, ParameterTable rows) {
     add(Place.BEFORE_FENCE, sql, rows);
   }
 
   /// Adds a statement that writes states, and returns `type` and `name` of the accepted changes.
-  public void fence(String sql, Rows rows) {
+  public void fence(String sql, ParameterTable rows) {
     add(Place.FENCE, sql, rows);
   }
 
   @Override
-  public void write(String sql, Rows rows) {
+  public void write(String sql, ParameterTable rows) {
     order.add(sql);
     if (!rows.values.isEmpty()) {
       boolean isFirstOfTable = tables.add(tableOf(sql));
@@ -87,7 +87,7 @@ public final class GroupCommit implements Writes {
     }
   }
 
-  private void add(Place place, String sql, Rows rows) {
+  private void add(Place place, String sql, ParameterTable rows) {
     if (!rows.values.isEmpty()) {
       parts.add(new Part(new Statement(sql, place), rows));
     }
@@ -109,7 +109,7 @@ public final class GroupCommit implements Writes {
   /// Runs all statements.
   ///
   /// @param accepted gets the type and the name of each accepted change
-  public void send(Session.RowReader accepted) throws SQLException {
+  public void send(JdbcSession.RowReader accepted) throws SQLException {
     CommitShapes shapes = session.shapes();
     if (tables.isEmpty() || shapes.admit(shape(), actors)) {
       send(true, accepted);
@@ -119,7 +119,7 @@ public final class GroupCommit implements Writes {
       try {
         send(false, accepted);
       } catch (SQLException failure) {
-        if (session.database.trouble(failure) == Database.Trouble.LOCKED
+        if (session.dialect.trouble(failure) == SqlDialect.Trouble.LOCKED
             || NO_PRIVILEGE.equals(failure.getSQLState())) {
           throw shapes.pause();
         }
@@ -129,7 +129,7 @@ public final class GroupCommit implements Writes {
     parts.forEach(part -> shapes.succeeded(part.statement, part.rows));
   }
 
-  private void send(boolean hasOwnText, Session.RowReader accepted) throws SQLException {
+  private void send(boolean hasOwnText, JdbcSession.RowReader accepted) throws SQLException {
     List<Part> joined = hasOwnText ? at(Place.WITH_FENCE) : commonShapeAt(Place.WITH_FENCE);
     List<Part> later = hasOwnText ? at(Place.AFTER_FENCE) : commonShapeAt(Place.AFTER_FENCE);
     session.together(
@@ -147,7 +147,7 @@ public final class GroupCommit implements Writes {
         });
   }
 
-  /// The statements of one actor have a [second form][PostgresForms.Form] for a single row.
+  /// The statements of one actor have a [second form][PlaceholderExpander.Form] for a single row.
   private List<Object> shape() {
     List<Object> shape = new ArrayList<>();
     for (Part part : parts) {

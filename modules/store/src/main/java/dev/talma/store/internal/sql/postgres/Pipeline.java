@@ -1,6 +1,6 @@
 package dev.talma.store.internal.sql.postgres;
 
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -46,7 +46,7 @@ final class Pipeline {
   record Query(
       String sql,
       List<@Nullable Object> parameters,
-      Session.@Nullable RowReader reader,
+      JdbcSession.@Nullable RowReader reader,
       Plan plan,
       long size) {}
 
@@ -54,7 +54,7 @@ final class Pipeline {
   final List<@Nullable Object> parameters = new ArrayList<>();
 
   /// One for each statement.
-  final List<Session.@Nullable RowReader> readers = new ArrayList<>();
+  final List<JdbcSession.@Nullable RowReader> readers = new ArrayList<>();
 
   long size;
 
@@ -74,7 +74,7 @@ final class Pipeline {
   }
 
   /// Adds a statement without parameters.
-  void add(String statement, Session.@Nullable RowReader reader) {
+  void add(String statement, JdbcSession.@Nullable RowReader reader) {
     sql.add(statement);
     readers.add(reader);
   }

@@ -3,12 +3,12 @@ package dev.talma.store.internal.sql.postgres;
 import dev.talma.jdbc.CommitWarnings;
 import dev.talma.jdbc.Standby;
 import dev.talma.jdbc.WriteLimit;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.postgres.Pipeline.Plan;
 import dev.talma.store.internal.sql.postgres.Pipeline.Query;
-import dev.talma.store.internal.sql.postgres.PostgresForms.Guard;
+import dev.talma.store.internal.sql.postgres.PlaceholderExpander.Guard;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// The connection may belong to a pool of the program, and behind PgBouncer each transaction may
 /// reach another session of the server. So this class changes no setting of the session. Each
 /// transaction makes its own settings, in the round trip of its first statement.
-public final class PostgresSession extends Session {
+public final class PostgresSession extends JdbcSession {
   /// How much longer than for a statement the connection may be silent.
   private static final Duration LATE_ANSWER = Duration.ofSeconds(5);
 
@@ -46,9 +46,9 @@ public final class PostgresSession extends Session {
   /// Marks a statement that needs a new plan each time, also for few rows.
   public static final String PLANNED = "/* planned */ ";
 
-  private final Postgres postgres;
+  private final PostgresDialect postgres;
   private final PostgresSettings settings;
-  private final Optional<PostgresDriver> driver;
+  private final Optional<PgConnectionAccess> driver;
 
   // The properties of the connection as the program has set them.
   private final boolean hadAutoCommit;
@@ -84,9 +84,9 @@ public final class PostgresSession extends Session {
 
   PostgresSession(
       Connection connection,
-      Postgres postgres,
+      PostgresDialect postgres,
       PostgresSettings settings,
-      Optional<PostgresDriver> driver)
+      Optional<PgConnectionAccess> driver)
       throws SQLException {
     super(connection, postgres);
     this.postgres = postgres;
@@ -94,8 +94,8 @@ public final class PostgresSession extends Session {
     this.driver = driver;
     this.hadAutoCommit = connection.getAutoCommit();
     this.networkTimeout = connection.getNetworkTimeout();
-    this.prepareThreshold = driver.map(PostgresDriver::prepareThreshold).orElse(0);
-    this.forcedBinary = driver.filter(PostgresDriver::forcesBinary).isPresent();
+    this.prepareThreshold = driver.map(PgConnectionAccess::prepareThreshold).orElse(0);
+    this.forcedBinary = driver.filter(PgConnectionAccess::forcesBinary).isPresent();
     if (forcedBinary) {
       driver.orElseThrow().forceBinary(false);
     }
@@ -115,7 +115,7 @@ public final class PostgresSession extends Session {
 
   /// Runs statements with new texts that the server does not keep.
   void unprepared(Steps steps) throws SQLException {
-    int usual = driver.map(PostgresDriver::prepareThreshold).orElse(0);
+    int usual = driver.map(PgConnectionAccess::prepareThreshold).orElse(0);
     driver.ifPresent(known -> known.setPrepareThreshold(0));
     try {
       steps.run();
@@ -160,14 +160,14 @@ public final class PostgresSession extends Session {
   }
 
   @Override
-  public void read(String sql, Rows rows, RowReader reader) throws SQLException {
+  public void read(String sql, ParameterTable rows, RowReader reader) throws SQLException {
     if (!rows.values.isEmpty()) {
       read(sql, List.of(rows), reader);
     }
   }
 
   @Override
-  public void read(String sql, List<Rows> tables, RowReader reader) throws SQLException {
+  public void read(String sql, List<ParameterTable> tables, RowReader reader) throws SQLException {
     List<@Nullable Object> parameters = new ArrayList<>();
     String expanded = expand(sql, tables, Guard.NONE, parameters);
     int _ = run(expanded, parameters.toArray(), reader);
@@ -176,11 +176,12 @@ public final class PostgresSession extends Session {
   /// {@return a statement without placeholders, for the next call of [#run]}
   ///
   /// @param parameters gets the parameters of the statement
-  String expand(String sql, List<Rows> tables, Guard guard, List<@Nullable Object> parameters)
+  String expand(
+      String sql, List<ParameterTable> tables, Guard guard, List<@Nullable Object> parameters)
       throws SQLException {
     boolean isScalar = isForOneActor && tables.stream().allMatch(it -> it.values.size() == 1);
-    for (Rows table : tables) {
-      Rows rows = guard == Guard.NONE ? table : table.withOwners();
+    for (ParameterTable table : tables) {
+      ParameterTable rows = guard == Guard.NONE ? table : table.withOwners();
       if (isScalar) {
         for (Object value : rows.values.getFirst()) {
           parameters.add(value == null ? NO_TEXT : value.toString());
@@ -190,7 +191,7 @@ public final class PostgresSession extends Session {
       }
     }
     hasFewRows = tables.getFirst().values.size() < FEW_ROWS;
-    return postgres.forms.of(new PostgresForms.Form(sql, isScalar, guard), tables);
+    return postgres.forms.of(new PlaceholderExpander.Form(sql, isScalar, guard), tables);
   }
 
   @Override
@@ -316,7 +317,7 @@ public final class PostgresSession extends Session {
         rollBack();
         return;
       }
-      throw postgres.trouble(failure) == Database.Trouble.SILENT
+      throw postgres.trouble(failure) == SqlDialect.Trouble.SILENT
           ? failure
           : Standby.unconfirmed(failure);
     }
@@ -332,10 +333,10 @@ public final class PostgresSession extends Session {
   }
 
   private String closing() {
-    return isWatched() ? WalWatch.QUERY + "; commit" : "commit";
+    return isWatched() ? WalRewindDetector.QUERY + "; commit" : "commit";
   }
 
-  /// Called after a commit. Passes on the result of [WalWatch#QUERY], if it is the present result of a statement.
+  /// Called after a commit. Passes on the result of [WalRewindDetector#QUERY], if it is the present result of a statement.
   private void watch(PreparedStatement statement, boolean hasRows) throws SQLException {
     boolean isCancelled = hasStandby && CommitWarnings.of(statement).isPresent();
     mayBeUnsafe |= isCancelled;
@@ -345,7 +346,8 @@ public final class PostgresSession extends Session {
           statement.getResultSet(),
           row ->
               postgres.wal.committed(
-                  new WalWatch.Run(lineage, row.getLong(1)), isCancelled ? 0 : row.getLong(2)));
+                  new WalRewindDetector.Run(lineage, row.getLong(1)),
+                  isCancelled ? 0 : row.getLong(2)));
     }
   }
 
@@ -358,12 +360,12 @@ public final class PostgresSession extends Session {
   }
 
   @Override
-  public List<@Nullable Object[]> parameters(Rows rows) throws SQLException {
+  public List<@Nullable Object[]> parameters(ParameterTable rows) throws SQLException {
     hasFewRows = rows.values.size() < FEW_ROWS;
     @Nullable Object[] arrays = new Object[rows.columns.size()];
     for (int i = 0; i < arrays.length; i++) {
       int column = i;
-      boolean text = Postgres.isText(rows.columns.get(i));
+      boolean text = PostgresDialect.isText(rows.columns.get(i));
       @Nullable Object[] values =
           rows.values.stream()
               .map(row -> row[column])

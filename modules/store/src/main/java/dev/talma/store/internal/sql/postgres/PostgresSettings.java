@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param lock the user's `lock_timeout`; zero for none
 /// @param statement the user's `statement_timeout`; zero for none
 /// @param idle the user's `idle_in_transaction_session_timeout`; zero for none
-/// @param lineage see [WalWatch#lineage]
+/// @param lineage see [WalRewindDetector#lineage]
 /// @param prefersLz4 whether the server has lz4, and the user has not chosen a compression
 record PostgresSettings(
     boolean isBehindPooler,
@@ -58,7 +58,7 @@ record PostgresSettings(
   }
 
   /// Asks the server. A pooler makes up the process id that it tells at the login.
-  static PostgresSettings read(Connection connection, Optional<PostgresDriver> driver)
+  static PostgresSettings read(Connection connection, Optional<PgConnectionAccess> driver)
       throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(QUERY)) {
@@ -69,7 +69,7 @@ record PostgresSettings(
           Duration.ofMillis(row.getLong(2)),
           Duration.ofMillis(row.getLong(3)),
           Duration.ofMillis(row.getLong(4)),
-          WalWatch.lineage(connection),
+          WalRewindDetector.lineage(connection),
           row.getBoolean(5));
     }
   }

@@ -1,6 +1,6 @@
 package dev.talma.store.internal.sql.postgres;
 
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Set;
 /// Chooses the schema of a store's tables in PostgreSQL. That is the first schema of the search
 /// path, unless the tables in a later one already hold a type of the system.
 ///
-/// *Threading*: `OwnTables` lets one thread at a time choose.
+/// *Threading*: `TableProvisioner` lets one thread at a time choose.
 final class SearchPath {
   private static final String SCHEMAS =
       """
@@ -35,8 +35,8 @@ final class SearchPath {
     return chosen;
   }
 
-  /// See `Database.chooseTables`.
-  boolean choose(Session session, Set<String> types, boolean mustChoose) throws SQLException {
+  /// See `SqlDialect.chooseTables`.
+  boolean choose(JdbcSession session, Set<String> types, boolean mustChoose) throws SQLException {
     List<Schema> path = new ArrayList<>();
     session.read(
         SCHEMAS,
@@ -67,7 +67,7 @@ final class SearchPath {
   }
 
   private static Optional<Schema> firstHolder(
-      Session session, List<Schema> schemas, Set<String> types) throws SQLException {
+      JdbcSession session, List<Schema> schemas, Set<String> types) throws SQLException {
     for (Schema schema : schemas) {
       for (String type : types) {
         if (holds(session, schema, type)) {
@@ -78,8 +78,8 @@ final class SearchPath {
     return Optional.empty();
   }
 
-  /// See `Database.otherHolders`.
-  List<String> otherHolders(Session session, String type) throws SQLException {
+  /// See `SqlDialect.otherHolders`.
+  List<String> otherHolders(JdbcSession session, String type) throws SQLException {
     List<String> holders = new ArrayList<>();
     if (own.isPresent() && !holds(session, own.get(), type)) {
       for (Schema other : others) {
@@ -91,7 +91,8 @@ final class SearchPath {
     return holders;
   }
 
-  private static boolean holds(Session session, Schema schema, String type) throws SQLException {
+  private static boolean holds(JdbcSession session, Schema schema, String type)
+      throws SQLException {
     String sql =
         """
       select 1 where exists (select 1 from %1$s.talma_schema where type = ?)

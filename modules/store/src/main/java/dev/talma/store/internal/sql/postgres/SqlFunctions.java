@@ -1,10 +1,10 @@
 package dev.talma.store.internal.sql.postgres;
 
 import dev.talma.ActorType;
-import dev.talma.codec.format.json.JsonForm;
+import dev.talma.codec.format.json.SqlValidationSchema;
 import dev.talma.durable.SqlCall;
-import dev.talma.store.internal.sql.jdbc.Marks;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.MarkKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -48,38 +48,38 @@ public final class SqlFunctions {
 
   /// Whether the functions accept calls for a type. A program without such calls needs no right on
   /// the table.
-  public static boolean hasCalls(Session session, String type) throws SQLException {
+  public static boolean hasCalls(JdbcSession session, String type) throws SQLException {
     return session.finds(MAY_CHANGE)
         && session.finds("select 1 from talma_call where type = ?", type);
   }
 
   /// See [dev.talma.jdbc.SqlCatalog#register]. Only the first start of a type writes.
-  public static boolean register(Session session, String type) throws SQLException {
+  public static boolean register(JdbcSession session, String type) throws SQLException {
     return session.finds(MAY_MARK)
-        && (Marks.CALLS.read(session, type, "").isPresent()
-            || Marks.CALLS.write(session, type, "", 1) > 0);
+        && (MarkKind.CALLS.read(session, type, "").isPresent()
+            || MarkKind.CALLS.write(session, type, "", 1) > 0);
   }
 
   /// See [dev.talma.jdbc.SqlCatalog#publish] and [dev.talma.jdbc.SqlCatalog#offer].
   ///
   /// @throws IllegalArgumentException if a class cannot be stored, or two have the same name
-  public static void publish(Session session, ActorType<?> type, boolean isRegistered)
+  public static void publish(JdbcSession session, ActorType<?> type, boolean isRegistered)
       throws SQLException {
     session.read("$impatient", _ -> {});
     session.read("$lock", _ -> {});
     if (isRegistered) {
       boolean _ = register(session, type.name());
-    } else if (Marks.CALLS.read(session, type.name(), "").isPresent()) {
+    } else if (MarkKind.CALLS.read(session, type.name(), "").isPresent()) {
       return;
     }
     if (!type.sqlCalls().isEmpty()) {
-      FunctionRights.check(session, type.name());
+      FunctionPrivilegeCheck.check(session, type.name());
     }
     int _ = session.write(FORGET, type.name());
     Map<String, SqlCall> published = new HashMap<>();
     for (SqlCall call : type.sqlCalls()) {
       String kind = call.kind().name().toLowerCase(Locale.ROOT);
-      for (JsonForm.Message message : messages(call)) {
+      for (SqlValidationSchema.Message message : messages(call)) {
         SqlCall other = published.putIfAbsent(kind + " " + message.name(), call);
         if (other == null) {
           int _ =
@@ -102,9 +102,9 @@ public final class SqlFunctions {
     }
   }
 
-  private static List<JsonForm.Message> messages(SqlCall call) {
+  private static List<SqlValidationSchema.Message> messages(SqlCall call) {
     return call.kind() == SqlCall.Kind.START
-        ? List.of(JsonForm.whole(call.declared().type()))
-        : JsonForm.parts(call.declared().type(), call.accepted());
+        ? List.of(SqlValidationSchema.whole(call.declared().type()))
+        : SqlValidationSchema.parts(call.declared().type(), call.accepted());
   }
 }

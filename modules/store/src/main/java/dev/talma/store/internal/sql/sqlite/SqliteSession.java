@@ -1,7 +1,7 @@
 package dev.talma.store.internal.sql.sqlite;
 
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -15,11 +15,11 @@ import org.sqlite.SQLiteConnection;
 
 /// A connection to a file of SQLite. A statement for a group runs once for each row, which is fast,
 /// because SQLite runs in the same process. Only a statement with `$values` takes several rows.
-final class SqliteSession extends Session {
+final class SqliteSession extends JdbcSession {
   /// How many rows one run of a statement with `$values` takes.
   private static final int ROWS_OF_RUN = 32;
 
-  SqliteSession(Connection connection, Sqlite database) {
+  SqliteSession(Connection connection, SqliteDialect database) {
     super(connection, database);
   }
 
@@ -85,12 +85,12 @@ final class SqliteSession extends Session {
   }
 
   @Override
-  public List<@Nullable Object[]> parameters(Rows rows) {
+  public List<@Nullable Object[]> parameters(ParameterTable rows) {
     return rows.values;
   }
 
   @Override
-  public List<Runs> runs(String sql, Rows rows) throws SQLException {
+  public List<Runs> runs(String sql, ParameterTable rows) throws SQLException {
     int size = rows.values.size();
     if (size < ROWS_OF_RUN || !sql.contains("$values")) {
       return super.runs(sql, rows);

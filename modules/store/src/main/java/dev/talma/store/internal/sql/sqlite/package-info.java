@@ -1,4 +1,4 @@
-/// The dialect and the file of SQLite. Begin at `Sqlite`. This package may use `jdbc`.
+/// The dialect and the file of SQLite. Begin at `SqliteDialect`. This package may use `jdbc`.
 @NullMarked
 package dev.talma.store.internal.sql.sqlite;
 

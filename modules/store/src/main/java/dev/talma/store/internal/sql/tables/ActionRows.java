@@ -3,8 +3,8 @@ package dev.talma.store.internal.sql.tables;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -111,12 +111,12 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
         });
   }
 
-  private static Entry entry(Session session, ResultSet row) throws SQLException {
+  private static Entry entry(JdbcSession session, ResultSet row) throws SQLException {
     return new Entry(
         text(row, 3),
         ActorRows.actor(row),
         text(row, 4),
-        session.database.instant(row, 5),
+        session.dialect.instant(row, 5),
         text(row, 6),
         text(row, 7),
         text(row, 8),
@@ -138,12 +138,12 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   }
 
   /// A tool may look at the tables of an older release.
-  private static boolean hasTable(Session session) throws SQLException {
+  private static boolean hasTable(JdbcSession session) throws SQLException {
     return session.finds("$exists", "talma_action");
   }
 
   /// Whether an erasure would clear an entry.
-  static boolean hasTexts(Session session, ActorId actor) throws SQLException {
+  static boolean hasTexts(JdbcSession session, ActorId actor) throws SQLException {
     Object[] key = written(actor.type(), actor.name());
     return hasTable(session)
         && (session.finds("select 1 from talma_action where type = ? and name = ? limit 1", key)
@@ -151,14 +151,15 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
                 "select 1 from talma_action where owner_type = ? and owner_name = ? limit 1", key));
   }
 
-  static void erase(Session session, ActorId actor) throws SQLException {
+  static void erase(JdbcSession session, ActorId actor) throws SQLException {
     Object[] values = written(ActionLog.erased(actor).name(), actor.type(), actor.name());
     int _ = session.write(CLEAR + "name = ? where type = ? and name = ?", values);
     int _ = session.write(CLEAR + "owner_name = ? where owner_type = ? and owner_name = ?", values);
   }
 
   /// Deletes old entries. Those of a stored workflow get another day. {@return whether more are due}
-  static boolean clean(Session session, ActionOwners owners, Instant now) throws SQLException {
+  static boolean clean(JdbcSession session, ActionOwnerCheck owners, Instant now)
+      throws SQLException {
     List<Expired> due = new ArrayList<>();
     session.read(
         EXPIRED,
@@ -172,8 +173,8 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
                     row.getString(5))),
         now,
         MOST_CLEANED);
-    Rows old = new Rows("type text", "name text", "id text");
-    Rows kept = new Rows("type text", "name text", "id text");
+    ParameterTable old = new ParameterTable("type text", "name text", "id text");
+    ParameterTable kept = new ParameterTable("type text", "name text", "id text");
     for (Expired each : due) {
       (isOfStoredWorkflow(session, owners, each) ? kept : old).add(each.type, each.name, each.id);
     }
@@ -189,8 +190,8 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
       String type, String name, String id, String instance, @Nullable String beginning) {}
 
   /// In doubt, an entry stays as long as its name has a state.
-  private static boolean isOfStoredWorkflow(Session session, ActionOwners owners, Expired entry)
-      throws SQLException {
+  private static boolean isOfStoredWorkflow(
+      JdbcSession session, ActionOwnerCheck owners, Expired entry) throws SQLException {
     if (entry.instance.isEmpty() || entry.beginning == null) {
       return false;
     }

@@ -7,11 +7,11 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.postgres.OldSnapshots;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
+import dev.talma.store.internal.sql.postgres.VacuumBlockerDetector;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
@@ -64,7 +64,7 @@ public final class ActorRows {
   private ActorRows() {}
 
   /// {@return the actors that have no row}
-  public static Set<Owned> withoutRow(Session session, List<Owned> owned) throws SQLException {
+  public static Set<Owned> withoutRow(JdbcSession session, List<Owned> owned) throws SQLException {
     Set<ActorId> known = new HashSet<>();
     session.read(
         KNOWN, names(owned.stream().map(Owned::actor).toList()), row -> known.add(actor(row)));
@@ -72,7 +72,7 @@ public final class ActorRows {
   }
 
   /// See [dev.talma.jdbc.DirectReads#beginnings].
-  public static Map<ActorId, String> beginnings(Session session, List<ActorId> actors)
+  public static Map<ActorId, String> beginnings(JdbcSession session, List<ActorId> actors)
       throws SQLException {
     Map<ActorId, String> found = HashMap.newHashMap(actors.size());
     session.read(BEGINNINGS, names(actors), row -> found.put(actor(row), row.getString(3)));
@@ -80,8 +80,9 @@ public final class ActorRows {
   }
 
   /// {@return the actors, each with the present time and the end of a new lease}
-  static Rows rows(List<ActorId> actors, Instant now) {
-    Rows rows = new Rows("type text", "name text", "now timestamptz", "lease timestamptz");
+  static ParameterTable rows(List<ActorId> actors, Instant now) {
+    ParameterTable rows =
+        new ParameterTable("type text", "name text", "now timestamptz", "lease timestamptz");
     Instant lease = ColumnText.kept(now).plus(Store.LEASE);
     actors.forEach(actor -> rows.add(actor.type(), ColumnText.write(actor.name()), now, lease));
     return rows;
@@ -89,7 +90,12 @@ public final class ActorRows {
 
   /// See [Store#messages].
   public static List<StoredMessage> messages(
-      Session session, ActorId sender, Optional<ActorId> receiver, long first, long last, int limit)
+      JdbcSession session,
+      ActorId sender,
+      Optional<ActorId> receiver,
+      long first,
+      long last,
+      int limit)
       throws SQLException {
     List<Object> parameters =
         new ArrayList<>(List.of(sender.type(), ColumnText.write(sender.name())));
@@ -109,8 +115,8 @@ public final class ActorRows {
     if (count > 0) {
       parameters.set(parameters.size() - 1, count);
       session.read(
-          "select " + Database.MESSAGE_COLUMNS + rest,
-          row -> page.add(message(session.database, row)),
+          "select " + SqlDialect.MESSAGE_COLUMNS + rest,
+          row -> page.add(message(session.dialect, row)),
           parameters.toArray());
     }
     return page;
@@ -126,7 +132,7 @@ public final class ActorRows {
   }
 
   /// See [Store#lastMessage].
-  public static long lastMessage(Session session, ActorId sender) throws SQLException {
+  public static long lastMessage(JdbcSession session, ActorId sender) throws SQLException {
     long[] last = {0};
     session.read(
         LAST, row -> last[0] = row.getLong(1), sender.type(), ColumnText.write(sender.name()));
@@ -134,8 +140,9 @@ public final class ActorRows {
   }
 
   /// {@return the revisions of the actors that have the given epochs}
-  public static Map<Owned, Long> revisions(Session session, List<Owned> owned) throws SQLException {
-    Rows rows = new Rows("type text", "name text", "epoch bigint");
+  public static Map<Owned, Long> revisions(JdbcSession session, List<Owned> owned)
+      throws SQLException {
+    ParameterTable rows = new ParameterTable("type text", "name text", "epoch bigint");
     for (Owned each : owned) {
       rows.add(each.actor().type(), ColumnText.write(each.actor().name()), each.epoch());
     }
@@ -147,15 +154,15 @@ public final class ActorRows {
 
   /// See [Store#due].
   public static List<ActorId> due(
-      Session session, OldSnapshots snapshots, String type, Instant until, int limit)
+      JdbcSession session, VacuumBlockerDetector snapshots, String type, Instant until, int limit)
       throws SQLException {
     List<ActorId> due = new ArrayList<>();
     Instant from = snapshots.earliestWake(type);
     Instant[] first = {until};
-    Session.RowReader reader =
+    JdbcSession.RowReader reader =
         row -> {
           if (due.isEmpty() && snapshots.hurts()) {
-            first[0] = session.database.instant(row, 3);
+            first[0] = session.dialect.instant(row, 3);
           }
           due.add(actor(row));
         };
@@ -166,7 +173,7 @@ public final class ActorRows {
 
   /// {@return the actors whose states another transaction has locked} Fails if a whole table is
   /// locked.
-  public static Set<ActorId> locked(Session session, List<ActorId> actors) throws SQLException {
+  public static Set<ActorId> locked(JdbcSession session, List<ActorId> actors) throws SQLException {
     session.read("$impatient", _ -> {});
     session.read("$writable", _ -> {});
     Set<ActorId> locked = new HashSet<>();
@@ -175,8 +182,8 @@ public final class ActorRows {
     return locked;
   }
 
-  public static Rows names(List<ActorId> actors) {
-    Rows rows = new Rows("type text", "name text");
+  public static ParameterTable names(List<ActorId> actors) {
+    ParameterTable rows = new ParameterTable("type text", "name text");
     actors.forEach(actor -> rows.add(actor.type(), ColumnText.write(actor.name())));
     return rows;
   }
@@ -198,11 +205,11 @@ public final class ActorRows {
         cause);
   }
 
-  static StoredTimer timer(Database database, ResultSet row) throws SQLException {
+  static StoredTimer timer(SqlDialect dialect, ResultSet row) throws SQLException {
     try {
       return new StoredTimer(
           ColumnText.read(row.getString(3)),
-          database.instant(row, 4),
+          dialect.instant(row, 4),
           Optional.ofNullable(row.getString(5)).map(Duration::parse),
           row.getString(6));
     } catch (DateTimeException e) {
@@ -210,12 +217,12 @@ public final class ActorRows {
     }
   }
 
-  static StoredMessage message(Database database, ResultSet row) throws SQLException {
+  static StoredMessage message(SqlDialect dialect, ResultSet row) throws SQLException {
     try {
       return new StoredMessage(
           row.getLong(3),
           new ActorId(row.getString(4), ColumnText.read(row.getString(5))),
-          database.instant(row, 6),
+          dialect.instant(row, 6),
           row.getString(7));
     } catch (DateTimeException e) {
       throw unreadable("talma_message", row, e);

@@ -6,9 +6,9 @@ import dev.talma.durable.StoreAdmin.Group;
 import dev.talma.durable.StoreAdmin.Reminder;
 import dev.talma.durable.StoreAdmin.Row;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.postgres.OldSnapshots;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.postgres.VacuumBlockerDetector;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -60,13 +60,13 @@ public final class AdminRows {
   private AdminRows() {}
 
   /// An actor that was only read has a row for some minutes, but no data.
-  private static String hasData(Session session) throws SQLException {
+  private static String hasData(JdbcSession session) throws SQLException {
     return "(body is not null or wake is not null or label is not null%s)"
         .formatted(MapRows.hasTable(session) ? " or not rows_expire" : "");
   }
 
   /// See [StoreAdmin#groups].
-  public static List<Group> groups(Session session, int most) throws SQLException {
+  public static List<Group> groups(JdbcSession session, int most) throws SQLException {
     List<Group> groups = new ArrayList<>();
     String hasData = hasData(session);
     for (String type : distinct(session, NEXT_TYPE)) {
@@ -93,7 +93,7 @@ public final class AdminRows {
 
   /// {@return the values of a column} Jumps from value to value in an index, whereas `select
   /// distinct` would read all rows.
-  private static List<String> distinct(Session session, String next, String... parameters)
+  private static List<String> distinct(JdbcSession session, String next, String... parameters)
       throws SQLException {
     List<String> values = new ArrayList<>(List.of(""));
     for (int asked = 0; asked < values.size(); asked++) {
@@ -107,7 +107,7 @@ public final class AdminRows {
 
   /// See [StoreAdmin#actors].
   public static List<Row> actors(
-      Session session, String type, Optional<String> label, String after, int limit)
+      JdbcSession session, String type, Optional<String> label, String after, int limit)
       throws SQLException {
     List<Object> parameters = new ArrayList<>(List.of(Instant.now(), ColumnText.write(type)));
     label.map(ColumnText::write).ifPresent(parameters::add);
@@ -126,22 +126,21 @@ public final class AdminRows {
   }
 
   /// {@return the actor in the first five columns}
-  static Row row(Session session, ResultSet row) throws SQLException {
+  static Row row(JdbcSession session, ResultSet row) throws SQLException {
     return new Row(
         ActorRows.actor(row),
         Optional.ofNullable(row.getString(3)).map(ColumnText::read),
         Optional.ofNullable(row.getString(5)),
-        Optional.of(session.database.instant(row, 4)));
+        Optional.of(session.dialect.instant(row, 4)));
   }
 
   /// See [StoreAdmin#reminders].
-  public static List<Reminder> reminders(Session session, int limit) throws SQLException {
+  public static List<Reminder> reminders(JdbcSession session, int limit) throws SQLException {
     List<Reminder> all = new ArrayList<>();
     for (String type : distinct(session, NEXT_TYPE)) {
       session.read(
           REMINDERS,
-          row ->
-              all.add(new Reminder(ActorRows.actor(row), ActorRows.timer(session.database, row))),
+          row -> all.add(new Reminder(ActorRows.actor(row), ActorRows.timer(session.dialect, row))),
           type,
           limit,
           limit);
@@ -151,13 +150,14 @@ public final class AdminRows {
 
   /// See [StoreAdmin#backlog].
   public static Backlog backlog(
-      Session session, OldSnapshots snapshots, Set<String> types, Instant overdue)
+      JdbcSession session, VacuumBlockerDetector snapshots, Set<String> types, Instant overdue)
       throws SQLException {
     var backlog = new Backlog(new HashMap<>(), new HashMap<>(), new HashMap<>());
     for (String type : types) {
       session.read(PARKED, row -> put(backlog.parked(), row.getString(1), row.getLong(2)), type);
     }
-    Rows rows = new Rows("type text", "since timestamptz", "overdue timestamptz", "label text");
+    ParameterTable rows =
+        new ParameterTable("type text", "since timestamptz", "overdue timestamptz", "label text");
     types.forEach(
         type ->
             rows.add(

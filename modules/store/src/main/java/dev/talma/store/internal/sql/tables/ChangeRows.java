@@ -13,9 +13,9 @@ import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.durable.StoredTimer;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.GroupCommit;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.SQLException;
@@ -71,9 +71,9 @@ public final class ChangeRows {
   /// Writes a group of changes. {@return the outcome for each actor}
   ///
   /// @param checksBatches whether the ids of [batches][EventRows] are checked step by step. That takes
-  ///   further round trips, so the mode must be [Session.Mode#WRITE]
+  ///   further round trips, so the mode must be [JdbcSession.Mode#WRITE]
   public static Map<ActorId, Outcome> write(
-      Session session, List<Entry> entries, boolean checksBatches) throws SQLException {
+      JdbcSession session, List<Entry> entries, boolean checksBatches) throws SQLException {
     Set<ActorId> accepted = HashSet.newHashSet(entries.size());
     if (session instanceof PostgresSession postgres) {
       var commit = new GroupCommit(postgres, entries.size());
@@ -97,7 +97,7 @@ public final class ChangeRows {
 
   /// The fence also rejects a change that is stored already, because its answer was lost.
   private static Map<ActorId, Outcome> outcomes(
-      Session session, List<Entry> entries, Set<ActorId> accepted) throws SQLException {
+      JdbcSession session, List<Entry> entries, Set<ActorId> accepted) throws SQLException {
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(entries.size());
     accepted.forEach(actor -> outcomes.put(actor, new Outcome.Stored()));
     if (accepted.size() == entries.size()) {
@@ -121,9 +121,9 @@ public final class ChangeRows {
     return new Owned(change.actor(), change.epoch());
   }
 
-  private static Rows timers(List<Entry> entries) {
-    Rows timers =
-        new Rows(
+  private static ParameterTable timers(List<Entry> entries) {
+    ParameterTable timers =
+        new ParameterTable(
             "type text", "name text", "key text", "due timestamptz", "period text", "message json");
     for (Entry entry : entries) {
       for (StoredTimer timer : entry.change.timers()) {
@@ -140,10 +140,10 @@ public final class ChangeRows {
   }
 
   /// Writes all data of the changed actors, except their states and their new events.
-  private static void writeParts(Writes writes, List<Entry> entries) throws SQLException {
-    Rows endedTimers = new Rows("type text", "name text", "key text");
-    Rows messages =
-        new Rows(
+  private static void writeParts(StatementSink sink, List<Entry> entries) throws SQLException {
+    ParameterTable endedTimers = new ParameterTable("type text", "name text", "key text");
+    ParameterTable messages =
+        new ParameterTable(
             "type text",
             "name text",
             "number bigint",
@@ -151,9 +151,9 @@ public final class ChangeRows {
             "target_name text",
             "sent timestamptz",
             "message json");
-    Rows confirmed = new Rows("type text", "name text", "number bigint");
-    Rows replies = replies();
-    Rows lateReplies = replies();
+    ParameterTable confirmed = new ParameterTable("type text", "name text", "number bigint");
+    ParameterTable replies = replies();
+    ParameterTable lateReplies = replies();
     for (Entry entry : entries) {
       Change change = entry.change;
       String type = change.actor().type();
@@ -177,23 +177,23 @@ public final class ChangeRows {
       change.replies().forEach(reply -> add(replies, entry, reply));
       change.lateReplies().forEach(reply -> add(lateReplies, entry, reply));
     }
-    writes.write(END_TIMERS, endedTimers);
-    writes.write(ADD_TIMERS, timers(entries));
-    writes.write(CONFIRM_MESSAGES, confirmed);
-    writes.write(ADD_MESSAGES, messages);
-    writes.write(ADD_REPLIES, replies);
-    writes.write(REPLACE_REPLIES, lateReplies);
-    FailureRows.write(writes, entries);
-    JournalRows.write(writes, entries);
-    EndedRows.write(writes, entries);
-    IndexRows.write(writes, entries);
-    EventWrites.deleteOld(writes, entries);
-    InboxRows.write(writes, entries);
-    MapRows.write(writes, entries);
+    sink.write(END_TIMERS, endedTimers);
+    sink.write(ADD_TIMERS, timers(entries));
+    sink.write(CONFIRM_MESSAGES, confirmed);
+    sink.write(ADD_MESSAGES, messages);
+    sink.write(ADD_REPLIES, replies);
+    sink.write(REPLACE_REPLIES, lateReplies);
+    FailureRows.write(sink, entries);
+    JournalRows.write(sink, entries);
+    EndedRows.write(sink, entries);
+    IndexRows.write(sink, entries);
+    EventWrites.deleteOld(sink, entries);
+    InboxRows.write(sink, entries);
+    MapRows.write(sink, entries);
   }
 
-  private static Rows replies() {
-    return new Rows(
+  private static ParameterTable replies() {
+    return new ParameterTable(
         "type text",
         "name text",
         "request text",
@@ -207,7 +207,7 @@ public final class ChangeRows {
         "failure text");
   }
 
-  private static void add(Rows replies, Entry entry, StoredReply reply) {
+  private static void add(ParameterTable replies, Entry entry, StoredReply reply) {
     ActorId actor = entry.change.actor();
     Optional<RequestNote> note = Optional.ofNullable(entry.remarks.notes().get(reply.request()));
     replies.add(

@@ -1,20 +1,20 @@
 package dev.talma.store.internal.sql.tables;
 
 import dev.talma.durable.CrashMarks;
-import dev.talma.store.internal.sql.jdbc.Marks;
+import dev.talma.store.internal.sql.jdbc.MarkKind;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
 /// The rows of `talma_mark` that tell what dead processes were doing.
-public record CrashRows(Sessions sessions, OwnTables tables) implements CrashMarks {
+public record CrashRows(Sessions sessions, TableProvisioner tables) implements CrashMarks {
   @Override
   public Map<String, Long> read(String type) {
     if (!tables.exist(Set.of())) {
       return Map.of();
     }
-    return sessions.read("read its marks", session -> Marks.CRASH.all(session, type));
+    return sessions.read("read its marks", session -> MarkKind.CRASH.all(session, type));
   }
 
   /// Sorts the keys, so that two nodes lock the rows in the same order.
@@ -27,8 +27,8 @@ public record CrashRows(Sessions sessions, OwnTables tables) implements CrashMar
               for (Map.Entry<String, Long> each : new TreeMap<>(marks).entrySet()) {
                 int _ =
                     each.getValue() == 0
-                        ? Marks.CRASH.delete(session, type, each.getKey())
-                        : Marks.CRASH.write(session, type, each.getKey(), each.getValue());
+                        ? MarkKind.CRASH.delete(session, type, each.getKey())
+                        : MarkKind.CRASH.write(session, type, each.getKey(), each.getValue());
               }
               return true;
             });

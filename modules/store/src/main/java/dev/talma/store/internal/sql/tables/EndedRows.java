@@ -4,11 +4,11 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.EndedActors;
 import dev.talma.durable.JournalChange;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.jdbc.Sessions;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -70,19 +70,20 @@ public final class EndedRows implements EndedActors {
           """;
 
   private final Sessions sessions;
-  private final OwnTables tables;
+  private final TableProvisioner tables;
 
   /// Long journals can make a group too slow. Then the groups are smaller until none is due.
   private volatile int groupSize = MOST;
 
-  public EndedRows(Sessions sessions, OwnTables tables) {
+  public EndedRows(Sessions sessions, TableProvisioner tables) {
     this.sessions = sessions;
     this.tables = tables;
   }
 
   /// {@return the marks of changes}
-  private static Rows marks(List<ChangeRows.Entry> changes) {
-    Rows rows = new Rows("type text", "name text", "label text", "at timestamptz");
+  private static ParameterTable marks(List<ChangeRows.Entry> changes) {
+    ParameterTable rows =
+        new ParameterTable("type text", "name text", "label text", "at timestamptz");
     for (ChangeRows.Entry each : changes) {
       ActorId actor = each.change().actor();
       JournalChange journal = each.remarks().journal().orElse(null);
@@ -98,12 +99,12 @@ public final class EndedRows implements EndedActors {
   }
 
   /// Writes the marks of changes.
-  static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
-    writes.write(MARK, marks(changes));
+  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+    sink.write(MARK, marks(changes));
   }
 
   /// Gives a reader the name of each actor that [#deleteUntil] would delete.
-  public static void list(Session session, String type, Instant latest, Consumer<String> names)
+  public static void list(JdbcSession session, String type, Instant latest, Consumer<String> names)
       throws SQLException {
     if (session.finds("$exists", "talma_ended")) {
       session.read(
@@ -135,7 +136,7 @@ public final class EndedRows implements EndedActors {
       groupSize = hasMore ? most : MOST;
       return hasMore;
     } catch (Sessions.FailedException failure) {
-      if (failure.trouble != Database.Trouble.SLOW || due.size() == 1) {
+      if (failure.trouble != SqlDialect.Trouble.SLOW || due.size() == 1) {
         throw failure;
       }
       groupSize = due.size() / 2;
@@ -146,18 +147,18 @@ public final class EndedRows implements EndedActors {
   private int delete(List<ActorId> due, Instant latest) {
     return sessions.run(
         "delete ended actors",
-        Session.Mode.WRITE,
+        JdbcSession.Mode.WRITE,
         Sessions.Patience.of(due.size()),
         session -> delete(session, due, latest));
   }
 
   /// {@return how many actors are deleted}
-  private static int delete(Session session, List<ActorId> due, Instant latest)
+  private static int delete(JdbcSession session, List<ActorId> due, Instant latest)
       throws SQLException {
-    Rows locked = new Rows("type text", "name text", "latest timestamptz");
+    ParameterTable locked = new ParameterTable("type text", "name text", "latest timestamptz");
     session.read(
         LOCK, ActorRows.names(due), row -> locked.add(row.getString(1), row.getString(2), latest));
-    Rows free = new Rows("type text", "name text");
+    ParameterTable free = new ParameterTable("type text", "name text");
     session.read(FREE, locked, row -> free.add(row.getString(1), row.getString(2)));
     session.write("delete from talma_entry where $keys", free);
     session.write("delete from talma_state where $keys", free);

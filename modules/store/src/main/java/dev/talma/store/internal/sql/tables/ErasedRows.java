@@ -5,9 +5,9 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +68,7 @@ public final class ErasedRows {
 
   private ErasedRows() {}
 
-  public static boolean hasData(Session session, ActorId actor) throws SQLException {
+  public static boolean hasData(JdbcSession session, ActorId actor) throws SQLException {
     for (List<String> places : List.of(OTHER_DATA, DELETED)) {
       for (String rows : places) {
         if (session.finds(
@@ -80,10 +80,10 @@ public final class ErasedRows {
     return ActionRows.hasTexts(session, actor);
   }
 
-  public static boolean erase(Session session, ActorId actor, Instant now) throws SQLException {
+  public static boolean erase(JdbcSession session, ActorId actor, Instant now) throws SQLException {
     String type = actor.type();
     String name = ColumnText.write(actor.name());
-    boolean hadRows = MapMarks.erase(session, actor);
+    boolean hadRows = StoredMapMarkerColumns.erase(session, actor);
     LoadRows.fence(session, actor, now);
     boolean hadData = hadRows || hasData(session, actor);
     int _ = session.write(EMPTY_STATE, now.plus(Store.LEASE), type, name);
@@ -99,7 +99,7 @@ public final class ErasedRows {
     return hadData;
   }
 
-  private static void eraseMessagesTo(Session session, ActorId actor, Instant now)
+  private static void eraseMessagesTo(JdbcSession session, ActorId actor, Instant now)
       throws SQLException {
     String name = ColumnText.write(actor.name());
     Set<MessageId> messages = new HashSet<>();
@@ -113,13 +113,13 @@ public final class ErasedRows {
         "delete from talma_failure" + TO + " and reminder is null returning type, name, number, at",
         row -> {
           messages.add(new MessageId(ActorRows.actor(row), row.getLong(3)));
-          attempts.add(session.database.instant(row, 4));
+          attempts.add(session.dialect.instant(row, 4));
         },
         actor.type(),
         name);
     Instant latest = Collections.max(attempts).plus(REMEMBERED);
-    Rows ids =
-        new Rows(
+    ParameterTable ids =
+        new ParameterTable(
             "type text",
             "name text",
             "request text",
@@ -143,8 +143,8 @@ public final class ErasedRows {
   }
 
   /// Deletes new failures of erased messages. A sender may store a failure after the erasure.
-  static void dropFailures(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
-    Rows rows = new Rows("id text", "type text", "name text", "request text");
+  static void dropFailures(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+    ParameterTable rows = new ParameterTable("id text", "type text", "name text", "request text");
     for (ChangeRows.Entry entry : changes) {
       for (StoredFailure each : entry.remarks().failures()) {
         if (each.reminder().isEmpty()) {
@@ -157,6 +157,6 @@ public final class ErasedRows {
         }
       }
     }
-    writes.write(DROP_FAILURES, rows);
+    sink.write(DROP_FAILURES, rows);
   }
 }

@@ -4,9 +4,9 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventStore;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Marks;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.MarkKind;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -72,10 +72,10 @@ public final class EventRows implements EventStore {
   }
 
   private final Sessions sessions;
-  private final OwnTables tables;
-  private final IdFloor floor = new IdFloor("talma_batch");
+  private final TableProvisioner tables;
+  private final PollLowWatermark floor = new PollLowWatermark("talma_batch");
 
-  public EventRows(Sessions sessions, OwnTables tables) {
+  public EventRows(Sessions sessions, TableProvisioner tables) {
     this.sessions = sessions;
     this.tables = tables;
   }
@@ -109,11 +109,11 @@ public final class EventRows implements EventStore {
         });
   }
 
-  private static Event<String> event(Session session, ResultSet row) throws SQLException {
+  private static Event<String> event(JdbcSession session, ResultSet row) throws SQLException {
     return new Event<>(
         ColumnText.read(row.getString(1)),
         row.getLong(2),
-        session.database.instant(row, 3),
+        session.dialect.instant(row, 3),
         row.getString(4));
   }
 
@@ -125,29 +125,31 @@ public final class EventRows implements EventStore {
     while (hasMore) {
       hasMore = sessions.write("order events", session -> number(session, type)) == BATCHES;
     }
-    return sessions.read("order events", session -> Marks.HEAD.read(session, type, "")).orElse(0L);
+    return sessions
+        .read("order events", session -> MarkKind.HEAD.read(session, type, ""))
+        .orElse(0L);
   }
 
   /// The batches are read in a second statement, which sees all that the former holder of the lock
   /// has done. An actor's next commit begins after its last one, so its batch has a higher id.
   ///
   /// @return how many batches have got positions
-  private int number(Session session, String type) throws SQLException {
-    long[] head = {Marks.HEAD.lock(session, type)};
-    Rows batches = new Rows("id bigint", "last bigint");
+  private int number(JdbcSession session, String type) throws SQLException {
+    long[] head = {MarkKind.HEAD.lock(session, type)};
+    ParameterTable batches = new ParameterTable("id bigint", "last bigint");
     unnumbered(session, type, true).forEach((id, size) -> batches.add(id, head[0] += size));
     session.write(NUMBER, batches);
-    int _ = Marks.HEAD.write(session, type, "", head[0]);
+    int _ = MarkKind.HEAD.write(session, type, "", head[0]);
     return batches.values.size();
   }
 
   /// {@return the sizes of the next batches without positions, by their ids}
   ///
   /// @param areAll false if one batch is enough
-  private NavigableMap<Long, Long> unnumbered(Session session, String type, boolean areAll)
+  private NavigableMap<Long, Long> unnumbered(JdbcSession session, String type, boolean areAll)
       throws SQLException {
     NavigableMap<Long, Long> sizes = new TreeMap<>();
-    Session.RowReader reader = row -> sizes.put(row.getLong(1), row.getLong(2));
+    JdbcSession.RowReader reader = row -> sizes.put(row.getLong(1), row.getLong(2));
     floor.poll(
         session,
         type,
@@ -165,7 +167,7 @@ public final class EventRows implements EventStore {
     return sessions.read("read events", session -> read(session, type, after, limit));
   }
 
-  private static Page read(Session session, String type, long after, int limit)
+  private static Page read(JdbcSession session, String type, long after, int limit)
       throws SQLException {
     List<Batch> batches = batches(session, type, after, Math.min(limit, BATCHES));
     NavigableMap<Long, Event<String>> events = new TreeMap<>();
@@ -174,7 +176,8 @@ public final class EventRows implements EventStore {
     }
     session.awaitSafety();
     long end = Math.min(Math.max(after, batches.getFirst().before) + limit, batches.getLast().last);
-    Rows rows = new Rows("id bigint", "before bigint", "low bigint", "high bigint");
+    ParameterTable rows =
+        new ParameterTable("id bigint", "before bigint", "low bigint", "high bigint");
     batches.stream()
         .filter(batch -> batch.before < end)
         .forEach(batch -> rows.add(batch.id, batch.before, after + 1, end));
@@ -182,7 +185,7 @@ public final class EventRows implements EventStore {
     return new Page(events, end);
   }
 
-  private static List<Batch> batches(Session session, String type, long after, int limit)
+  private static List<Batch> batches(JdbcSession session, String type, long after, int limit)
       throws SQLException {
     List<Batch> batches = new ArrayList<>();
     session.read(
@@ -193,7 +196,7 @@ public final class EventRows implements EventStore {
                     row.getLong(1),
                     row.getLong(2),
                     row.getLong(3),
-                    session.database.instant(row, 4))),
+                    session.dialect.instant(row, 4))),
         type,
         after,
         limit);
@@ -207,16 +210,16 @@ public final class EventRows implements EventStore {
   }
 
   /// The deletions are read last, so they cover each batch that the query before has missed.
-  private static History history(Session session, String type, long from, long to)
+  private static History history(JdbcSession session, String type, long from, long to)
       throws SQLException {
-    long head = Marks.HEAD.read(session, type, "").orElse(0L);
+    long head = MarkKind.HEAD.read(session, type, "").orElse(0L);
     NavigableMap<Long, Integer> stamps = new TreeMap<>();
     batches(session, type, from - 1, Math.clamp(to - from + 1, 1, BATCHES + 1))
         .forEach(batch -> stamps.put(batch.last, batch.stamp()));
     long deleted =
         batches(session, type, 0, 1).stream().findFirst().map(Batch::before).orElse(head);
     if (deleted > 0 && deleted >= from) {
-      Map<String, Long> last = Marks.DELETED.all(session, type);
+      Map<String, Long> last = MarkKind.DELETED.all(session, type);
       stamps.put(last.getOrDefault("position", 0L), last.getOrDefault("stamp", 0L).intValue());
       stamps.remove(0L);
     }
@@ -226,29 +229,29 @@ public final class EventRows implements EventStore {
   @Override
   public void register(String type, String reader, OptionalLong position) {
     tables.require(type);
-    mark(Marks.READER, type, reader, position);
+    mark(MarkKind.READER, type, reader, position);
   }
 
   @Override
   public Map<String, Long> readers(String type) {
     tables.require(type);
-    return sessions.read("read its projections", session -> Marks.READER.all(session, type));
+    return sessions.read("read its projections", session -> MarkKind.READER.all(session, type));
   }
 
   @Override
   public void note(String type, String reader, String key, OptionalLong value) {
     tables.require(type);
-    mark(Marks.NOTE, type + " " + reader, key, value);
+    mark(MarkKind.NOTE, type + " " + reader, key, value);
   }
 
   @Override
   public Map<String, Long> notes(String type, String reader) {
     tables.require(type);
     return sessions.read(
-        "read its projections", session -> Marks.NOTE.all(session, type + " " + reader));
+        "read its projections", session -> MarkKind.NOTE.all(session, type + " " + reader));
   }
 
-  private void mark(Marks kind, String type, String name, OptionalLong value) {
+  private void mark(MarkKind kind, String type, String name, OptionalLong value) {
     int _ =
         sessions.write(
             "store the position of a projection",
@@ -264,12 +267,12 @@ public final class EventRows implements EventStore {
     return sessions.write("delete old events", session -> deleteBefore(session, type, time));
   }
 
-  private static boolean deleteBefore(Session session, String type, Instant time)
+  private static boolean deleteBefore(JdbcSession session, String type, Instant time)
       throws SQLException {
     long passed =
-        Marks.READER.all(session, type).values().stream().reduce(Long.MAX_VALUE, Math::min);
+        MarkKind.READER.all(session, type).values().stream().reduce(Long.MAX_VALUE, Math::min);
     List<Batch> oldest = batches(session, type, 0, BATCHES);
-    Rows ids = new Rows("id bigint");
+    ParameterTable ids = new ParameterTable("id bigint");
     oldest.stream()
         .takeWhile(
             batch ->
@@ -288,8 +291,8 @@ public final class EventRows implements EventStore {
       return false;
     }
     Batch newest = oldest.get(ids.values.size() - 1);
-    int _ = Marks.DELETED.write(session, type, "position", newest.last);
-    int _ = Marks.DELETED.write(session, type, "stamp", newest.stamp());
+    int _ = MarkKind.DELETED.write(session, type, "position", newest.last);
+    int _ = MarkKind.DELETED.write(session, type, "stamp", newest.stamp());
     return true;
   }
 }

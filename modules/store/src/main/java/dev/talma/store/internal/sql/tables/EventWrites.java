@@ -4,9 +4,9 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.GroupCommit;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.SQLException;
@@ -26,7 +26,7 @@ public final class EventWrites {
       "insert into talma_event (type, name, number, batch, place, at, body) $values";
 
   /// Adds one batch for each type. Only the server knows which changes it accepts, so it counts the
-  /// events. See [#add(Session, String, List)] for the time of a batch.
+  /// events. See [#add(JdbcSession, String, List)] for the time of a batch.
   private static final String ADD_WITH_BATCHES =
       PostgresSession.BY_KEY
           + """
@@ -36,7 +36,7 @@ public final class EventWrites {
             on conflict do nothing returning type, id)
           insert into talma_event (type, name, number, batch, place, at, body)
           select type, name, number, %s, r.position, at, body from r"""
-              .formatted(Sequences.CHECKED_BATCH);
+              .formatted(SequenceRepair.CHECKED_BATCH);
 
   private static final String DELETE_EARLIER =
       PostgresSession.BY_KEY + "delete from talma_event as t $earlierEvents";
@@ -65,7 +65,7 @@ public final class EventWrites {
   }
 
   /// Deletes the events that changes give up.
-  static void deleteOld(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
+  static void deleteOld(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
     Map<ActorId, Long> last = new LinkedHashMap<>();
     for (ChangeRows.Entry each : changes) {
       EventChange change = each.remarks().events().orElse(null);
@@ -73,13 +73,13 @@ public final class EventWrites {
         last.put(each.change().actor(), change.deletesUpTo());
       }
     }
-    delete(writes, last);
+    delete(sink, last);
   }
 
   /// Adds the new events of changes to a commit on PostgreSQL.
   static void add(GroupCommit commit, List<ChangeRows.Entry> changes) {
-    Rows rows =
-        new Rows(
+    ParameterTable rows =
+        new ParameterTable(
             "type text",
             "name text",
             "number bigint",
@@ -103,7 +103,8 @@ public final class EventWrites {
   }
 
   /// Writes the new events of changes that the fence has accepted.
-  static void addStepByStep(Session session, List<ChangeRows.Entry> changes) throws SQLException {
+  static void addStepByStep(JdbcSession session, List<ChangeRows.Entry> changes)
+      throws SQLException {
     Map<String, List<Event<String>>> byType = new HashMap<>();
     for (ChangeRows.Entry each : changes) {
       if (adds(each)) {
@@ -117,14 +118,14 @@ public final class EventWrites {
     }
   }
 
-  private static void add(Session session, String type, List<Event<String>> events)
+  private static void add(JdbcSession session, String type, List<Event<String>> events)
       throws SQLException {
     Instant latest = events.stream().map(Event::time).max(Comparator.naturalOrder()).orElseThrow();
     // The time is in the stamp. With a coarse clock, only this addition tells two batches apart.
     Instant time = latest.plus(ThreadLocalRandom.current().nextInt(10_000), ChronoUnit.MICROS);
-    long id = Sequences.addBatch(session, type, events.size(), time);
-    Rows rows =
-        new Rows(
+    long id = SequenceRepair.addBatch(session, type, events.size(), time);
+    ParameterTable rows =
+        new ParameterTable(
             "type text",
             "name text",
             "number bigint",
@@ -147,7 +148,7 @@ public final class EventWrites {
   }
 
   /// Deletes all events of an actor.
-  static void erase(Session session, ActorId actor) throws SQLException {
+  static void erase(JdbcSession session, ActorId actor) throws SQLException {
     Map<ActorId, Long> last = new HashMap<>();
     lastNumbers(session, List.of(actor), last);
     last.values().removeIf(number -> number == 0);
@@ -155,18 +156,18 @@ public final class EventWrites {
   }
 
   /// @param last the number of each actor's last event to delete
-  static void delete(Writes writes, Map<ActorId, Long> last) throws SQLException {
-    Rows rows = new Rows("type text", "name text", "number bigint");
+  static void delete(StatementSink sink, Map<ActorId, Long> last) throws SQLException {
+    ParameterTable rows = new ParameterTable("type text", "name text", "number bigint");
     last.forEach((actor, number) -> rows.add(actor.type(), ColumnText.write(actor.name()), number));
-    writes.write(DELETE_EARLIER, rows);
-    writes.write(
+    sink.write(DELETE_EARLIER, rows);
+    sink.write(
         ERASE,
         rows.plus("place bigint", _ -> 0L)
             .plus("at timestamptz", _ -> ColumnText.write(Instant.EPOCH)));
   }
 
   /// @param last gets the number of each actor's last event; 0 if it has none
-  static void lastNumbers(Session session, List<ActorId> actors, Map<ActorId, Long> last)
+  static void lastNumbers(JdbcSession session, List<ActorId> actors, Map<ActorId, Long> last)
       throws SQLException {
     session.read(
         LAST, ActorRows.names(actors), row -> last.put(ActorRows.actor(row), row.getLong(3)));

@@ -4,10 +4,10 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.StoredFailure;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -52,10 +52,10 @@ public final class FailureRows {
   private FailureRows() {}
 
   /// Writes the failures of changes.
-  static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
-    Rows ended = new Rows("id text");
-    Rows rows =
-        new Rows(
+  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+    ParameterTable ended = new ParameterTable("id text");
+    ParameterTable rows =
+        new ParameterTable(
             "id text",
             "type text",
             "name text",
@@ -93,67 +93,68 @@ public final class FailureRows {
             ColumnText.write(each.error()));
       }
     }
-    writes.write(END, ended);
-    writes.write(PUT, rows);
-    ErasedRows.dropFailures(writes, changes);
+    sink.write(END, ended);
+    sink.write(PUT, rows);
+    ErasedRows.dropFailures(sink, changes);
   }
 
-  /// See `Store.failures`. Inside [Session#together], the list is filled at the end of that call.
-  public static List<StoredFailure> of(Session session, List<ActorId> owners) throws SQLException {
+  /// See `Store.failures`. Inside [JdbcSession#together], the list is filled at the end of that call.
+  public static List<StoredFailure> of(JdbcSession session, List<ActorId> owners)
+      throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
-    session.read(OF_OWNERS, ActorRows.names(owners), row -> found.add(read(session.database, row)));
+    session.read(OF_OWNERS, ActorRows.names(owners), row -> found.add(read(session.dialect, row)));
     return found;
   }
 
   /// See `Store.parkedAfter`.
-  public static List<StoredFailure> parkedAfter(Session session, Instant time, String id, int limit)
-      throws SQLException {
+  public static List<StoredFailure> parkedAfter(
+      JdbcSession session, Instant time, String id, int limit) throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
     session.read(
-        PAGE, row -> found.add(read(session.database, row)), time, ColumnText.write(id), limit);
+        PAGE, row -> found.add(read(session.dialect, row)), time, ColumnText.write(id), limit);
     return found;
   }
 
   /// See `Store.parked`.
-  public static Optional<StoredFailure> parked(Session session, String id) throws SQLException {
+  public static Optional<StoredFailure> parked(JdbcSession session, String id) throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
-    session.read(ONE, row -> found.add(read(session.database, row)), ColumnText.write(id));
+    session.read(ONE, row -> found.add(read(session.dialect, row)), ColumnText.write(id));
     return found.stream().findFirst();
   }
 
-  public static long countParked(Session session) throws SQLException {
+  public static long countParked(JdbcSession session) throws SQLException {
     AtomicLong count = new AtomicLong();
     session.read(COUNT, row -> count.set(row.getLong(1)));
     return count.get();
   }
 
   /// See `Store.discard`.
-  public static boolean discard(Session session, String id) throws SQLException {
+  public static boolean discard(JdbcSession session, String id) throws SQLException {
     session.awaitSafety(); // an attempt that was never confirmed may have deleted the row
     return session.write(DISCARD, ColumnText.write(id)) > 0;
   }
 
-  private static StoredFailure read(Database database, ResultSet row) throws SQLException {
+  private static StoredFailure read(SqlDialect dialect, ResultSet row) throws SQLException {
     try {
-      return parse(database, row);
+      return parse(dialect, row);
     } catch (DateTimeException | IllegalArgumentException e) {
       throw ActorRows.unreadable("talma_failure", row, e);
     }
   }
 
-  private static StoredFailure parse(Database database, ResultSet row) throws SQLException {
+  private static StoredFailure parse(SqlDialect dialect, ResultSet row) throws SQLException {
     return new StoredFailure(
         ColumnText.read(row.getString(3)),
         ActorRows.actor(row),
         new ActorId(row.getString(4), ColumnText.read(row.getString(5))),
         Optional.ofNullable(row.getString(6)).map(ColumnText::read),
         row.getLong(7),
-        database.instant(row, 8),
+        dialect.instant(row, 8),
         row.getString(9),
         StoredFailure.Status.valueOf(row.getString(10)),
         row.getInt(11),
         row.getInt(12),
-        database.instant(row, 13),
+        dialect.instant(row, 13),
         ColumnText.read(row.getString(14)));
   }
 }

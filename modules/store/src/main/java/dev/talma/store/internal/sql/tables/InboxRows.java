@@ -11,15 +11,15 @@ import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.jdbc.SqlCatalog;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Marks;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.MarkKind;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.jdbc.Sessions;
-import dev.talma.store.internal.sql.jdbc.Writes;
-import dev.talma.store.internal.sql.postgres.Postgres;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
+import dev.talma.store.internal.sql.postgres.PostgresDialect;
 import dev.talma.store.internal.sql.postgres.SqlFunctions;
-import dev.talma.store.internal.sql.sqlite.Sqlite;
+import dev.talma.store.internal.sql.sqlite.SqliteDialect;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -69,19 +69,19 @@ public final class InboxRows implements InboxStore, SqlCatalog {
   /// store's.
   ///
   /// @param product the name of the database product
-  /// @param store the number of [Marks#STORE]
+  /// @param store the number of [MarkKind#STORE]
   private record Place(String product, String schema, String sql, long store) {}
 
   private final Sessions sessions;
-  private final OwnTables tables;
-  private final Database database;
-  private final IdFloor floor = new IdFloor("talma_inbox");
+  private final TableProvisioner tables;
+  private final SqlDialect dialect;
+  private final PollLowWatermark floor = new PollLowWatermark("talma_inbox");
   private volatile @Nullable Place place;
 
-  public InboxRows(Sessions sessions, OwnTables tables, Database database) {
+  public InboxRows(Sessions sessions, TableProvisioner tables, SqlDialect dialect) {
     this.sessions = sessions;
     this.tables = tables;
-    this.database = database;
+    this.dialect = dialect;
   }
 
   /// Reads where the table is. A store of SQLite does this when it opens: later, its only
@@ -109,7 +109,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
     return known;
   }
 
-  private Place read(Session session) throws SQLException {
+  private Place read(JdbcSession session) throws SQLException {
     StringBuilder schema = new StringBuilder();
     session.read("$schema", row -> schema.append(row.getString(1)));
     return new Place(
@@ -118,8 +118,8 @@ public final class InboxRows implements InboxStore, SqlCatalog {
         """
       insert into %1$s.talma_inbox (type, name, sent, message)
       select ?, ?, ?, cast(? as %2$s) from %1$s.talma_mark where kind = 'store' and value = ?"""
-            .formatted(schema, database.word("json")),
-        Marks.STORE.read(session, "", "").orElse(0L));
+            .formatted(schema, dialect.word("json")),
+        MarkKind.STORE.read(session, "", "").orElse(0L));
   }
 
   @Override
@@ -129,7 +129,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
       return;
     }
     // The tables were emptied, or the store has got another database, such as a restored one.
-    if (database instanceof Postgres) {
+    if (dialect instanceof PostgresDialect) {
       place = null;
       if (insert(connection, to, message)) {
         return;
@@ -158,22 +158,22 @@ public final class InboxRows implements InboxStore, SqlCatalog {
     try (PreparedStatement insert = connection.prepareStatement(own.sql)) {
       insert.setString(1, to.type());
       insert.setString(2, ColumnText.write(to.name()));
-      insert.setObject(3, database.parameter(Instant.now()));
+      insert.setObject(3, dialect.parameter(Instant.now()));
       insert.setString(4, message);
       insert.setLong(5, own.store);
       return insert.executeUpdate() > 0;
     } catch (SQLException failure) {
-      if (database.lacksTable(failure)) {
+      if (dialect.lacksTable(failure)) {
         throw elsewhere(to, failure);
       }
-      throw database instanceof Sqlite ? Sqlite.explained(failure) : failure;
+      throw dialect instanceof SqliteDialect ? SqliteDialect.explained(failure) : failure;
     }
   }
 
   private IllegalArgumentException elsewhere(ActorId to, @Nullable SQLException cause) {
     return new IllegalArgumentException(
         "Nothing was sent to %s in the transaction: the connection does not lead to the database of the store %s"
-            .formatted(to, database.name()),
+            .formatted(to, dialect.name()),
         cause);
   }
 
@@ -191,12 +191,12 @@ public final class InboxRows implements InboxStore, SqlCatalog {
     if (!tables.exist(Set.of())) {
       return List.of();
     }
-    String own = Cleaning.listed(tables.types());
+    String own = ExpiredRowCleaner.listed(tables.types());
     return sessions.read(
         "read its inbox",
         session -> {
           List<T> waiting = new ArrayList<>();
-          Session.RowReader reader = row -> waiting.add(parser.parse(row));
+          JdbcSession.RowReader reader = row -> waiting.add(parser.parse(row));
           floor.poll(
               session,
               own,
@@ -215,8 +215,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
     return poll(
         OLDEST,
         limit,
-        row ->
-            new StoredMessage(row.getLong(3), ActorRows.actor(row), database.instant(row, 4), ""),
+        row -> new StoredMessage(row.getLong(3), ActorRows.actor(row), dialect.instant(row, 4), ""),
         StoredMessage::number);
   }
 
@@ -248,7 +247,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
               row ->
                   page.add(
                       new StoredMessage(
-                          row.getLong(1), actor, database.instant(row, 2), row.getString(3))),
+                          row.getLong(1), actor, dialect.instant(row, 2), row.getString(3))),
               actor.type(),
               ColumnText.write(actor.name()),
               limit);
@@ -257,11 +256,11 @@ public final class InboxRows implements InboxStore, SqlCatalog {
   }
 
   /// Deletes the messages that changes have taken.
-  static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
-    Rows ids = new Rows("id bigint");
+  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+    ParameterTable ids = new ParameterTable("id bigint");
     changes.forEach(
         each -> each.remarks().taken().forEach(id -> ids.addFor(each.change().actor(), id)));
-    writes.write(DELETE, ids);
+    sink.write(DELETE, ids);
   }
 
   @Override
@@ -277,7 +276,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
 
   @Override
   public boolean hasFunctions() {
-    return database instanceof Postgres;
+    return dialect instanceof PostgresDialect;
   }
 
   @Override

@@ -6,12 +6,12 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.IndexStore;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Marks;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.MarkKind;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.jdbc.Sessions;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -101,9 +101,9 @@ public final class IndexRows implements IndexStore {
         and not exists (select 1 from talma_state as s where s.type = %1$s.type and s.name = %1$s.name)""";
 
   private final Sessions sessions;
-  private final OwnTables tables;
+  private final TableProvisioner tables;
 
-  public IndexRows(Sessions sessions, OwnTables tables) {
+  public IndexRows(Sessions sessions, TableProvisioner tables) {
     this.sessions = sessions;
     this.tables = tables;
   }
@@ -137,11 +137,11 @@ public final class IndexRows implements IndexStore {
     return sessions.read("fill an index", session -> scan(session, type, index, after));
   }
 
-  private static Scan scan(Session session, String type, String index, String after)
+  private static Scan scan(JdbcSession session, String type, String index, String after)
       throws SQLException {
     List<Stale> stale = new ArrayList<>();
     List<String> names = new ArrayList<>();
-    Session.RowReader reader =
+    JdbcSession.RowReader reader =
         row -> {
           if (stale.size() < REPAIRED) {
             ActorId actor = ActorRows.actor(row);
@@ -170,7 +170,7 @@ public final class IndexRows implements IndexStore {
         "check an index", session -> indexed(session, type, ColumnText.write(after)));
   }
 
-  private static List<Indexed> indexed(Session session, String type, String after)
+  private static List<Indexed> indexed(JdbcSession session, String type, String after)
       throws SQLException {
     var page = new LinkedHashMap<String, Indexed>();
     session.read(
@@ -179,7 +179,7 @@ public final class IndexRows implements IndexStore {
         type,
         after,
         REPAIRED);
-    Session.RowReader key =
+    JdbcSession.RowReader key =
         row -> {
           Indexed actor = page.get(row.getString(1));
           if (actor != null) {
@@ -211,7 +211,7 @@ public final class IndexRows implements IndexStore {
   /// Writes keys, and waits for no lock.
   interface Repair {
     /// {@return the actors whose rows are locked, or deleted}
-    Map<Stale, Set<String>> attempt(Session session, Map<Stale, Set<String>> keys)
+    Map<Stale, Set<String>> attempt(JdbcSession session, Map<Stale, Set<String>> keys)
         throws SQLException;
   }
 
@@ -230,7 +230,7 @@ public final class IndexRows implements IndexStore {
                   }));
       return true;
     } catch (Sessions.FailedException e) {
-      if (e.trouble != Database.Trouble.LOCKED) {
+      if (e.trouble != SqlDialect.Trouble.LOCKED) {
         throw e;
       }
       return false;
@@ -239,9 +239,9 @@ public final class IndexRows implements IndexStore {
 
   /// {@return the actors whose rows are locked, or deleted}
   private static Map<Stale, Set<String>> repair(
-      Session session, String index, Map<Stale, Set<String>> keys) throws SQLException {
+      JdbcSession session, String index, Map<Stale, Set<String>> keys) throws SQLException {
     Map<ActorId, Stale> present = new HashMap<>();
-    Rows names = ActorRows.names(keys.keySet().stream().map(Stale::actor).toList());
+    ParameterTable names = ActorRows.names(keys.keySet().stream().map(Stale::actor).toList());
     session.read(ROWS + " $skip", names, row -> present.put(ActorRows.actor(row), state(row)));
     Map<Stale, Set<String>> locked = new HashMap<>();
     var replacement = new Replacement();
@@ -267,7 +267,7 @@ public final class IndexRows implements IndexStore {
   public boolean isFilled(String type, String index) {
     tables.require(type);
     return sessions
-        .read("read an index", session -> Marks.INDEX.read(session, type, index))
+        .read("read an index", session -> MarkKind.INDEX.read(session, type, index))
         .isPresent();
   }
 
@@ -276,7 +276,7 @@ public final class IndexRows implements IndexStore {
     if (needsScan(type, index)) {
       int _ =
           sessions.write(
-              "fill an index", session -> Marks.INDEX.write(session, type, index, FILLED));
+              "fill an index", session -> MarkKind.INDEX.write(session, type, index, FILLED));
     }
   }
 
@@ -284,49 +284,52 @@ public final class IndexRows implements IndexStore {
   public boolean needsScan(String type, String index) {
     tables.require(type);
     return sessions
-            .read("read an index", session -> Marks.INDEX.read(session, type, index))
+            .read("read an index", session -> MarkKind.INDEX.read(session, type, index))
             .orElse(BYPASSED)
         != FILLED;
   }
 
   /// Marks the filled indexes that a process does not know, as after a rollback.
-  public static void noteUnknown(Session session, ActorType<?> type) throws SQLException {
-    Map<String, Long> unknown = Marks.INDEX.all(session, type.name());
+  public static void noteUnknown(JdbcSession session, ActorType<?> type) throws SQLException {
+    Map<String, Long> unknown = MarkKind.INDEX.all(session, type.name());
     type.indexes().forEach(index -> unknown.remove(index.name()));
     InputIndexes.declaredBy(type).forEach(index -> unknown.remove(index.name()));
     for (var each : unknown.entrySet()) {
       if (each.getValue() == FILLED) {
-        int _ = Marks.INDEX.write(session, type.name(), each.getKey(), BYPASSED);
+        int _ = MarkKind.INDEX.write(session, type.name(), each.getKey(), BYPASSED);
       }
     }
   }
 
   /// Writes the keys of changes.
-  static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
+  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
     var replacement = new Replacement();
     for (ChangeRows.Entry each : changes) {
       each.remarks().keys().forEach((index, keys) -> replacement.addOfChange(each, index, keys));
     }
-    replacement.write(writes);
+    replacement.write(sink);
   }
 
   /// Whether a type has or had an index.
-  static boolean hasAny(Session session, String type) throws SQLException {
+  static boolean hasAny(JdbcSession session, String type) throws SQLException {
     return session.finds("select 1 from talma_indexed where type = ? limit 1", type);
   }
 
   /// Deletes the keys of those actors whose rows are deleted.
-  static void forget(Session session, Rows actors) throws SQLException {
+  static void forget(JdbcSession session, ParameterTable actors) throws SQLException {
     session.write(FORGET.formatted("talma_index"), actors);
     session.write(FORGET.formatted("talma_indexed"), actors);
   }
 
   /// New keys for actors whose rows the transaction has locked.
   static final class Replacement {
-    private final Rows former = new Rows("type text", "name text", "index_name text");
-    private final Rows keys = new Rows("type text", "name text", "index_name text", "key text");
-    private final Rows marks =
-        new Rows("type text", "name text", "index_name text", "epoch bigint", "revision bigint");
+    private final ParameterTable former =
+        new ParameterTable("type text", "name text", "index_name text");
+    private final ParameterTable keys =
+        new ParameterTable("type text", "name text", "index_name text", "key text");
+    private final ParameterTable marks =
+        new ParameterTable(
+            "type text", "name text", "index_name text", "epoch bigint", "revision bigint");
 
     void addOfChange(ChangeRows.Entry entry, String index, Set<String> its) {
       Change change = entry.change();
@@ -362,10 +365,10 @@ public final class IndexRows implements IndexStore {
       marks.add(actor.type(), name, index, epoch, revision);
     }
 
-    void write(Writes writes) throws SQLException {
-      writes.write(DELETE_KEYS, former);
-      writes.write(ADD_KEYS, keys);
-      writes.write(MARK, marks);
+    void write(StatementSink sink) throws SQLException {
+      sink.write(DELETE_KEYS, former);
+      sink.write(ADD_KEYS, keys);
+      sink.write(MARK, marks);
     }
   }
 }

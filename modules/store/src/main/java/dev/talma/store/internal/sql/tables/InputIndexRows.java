@@ -5,8 +5,8 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.IndexStore;
 import dev.talma.durable.JournalEntry;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.SQLException;
@@ -77,11 +77,11 @@ public record InputIndexRows(Sessions sessions, IndexRows ofStates) implements I
     return page;
   }
 
-  private static Scan inputs(Session session, String type, String sql, Object[] parameters)
+  private static Scan inputs(JdbcSession session, String type, String sql, Object[] parameters)
       throws SQLException {
     List<Stale> inputs = new ArrayList<>();
     List<String> names = new ArrayList<>();
-    Session.RowReader reader =
+    JdbcSession.RowReader reader =
         row -> {
           names.add(ColumnText.read(row.getString(1)));
           String json = row.getString(3);
@@ -100,7 +100,7 @@ public record InputIndexRows(Sessions sessions, IndexRows ofStates) implements I
   private void forgetOrphans(String type, String after, String last) {
     List<ActorId> found = orphans(type, after, last);
     while (!found.isEmpty()) {
-      Rows names = ActorRows.names(found);
+      ParameterTable names = ActorRows.names(found);
       boolean _ =
           sessions.write(
               "check an index",
@@ -138,11 +138,11 @@ public record InputIndexRows(Sessions sessions, IndexRows ofStates) implements I
   }
 
   /// A key of another start is reported with that time. So it differs from the right key, and is replaced.
-  private static List<Indexed> withKeys(Session session, String after, List<Stale> inputs)
+  private static List<Indexed> withKeys(JdbcSession session, String after, List<Stale> inputs)
       throws SQLException {
     Map<String, Indexed> page = new LinkedHashMap<>();
     inputs.forEach(it -> page.put(it.actor().name(), new Indexed(it, new HashMap<>())));
-    Session.RowReader reader =
+    JdbcSession.RowReader reader =
         row -> {
           Indexed workflow = page.get(ColumnText.read(row.getString(1)));
           String[] pair = ColumnText.read(row.getString(2)).split(InputIndexes.SEPARATOR, 2);
@@ -176,9 +176,9 @@ public record InputIndexRows(Sessions sessions, IndexRows ofStates) implements I
 
   /// Reads the starts after it has the locks, so a workflow that was erased meanwhile gets no keys.
   private static Map<Stale, Set<String>> replace(
-      Session session, String index, Map<Stale, Set<String>> keys) throws SQLException {
+      JdbcSession session, String index, Map<Stale, Set<String>> keys) throws SQLException {
     Set<ActorId> held = new HashSet<>();
-    Rows names = ActorRows.names(keys.keySet().stream().map(Stale::actor).toList());
+    ParameterTable names = ActorRows.names(keys.keySet().stream().map(Stale::actor).toList());
     session.read(LOCK, names, row -> held.add(ActorRows.actor(row)));
     Map<ActorId, Long> starts = new HashMap<>();
     session.read(STARTS, names, row -> starts.put(ActorRows.actor(row), row.getLong(3)));

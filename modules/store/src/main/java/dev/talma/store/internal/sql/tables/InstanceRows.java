@@ -5,12 +5,12 @@ import dev.talma.durable.ActorId;
 import dev.talma.jdbc.Instances;
 import dev.talma.jdbc.Pinned;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Connections;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.jdbc.Session.Mode;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.JdbcSession.Mode;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.Sessions.Patience;
+import dev.talma.store.internal.sql.jdbc.StoreConnectionPool;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The tables `talma_instance` and `talma_relay` of PostgreSQL. An instance counts as alive while it
-/// has a row. It deletes that row when it closes, and other instances do so after its [Silence].
+/// has a row. It deletes that row when it closes, and other instances do so after its [InstanceLiveness].
 ///
 /// A row with a negative id only announces a cluster node. No holder has such an id, and the
 /// heartbeats of all releases skip these rows.
@@ -107,7 +107,7 @@ public final class InstanceRows implements Instances {
       Other instance, boolean sharesType, long beat, Duration age, boolean isConnected) {}
 
   private final Sessions sessions;
-  private final OwnTables tables;
+  private final TableProvisioner tables;
   private final long id;
   private final Set<String> pinned = ConcurrentHashMap.newKeySet();
   private final AtomicLong letters = new AtomicLong();
@@ -123,14 +123,14 @@ public final class InstanceRows implements Instances {
   private volatile OptionalLong lastSilence = OptionalLong.empty();
 
   // The lock of this object guards these fields.
-  private Map<Long, Silence> silences = Map.of();
+  private Map<Long, InstanceLiveness> livenesses = Map.of();
   private long lastLook;
   private int knownOutages;
 
   /// The statement of a heartbeat; null until the rights of the role are known, and after a failure.
   private @Nullable String beatSql;
 
-  public InstanceRows(Sessions sessions, OwnTables tables, long id) {
+  public InstanceRows(Sessions sessions, TableProvisioner tables, long id) {
     this.sessions = sessions;
     this.tables = tables;
     this.id = id;
@@ -230,27 +230,28 @@ public final class InstanceRows implements Instances {
     boolean followsOutage = outages != knownOutages || gap.compareTo(LONGEST_GAP) > 0;
     knownOutages = outages;
     lastLook = now;
-    Map<Long, Silence> next = new HashMap<>();
+    Map<Long, InstanceLiveness> next = new HashMap<>();
     List<Other> living = new ArrayList<>();
     for (Row row : rows) {
-      Silence known = silences.get(row.instance.id());
-      Silence silence =
+      InstanceLiveness known = livenesses.get(row.instance.id());
+      InstanceLiveness liveness =
           known != null && known.beat() == row.beat
               ? known.longer(gap, followsOutage)
-              : Silence.after(row.beat, row.age, followsOutage);
-      next.put(row.instance.id(), silence);
-      if (row.sharesType && silence.isNoticeable()) {
+              : InstanceLiveness.after(row.beat, row.age, followsOutage);
+      next.put(row.instance.id(), liveness);
+      if (row.sharesType && liveness.isNoticeable()) {
         lastSilence = OptionalLong.of(now);
       }
-      if (!(silence.meansDeath(row.isConnected) && remove(row)) && row.sharesType) {
+      if (!(liveness.meansDeath(row.isConnected) && remove(row)) && row.sharesType) {
         living.add(row.instance);
       }
     }
-    silences = next;
+    livenesses = next;
     others = List.copyOf(living);
   }
 
-  private List<Row> write(Session session, Optional<Set<ActorId>> finishing) throws SQLException {
+  private List<Row> write(JdbcSession session, Optional<Set<ActorId>> finishing)
+      throws SQLException {
     String sql = beatSql;
     beatSql = null;
     if (sql == null) {
@@ -297,7 +298,7 @@ public final class InstanceRows implements Instances {
     if (isRegistered) {
       boolean _ =
           CompletableFuture.runAsync(
-                  this::removeOwn, task -> Connections.start("talma-store-leave", task))
+                  this::removeOwn, task -> StoreConnectionPool.start("talma-store-leave", task))
               .handle((_, _) -> true)
               .completeOnTimeout(false, FOR_LEAVING.toNanos(), TimeUnit.NANOSECONDS)
               .join();
@@ -333,7 +334,7 @@ public final class InstanceRows implements Instances {
     if (name != null && !isRegistered) {
       return Map.of(); // the role may lack the right to read the instances, too
     }
-    Rows rows =
+    ParameterTable rows =
         ActorRows.names(actors).plus("pinned boolean", i -> pinned.contains(actors.get(i).type()));
     return sessions.read(
         "read the holders of actors",
@@ -346,7 +347,8 @@ public final class InstanceRows implements Instances {
 
   @Override
   public List<Letter> exchange(List<Letter> outgoing) {
-    Rows rows = new Rows("receiver bigint", "number bigint", "life bigint", "body text");
+    ParameterTable rows =
+        new ParameterTable("receiver bigint", "number bigint", "life bigint", "body text");
     outgoing.forEach(
         it -> rows.add(it.other(), letters.incrementAndGet(), it.life().toMillis(), it.text()));
     return call(

@@ -3,7 +3,7 @@ package dev.talma.store.internal.sql.tables;
 import dev.talma.admin.Operation;
 import dev.talma.durable.Intervention;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class InterventionRows {
 
   private InterventionRows() {}
 
-  public static int add(Session session, Intervention wanted) throws SQLException {
+  public static int add(JdbcSession session, Intervention wanted) throws SQLException {
     int _ = removeAnswer(session, wanted);
     return session.write(
         ADD,
@@ -55,7 +55,7 @@ public final class InterventionRows {
   }
 
   /// Skips the actions that only a later version of Talma knows.
-  public static List<Intervention> all(Session session) throws SQLException {
+  public static List<Intervention> all(JdbcSession session) throws SQLException {
     List<Intervention> all = new ArrayList<>();
     session.read(
         ALL,
@@ -78,7 +78,7 @@ public final class InterventionRows {
     return all;
   }
 
-  public static boolean remove(Session session, Intervention wanted) throws SQLException {
+  public static boolean remove(JdbcSession session, Intervention wanted) throws SQLException {
     return session.write(REMOVE, TYPE, name(wanted), key(wanted)) > 0;
   }
 
@@ -98,7 +98,7 @@ public final class InterventionRows {
   }
 
   /// Also deletes the answers that no tool has taken for an hour.
-  public static int answer(Session session, Intervention wanted, String refusal)
+  public static int answer(JdbcSession session, Intervention wanted, String refusal)
       throws SQLException {
     Instant now = Instant.now();
     int _ =
@@ -110,7 +110,7 @@ public final class InterventionRows {
         ADD, ANSWER, hash(wanted), key(wanted), now, ColumnText.write(refusal), "null");
   }
 
-  public static Optional<String> answerTo(Session session, Intervention wanted)
+  public static Optional<String> answerTo(JdbcSession session, Intervention wanted)
       throws SQLException {
     List<String> found = new ArrayList<>();
     session.read(
@@ -122,7 +122,7 @@ public final class InterventionRows {
     return found.stream().findFirst();
   }
 
-  public static int removeAnswer(Session session, Intervention wanted) throws SQLException {
+  public static int removeAnswer(JdbcSession session, Intervention wanted) throws SQLException {
     return session.write(REMOVE, ANSWER, hash(wanted), key(wanted));
   }
 

@@ -6,9 +6,9 @@ import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
 import dev.talma.jdbc.DirectReads;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -84,14 +84,15 @@ public final class JournalRows {
   private JournalRows() {}
 
   /// See `Store.journals`.
-  public static List<JournalHead> heads(Session session, List<ActorId> actors) throws SQLException {
+  public static List<JournalHead> heads(JdbcSession session, List<ActorId> actors)
+      throws SQLException {
     Map<ActorId, JournalHead> heads = HashMap.newHashMap(actors.size());
     heads(session, actors, heads);
     return actors.stream().map(actor -> heads.getOrDefault(actor, JournalHead.empty())).toList();
   }
 
   /// @param heads gets the heads of the actors that have a row
-  static void heads(Session session, List<ActorId> actors, Map<ActorId, JournalHead> heads)
+  static void heads(JdbcSession session, List<ActorId> actors, Map<ActorId, JournalHead> heads)
       throws SQLException {
     session.read(
         HEADS,
@@ -106,16 +107,17 @@ public final class JournalRows {
   }
 
   /// See `Store.entries`.
-  public static List<JournalEntry> page(Session session, ActorId actor, long after, int limit)
+  public static List<JournalEntry> page(JdbcSession session, ActorId actor, long after, int limit)
       throws SQLException {
     return readPage(PAGE, session, actor, after, limit);
   }
 
   /// See [DirectReads#entries]. Only for PostgreSQL.
   public static Map<ActorId, List<JournalEntry>> shortPages(
-      Session session, List<DirectReads.Page> pages, int maxBytes) throws SQLException {
-    Rows wanted =
-        new Rows("type text", "name text", "after bigint", "entries bigint", "bytes bigint");
+      JdbcSession session, List<DirectReads.Page> pages, int maxBytes) throws SQLException {
+    ParameterTable wanted =
+        new ParameterTable(
+            "type text", "name text", "after bigint", "entries bigint", "bytes bigint");
     for (DirectReads.Page page : pages) {
       ActorId actor = page.actor();
       wanted.add(
@@ -141,12 +143,12 @@ public final class JournalRows {
 
   /// As [#page]. A tool migrates nothing, so it may meet a table without some columns.
   public static List<JournalEntry> pageForTool(
-      Session session, ActorId actor, long after, int limit) throws SQLException {
+      JdbcSession session, ActorId actor, long after, int limit) throws SQLException {
     return readPage(forTool(session, PAGE), session, actor, after, limit);
   }
 
   /// {@return a query that selects null for the columns that the table of an earlier release lacks}
-  static String forTool(Session session, String query) throws SQLException {
+  static String forTool(JdbcSession session, String query) throws SQLException {
     List<String> columns = new ArrayList<>();
     session.read(
         "select * from talma_entry limit 1",
@@ -163,7 +165,7 @@ public final class JournalRows {
   }
 
   private static List<JournalEntry> readPage(
-      String sql, Session session, ActorId actor, long after, int limit) throws SQLException {
+      String sql, JdbcSession session, ActorId actor, long after, int limit) throws SQLException {
     List<JournalEntry> page = new ArrayList<>();
     session.read(
         sql,
@@ -204,7 +206,7 @@ public final class JournalRows {
 
   /// See `Store.labelled`.
   public static List<String> labelled(
-      Session session, String type, String label, String after, int limit) throws SQLException {
+      JdbcSession session, String type, String label, String after, int limit) throws SQLException {
     List<String> names = new ArrayList<>();
     session.read(
         LABELLED,
@@ -217,8 +219,9 @@ public final class JournalRows {
   }
 
   /// Writes the labels and the marks "has work" of changes that the fence has accepted.
-  static void mark(Session session, List<ChangeRows.Entry> changes) throws SQLException {
-    Rows marks = new Rows("type text", "name text", "label text", "has_work boolean");
+  static void mark(JdbcSession session, List<ChangeRows.Entry> changes) throws SQLException {
+    ParameterTable marks =
+        new ParameterTable("type text", "name text", "label text", "has_work boolean");
     for (ChangeRows.Entry each : changes) {
       JournalChange journal = each.remarks().journal().orElse(null);
       if (journal != null) {
@@ -234,21 +237,21 @@ public final class JournalRows {
   }
 
   /// Writes the entries of changes.
-  static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
+  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
     List<ActorId> cleared = new ArrayList<>();
     for (ChangeRows.Entry each : changes) {
       if (each.remarks().journal().filter(JournalChange::clears).isPresent()) {
         cleared.add(each.change().actor());
       }
     }
-    writes.write(CLEAR, ActorRows.names(cleared));
-    writes.write(APPEND, entries(changes));
+    sink.write(CLEAR, ActorRows.names(cleared));
+    sink.write(APPEND, entries(changes));
   }
 
   /// {@return the new entries of changes}
-  private static Rows entries(List<ChangeRows.Entry> changes) {
-    Rows rows =
-        new Rows(
+  private static ParameterTable entries(List<ChangeRows.Entry> changes) {
+    ParameterTable rows =
+        new ParameterTable(
             "type text",
             "name text",
             "number bigint",

@@ -4,9 +4,9 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.StoredTimer;
 import dev.talma.jdbc.Instances;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -92,7 +92,7 @@ public final class LoadRows {
   /// Reads further data of a load, in the round trip of its timers.
   public interface Further {
     /// Reads the data of some actors: at least of those that have a change.
-    void read(Session session, List<ActorId> actors) throws SQLException;
+    void read(JdbcSession session, List<ActorId> actors) throws SQLException;
   }
 
   /// What a load reads besides the states.
@@ -103,7 +103,7 @@ public final class LoadRows {
 
   /// Runs a statement that returns states.
   private interface States {
-    void read(Session.RowReader reader) throws SQLException;
+    void read(JdbcSession.RowReader reader) throws SQLException;
   }
 
   private LoadRows() {}
@@ -112,15 +112,15 @@ public final class LoadRows {
   ///
   /// @param pinned the types whose actors stay with their holders
   static List<Loaded> load(
-      Session session, List<ActorId> actors, Instant now, Set<String> pinned, Parts parts)
+      JdbcSession session, List<ActorId> actors, Instant now, Set<String> pinned, Parts parts)
       throws SQLException {
-    session.database.nextEpoch(session);
-    Rows rows = ActorRows.rows(actors, now);
-    boolean isOneStatement = session.database.writesGroupsAtOnce();
+    session.dialect.nextEpoch(session);
+    ParameterTable rows = ActorRows.rows(actors, now);
+    boolean isOneStatement = session.dialect.writesGroupsAtOnce();
     if (!isOneStatement) {
       session.write(LOAD_ONE, rows);
     }
-    Rows types = new Rows("type text");
+    ParameterTable types = new ParameterTable("type text");
     actors.stream()
         .map(ActorId::type)
         .filter(pinned::contains)
@@ -135,9 +135,9 @@ public final class LoadRows {
 
   /// As [#load], on PostgreSQL, and adds no row.
   static List<Loaded> loadStored(
-      Session session, List<ActorId> actors, Instant now, boolean arePinned, Parts parts)
+      JdbcSession session, List<ActorId> actors, Instant now, boolean arePinned, Parts parts)
       throws SQLException {
-    Rows rows = ActorRows.rows(actors, now);
+    ParameterTable rows = ActorRows.rows(actors, now);
     String sql = arePinned ? LOAD_STORED_FREE : LOAD_STORED;
     States states = reader -> session.read(sql, List.of(rows, rows), reader);
     return orHeld(actors, read(session, states, actors, parts));
@@ -148,15 +148,15 @@ public final class LoadRows {
   }
 
   /// Gives an actor a new epoch, and locks its row until the end of the transaction.
-  static void fence(Session session, ActorId actor, Instant now) throws SQLException {
-    session.database.nextEpoch(session);
+  static void fence(JdbcSession session, ActorId actor, Instant now) throws SQLException {
+    session.dialect.nextEpoch(session);
     session.write(
-        session.database.writesGroupsAtOnce() ? LOAD : LOAD_ONE,
+        session.dialect.writesGroupsAtOnce() ? LOAD : LOAD_ONE,
         ActorRows.rows(List.of(actor), now));
   }
 
   /// See [Store#read].
-  public static Optional<Loaded> read(Session session, ActorId actor) throws SQLException {
+  public static Optional<Loaded> read(JdbcSession session, ActorId actor) throws SQLException {
     List<ActorId> one = List.of(actor);
     States states = reader -> session.read(READ, ActorRows.rows(one, Instant.now()), reader);
     var parts = new Parts(Integer.MAX_VALUE, false, (_, _) -> {});
@@ -168,7 +168,7 @@ public final class LoadRows {
   ///
   /// @return the data of the actors that the store knows
   private static Map<ActorId, Loaded> read(
-      Session session, States states, List<ActorId> actors, Parts parts) throws SQLException {
+      JdbcSession session, States states, List<ActorId> actors, Parts parts) throws SQLException {
     Map<ActorId, Loaded> loaded = HashMap.newHashMap(actors.size());
     session.together(
         actors.size(),
@@ -202,26 +202,26 @@ public final class LoadRows {
 
   /// Skips the rows of actors that another instance holds.
   private static void readParts(
-      Session session, List<ActorId> actors, Parts parts, Map<ActorId, Loaded> loaded)
+      JdbcSession session, List<ActorId> actors, Parts parts, Map<ActorId, Loaded> loaded)
       throws SQLException {
-    Database database = session.database;
-    Rows names = ActorRows.names(actors);
+    SqlDialect dialect = session.dialect;
+    ParameterTable names = ActorRows.names(actors);
     session.read(
         TIMERS,
         names,
         row -> {
           Loaded its = loaded.get(ActorRows.actor(row));
           if (its != null) {
-            its.timers().add(ActorRows.timer(database, row));
+            its.timers().add(ActorRows.timer(dialect, row));
           }
         });
     session.read(
-        database.firstMessages(parts.mostMessages),
+        dialect.firstMessages(parts.mostMessages),
         names,
         row -> {
           Loaded its = loaded.get(ActorRows.actor(row));
           if (its != null) {
-            its.outbox().add(ActorRows.message(database, row));
+            its.outbox().add(ActorRows.message(dialect, row));
           }
         });
     parts.further.read(session, actors);

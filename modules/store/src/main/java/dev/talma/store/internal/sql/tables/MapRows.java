@@ -3,9 +3,9 @@ package dev.talma.store.internal.sql.tables;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.RowStore;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
-import dev.talma.store.internal.sql.jdbc.Writes;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -44,7 +44,7 @@ public final class MapRows {
   private MapRows() {}
 
   /// Whether the tables have rows at all. A tool may look at those of an older release.
-  public static boolean hasTable(Session session) throws SQLException {
+  public static boolean hasTable(JdbcSession session) throws SQLException {
     return session.finds("$exists", "talma_row");
   }
 
@@ -53,8 +53,9 @@ public final class MapRows {
   }
 
   /// {@return the rows that some changes put}
-  private static Rows put(List<ChangeRows.Entry> entries) {
-    Rows rows = new Rows("type text", "name text", "map text", "key text", "body json");
+  private static ParameterTable put(List<ChangeRows.Entry> entries) {
+    ParameterTable rows =
+        new ParameterTable("type text", "name text", "map text", "key text", "body json");
     for (ChangeRows.Entry entry : entries) {
       ActorId actor = entry.change().actor();
       String name = ColumnText.write(actor.name());
@@ -66,10 +67,10 @@ public final class MapRows {
   }
 
   /// Writes the rows of changes.
-  static void write(Writes writes, List<ChangeRows.Entry> all) throws SQLException {
+  static void write(StatementSink sink, List<ChangeRows.Entry> all) throws SQLException {
     List<ChangeRows.Entry> entries = all.stream().filter(it -> !it.rows().isEmpty()).toList();
-    Rows cleared = new Rows("type text", "name text", "map text");
-    Rows removed = new Rows("type text", "name text", "map text", "key text");
+    ParameterTable cleared = new ParameterTable("type text", "name text", "map text");
+    ParameterTable removed = new ParameterTable("type text", "name text", "map text", "key text");
     for (ChangeRows.Entry entry : entries) {
       ActorId actor = entry.change().actor();
       String name = ColumnText.write(actor.name());
@@ -80,10 +81,10 @@ public final class MapRows {
         update.removed().forEach(key -> removed.add(actor.type(), name, update.map(), key));
       }
     }
-    writes.write(CLEAR, cleared);
-    writes.write(REMOVE, removed);
-    writes.write(PUT, put(entries));
-    MapMarks.unmark(writes, actors(entries.stream().filter(it -> !puts(it))));
+    sink.write(CLEAR, cleared);
+    sink.write(REMOVE, removed);
+    sink.write(PUT, put(entries));
+    StoredMapMarkerColumns.unmark(sink, actors(entries.stream().filter(it -> !puts(it))));
   }
 
   static List<ActorId> actors(Stream<ChangeRows.Entry> entries) {
@@ -91,9 +92,10 @@ public final class MapRows {
   }
 
   /// See [RowStore#get].
-  public static List<Optional<String>> get(Session session, List<RowStore.Key> keys)
+  public static List<Optional<String>> get(JdbcSession session, List<RowStore.Key> keys)
       throws SQLException {
-    Rows rows = new Rows("type text", "name text", "map text", "key text", "place bigint");
+    ParameterTable rows =
+        new ParameterTable("type text", "name text", "map text", "key text", "place bigint");
     for (RowStore.Key each : keys) {
       ActorId actor = each.actor();
       rows.add(
@@ -110,13 +112,14 @@ public final class MapRows {
 
   /// See [RowStore#page].
   public static List<RowStore.Row> page(
-      Session session, RowStore.Key first, Optional<String> end, int limit) throws SQLException {
+      JdbcSession session, RowStore.Key first, Optional<String> end, int limit)
+      throws SQLException {
     String range = " and map = ? and key >= ?" + (end.isPresent() ? " and key < ?" : "");
     return select(session, range + " order by key limit ?", first, end, limit);
   }
 
   /// See [dev.talma.durable.StoreAdmin#rows].
-  public static List<RowStore.Row> pageForTool(Session session, RowStore.Key after, int limit)
+  public static List<RowStore.Row> pageForTool(JdbcSession session, RowStore.Key after, int limit)
       throws SQLException {
     ActorId actor = after.actor();
     if (!hasTable(session)
@@ -133,7 +136,7 @@ public final class MapRows {
   }
 
   private static List<RowStore.Row> select(
-      Session session, String range, RowStore.Key from, Optional<String> end, int limit)
+      JdbcSession session, String range, RowStore.Key from, Optional<String> end, int limit)
       throws SQLException {
     ActorId actor = from.actor();
     List<Object> parameters =

@@ -1,10 +1,10 @@
 package dev.talma.store.internal.sql.tables;
 
 import dev.talma.jdbc.RecordTable;
-import dev.talma.store.internal.sql.jdbc.Database;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.Sessions;
-import dev.talma.store.internal.sql.postgres.Postgres;
+import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import dev.talma.store.internal.sql.postgres.PostgresDialect;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -196,7 +196,7 @@ public final class Migrations {
         where status in ('PARKED', 'PARTLY_DONE')\
       """;
 
-  /// [MapMarks] explains the two columns.
+  /// [StoredMapMarkerColumns] explains the two columns.
   private static final String MAPS =
       """
       create table if not exists talma_row (
@@ -308,7 +308,7 @@ public final class Migrations {
   /// have some or all of them.
   public static String script(UnaryOperator<String> words) {
     String script =
-        Session.translated(
+        JdbcSession.translated(
             words,
             String.join(
                 ";\n",
@@ -340,13 +340,13 @@ public final class Migrations {
   /// Applies the missing migrations.
   ///
   /// @throws IllegalStateException if the tables need a later version of Talma
-  static void prepare(Sessions sessions, Database database, MigrationLocks locks) {
-    int needed = requireKnown(sessions, database);
+  static void prepare(Sessions sessions, SqlDialect dialect, MigrationLockWait locks) {
+    int needed = requireKnown(sessions, dialect);
     if (sessions.read("read its tables", Migrations::applied) < MIGRATIONS.size()) {
       locks.attempt(
           () -> sessions.write("create or change its tables", session -> migrate(session, needed)));
     }
-    if (database instanceof Postgres) {
+    if (dialect instanceof PostgresDialect) {
       addIdentity(sessions);
       addView(sessions, ALL_WORKFLOWS);
     }
@@ -383,18 +383,18 @@ public final class Migrations {
   }
 
   /// {@return the number in `talma_version`} Refuses the tables of a later version of Talma.
-  public static int requireKnown(Sessions sessions, Database database) {
+  public static int requireKnown(Sessions sessions, SqlDialect dialect) {
     int needed =
         sessions.read("read its tables", session -> highest(session, "talma_version", "version"));
     if (needed > MIGRATIONS.size()) {
       throw new IllegalStateException(
           "The store %s has tables of version %d, but this version of Talma knows only %d. Use a later version of Talma"
-              .formatted(database.name(), needed, MIGRATIONS.size()));
+              .formatted(dialect.name(), needed, MIGRATIONS.size()));
     }
     return needed;
   }
 
-  private static int migrate(Session session, int needed) throws SQLException {
+  private static int migrate(JdbcSession session, int needed) throws SQLException {
     execute(session, BEGIN);
     int applied = applied(session); // again, now with the lock
     if (applied < MIGRATIONS.size()) {
@@ -403,20 +403,20 @@ public final class Migrations {
     return applied;
   }
 
-  public static boolean hasEntryTimes(Session session) throws SQLException {
+  public static boolean hasEntryTimes(JdbcSession session) throws SQLException {
     return applied(session) > MIGRATIONS.indexOf(ENTRY_TIMES);
   }
 
-  public static boolean hasNextSteps(Session session) throws SQLException {
+  public static boolean hasNextSteps(JdbcSession session) throws SQLException {
     return applied(session) > MIGRATIONS.indexOf(ENDS_AND_NEXT_STEPS);
   }
 
-  private static int applied(Session session) throws SQLException {
+  private static int applied(JdbcSession session) throws SQLException {
     return highest(session, "talma_migration", "number");
   }
 
   /// {@return the highest number in a column; 0 if the table does not exist}
-  private static int highest(Session session, String table, String column) throws SQLException {
+  private static int highest(JdbcSession session, String table, String column) throws SQLException {
     AtomicInteger number = new AtomicInteger();
     if (session.finds("$exists", table)) {
       session.read("select max(" + column + ") from " + table, row -> number.set(row.getInt(1)));
@@ -424,8 +424,8 @@ public final class Migrations {
     return number.get();
   }
 
-  private static void execute(Session session, String statements) throws SQLException {
-    for (String each : Session.translated(session.database::word, statements).split(";\n")) {
+  private static void execute(JdbcSession session, String statements) throws SQLException {
+    for (String each : JdbcSession.translated(session.dialect::word, statements).split(";\n")) {
       if (each.startsWith("select")) {
         session.read(each, _ -> {});
       } else {

@@ -6,8 +6,8 @@ import dev.talma.durable.RequestNote;
 import dev.talma.durable.Store.RequestId;
 import dev.talma.durable.StoredReply;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -33,7 +33,7 @@ public final class ReplyRows {
   private ReplyRows() {}
 
   /// See [dev.talma.durable.Store#replies].
-  public static List<Optional<StoredReply>> replies(Session session, List<RequestId> requests)
+  public static List<Optional<StoredReply>> replies(JdbcSession session, List<RequestId> requests)
       throws SQLException {
     return find(
         session,
@@ -44,7 +44,7 @@ public final class ReplyRows {
                 new StoredReply(
                     request.id(),
                     Objects.requireNonNullElse(row.getString(5), ""),
-                    session.database.instant(row, 4)));
+                    session.dialect.instant(row, 4)));
           } catch (DateTimeException e) {
             throw ActorRows.unreadable("talma_reply", row, e);
           }
@@ -52,7 +52,7 @@ public final class ReplyRows {
   }
 
   /// See [dev.talma.durable.Store#notes].
-  public static List<Optional<RequestNote>> notes(Session session, List<RequestId> requests)
+  public static List<Optional<RequestNote>> notes(JdbcSession session, List<RequestId> requests)
       throws SQLException {
     return find(
         session,
@@ -73,8 +73,8 @@ public final class ReplyRows {
 
   /// {@return for each request a value from its row}
   private static <T> List<Optional<T>> find(
-      Session session, List<RequestId> requests, Reader<T> reader) throws SQLException {
-    Rows rows = new Rows("type text", "name text", "request text");
+      JdbcSession session, List<RequestId> requests, Reader<T> reader) throws SQLException {
+    ParameterTable rows = new ParameterTable("type text", "name text", "request text");
     Map<RequestId, RequestId> written = HashMap.newHashMap(requests.size());
     for (RequestId request : requests) {
       String id = ColumnText.writeRequest(request.id());

@@ -4,8 +4,8 @@ import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.JournalChange;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
-import dev.talma.store.internal.sql.jdbc.Rows;
-import dev.talma.store.internal.sql.jdbc.Session;
+import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.postgres.GroupCommit;
 import dev.talma.store.internal.sql.tables.ChangeRows.Entry;
 import java.sql.SQLException;
@@ -41,7 +41,7 @@ final class StateRows {
       has_work = coalesce(r.has_work, talma_state.has_work),\
       """;
 
-  /// See [MapMarks].
+  /// See [StoredMapMarkerColumns].
   private static final String SET_MAPS =
       """
       rows_epoch = case when r.puts then r.epoch else rows_epoch end,
@@ -109,7 +109,7 @@ final class StateRows {
     commit.beforeFence(ADD_EMPTY, states(updated.stream().filter(Entry::mayBeNew).toList(), false));
     boolean hasJournals = updated.stream().anyMatch(it -> it.remarks().journal().isPresent());
     boolean puts = updated.stream().anyMatch(MapRows::puts);
-    Rows rows = states(updated, hasJournals);
+    ParameterTable rows = states(updated, hasJournals);
     commit.fence(
         UPDATES.get((hasJournals ? 1 : 0) + (puts ? 2 : 0)),
         puts ? rows.plus("puts boolean", i -> MapRows.puts(updated.get(i))) : rows);
@@ -125,7 +125,7 @@ final class StateRows {
   }
 
   /// Runs the fence on SQLite. {@return the accepted changes}
-  static List<Entry> write(Session session, List<Entry> entries) throws SQLException {
+  static List<Entry> write(JdbcSession session, List<Entry> entries) throws SQLException {
     int[] changed = session.runEach(CHANGE_ONE, states(entries, false).values);
     List<Entry> accepted =
         IntStream.range(0, changed.length)
@@ -133,12 +133,13 @@ final class StateRows {
             .mapToObj(entries::get)
             .toList();
     JournalRows.mark(session, accepted);
-    MapMarks.mark(session, MapRows.actors(accepted.stream().filter(MapRows::puts)));
+    StoredMapMarkerColumns.mark(session, MapRows.actors(accepted.stream().filter(MapRows::puts)));
     return accepted;
   }
 
-  private static Rows states(List<Entry> entries, boolean withJournals) {
-    Rows rows = new Rows(withJournals ? COLUMNS : Arrays.copyOf(COLUMNS, PLAIN));
+  private static ParameterTable states(List<Entry> entries, boolean withJournals) {
+    ParameterTable rows =
+        new ParameterTable(withJournals ? COLUMNS : Arrays.copyOf(COLUMNS, PLAIN));
     Instant now = Instant.now();
     for (Entry entry : entries) {
       Change change = entry.change();

@@ -1,5 +1,6 @@
--- These functions turn what a caller has written into the JSON that Java writes. JsonForm describes
--- the forms. The script has no backslash, whose meaning depends on a setting.
+-- These functions turn what a caller has written into the JSON that Java writes.
+-- SqlValidationSchema describes the forms. The script has no backslash, whose meaning depends on a
+-- setting.
 -- The function talma_misfit stays, because a call may be running during the migration.
 
 create or replace function talma_refuse(place text, value jsonb, wanted text)

@@ -17,7 +17,8 @@ class SqliteFlushTest {
   void sharedFileWaitsForTheDiskUnlessThatIsSwitchedOff(@TempDir Path place) throws SQLException {
     Path shared = place.resolve("shared.db");
     List<Integer> modes = new ArrayList<>();
-    for (Sqlite each : List.of(new Sqlite(shared, true, true), new Sqlite(shared, true, false))) {
+    for (SqliteDialect each :
+        List.of(new SqliteDialect(shared, true, true), new SqliteDialect(shared, true, false))) {
       try (Connection connection = each.connect().connection;
           Statement statement = connection.createStatement();
           ResultSet row = statement.executeQuery("pragma synchronous")) {

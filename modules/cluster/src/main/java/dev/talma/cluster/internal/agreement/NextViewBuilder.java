@@ -1,0 +1,171 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.cluster.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Computes the next view from a table, and from what the [ViewPlanner] has concluded.
+final class NextViewBuilder {
+  private final View now;
+  private final Facts facts;
+  private final long number;
+  private final List<AgreedMember> members;
+
+  /// The highest token of the other clusters that the nodes have belonged to.
+  private final long foreignToken;
+
+  private long lastToken;
+
+  /// All that the next view depends on, besides the present view and the queue for leases.
+  ///
+  /// @param reports the reports of the members, and of the nodes that may join
+  /// @param quiet the members that have not renewed lately; they get no named lease
+  /// @param lost the members to remove
+  /// @param suspected the members that must not run durable actors
+  /// @param isPartitioned whether some living members do not reach each other
+  /// @param voters the voters of the engine
+  record Facts(
+      Map<NodeId, NodeReport> reports,
+      Set<NodeId> quiet,
+      Set<NodeId> lost,
+      Set<NodeId> suspected,
+      boolean isPartitioned,
+      List<NodeId> voters) {}
+
+  private NextViewBuilder(View now, Facts facts) {
+    this.now = now;
+    this.facts = facts;
+    this.number = now.number() + 1;
+    this.members = members();
+    this.foreignToken =
+        facts.reports().values().stream().mapToLong(NodeReport::lastToken).max().orElse(0);
+    this.lastToken = Math.max(now.lastToken(), foreignToken);
+  }
+
+  /// {@return the next view; empty if the present view is right}
+  ///
+  /// @param queue the nodes that want leases
+  /// @param wallClock the present time in milliseconds since 1970
+  static Optional<View> next(View now, Facts facts, LeaseQueue queue, long wallClock) {
+    NextViewBuilder builder = new NextViewBuilder(now, facts);
+    if (builder.members.stream().allMatch(AgreedMember::isClient)) {
+      return Optional.empty();
+    }
+    Map<String, LeaseGrant> leases = builder.leases(queue, wallClock);
+    Map<String, ShardAllocation> types =
+        new ShardRebalancer(now, builder.members, facts.reports(), facts.isPartitioned()).next();
+    boolean isRight =
+        builder.members.equals(now.members())
+            && facts.voters().equals(now.voters())
+            && types.equals(now.types())
+            && leases.equals(now.leases())
+            && builder.lastToken == now.lastToken();
+    return isRight
+        ? Optional.empty()
+        : Optional.of(
+            new View(
+                now.identity(),
+                builder.number,
+                facts.voters(),
+                builder.members,
+                now.shards(),
+                types,
+                leases,
+                builder.lastToken));
+  }
+
+  // --- members
+
+  private List<AgreedMember> members() {
+    List<AgreedMember> all = new ArrayList<>();
+    for (AgreedMember member : now.members()) {
+      if (!facts.lost().contains(member.id())) {
+        NodeReport report = facts.reports().get(member.id());
+        boolean leaves = report != null && report.phase() != NodeReport.Phase.STAYS;
+        long suspected = member.suspected() == 0 ? number : member.suspected();
+        all.add(
+            member.with(
+                member.leaving() || leaves,
+                facts.suspected().contains(member.id()) ? suspected : 0));
+      }
+    }
+    // The founders of a cluster come first. So if another node has the same name as a founder, the
+    // founder becomes the member.
+    List<NodeId> candidates =
+        facts.reports().keySet().stream()
+            .filter(id -> !now.contains(id))
+            .sorted(
+                Comparator.comparing((NodeId id) -> !now.voters().contains(id))
+                    .thenComparing(NodeId::toString))
+            .toList();
+    for (NodeId id : candidates) {
+      NodeReport report = Objects.requireNonNull(facts.reports().get(id));
+      if (report.phase() == NodeReport.Phase.STAYS
+          && !report.isMember()
+          && all.stream().allMatch(member -> admits(member, id, report.capabilities()))) {
+        all.add(AgreedMember.of(id, report.capabilities(), number));
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  private static boolean admits(AgreedMember member, NodeId id, NodeCapabilities capabilities) {
+    return !member.id().name().equals(id.name()) && member.fits(capabilities.versions());
+  }
+
+  private boolean isMember(NodeId id) {
+    return members.stream().anyMatch(member -> member.id().equals(id));
+  }
+
+  // --- leases
+
+  /// A token is at least the present time. So the tokens also grow if all nodes restart, and the
+  /// engine has forgotten them.
+  ///
+  /// After a merge, external systems may have seen the token 900 of the other cluster, and would
+  /// reject the token 500 of a lease in this one for ever. So that lease gets the token 901, which
+  /// tells a leader to give it up; the holder of a lock keeps its lease until it closes it. A direct
+  /// grant to the next node would make two holders.
+  private Map<String, LeaseGrant> leases(LeaseQueue queue, long wallClock) {
+    Map<String, LeaseGrant> leases = new HashMap<>(now.leases());
+    leases.entrySet().removeIf(each -> !isKept(each.getKey(), each.getValue()));
+    for (String name : new TreeSet<>(leases.keySet())) {
+      leases.computeIfPresent(
+          name,
+          (_, grant) ->
+              grant.token() > foreignToken
+                  ? grant
+                  : new LeaseGrant(grant.holder(), grant.ticket(), nextToken(wallClock)));
+    }
+    for (var waiting : queue.all().entrySet()) {
+      for (var wish : waiting.getValue().entrySet()) {
+        NodeId node = wish.getKey();
+        if (!leases.containsKey(waiting.getKey())
+            && isMember(node)
+            && !facts.quiet().contains(node)) {
+          leases.put(waiting.getKey(), new LeaseGrant(node, wish.getValue(), nextToken(wallClock)));
+        }
+      }
+    }
+    return leases;
+  }
+
+  private long nextToken(long wallClock) {
+    lastToken = Math.max(lastToken + 1, wallClock);
+    return lastToken;
+  }
+
+  /// The report is never older than the grant, because both come from one [MembershipTable].
+  private boolean isKept(String name, LeaseGrant grant) {
+    NodeReport holder = facts.reports().get(grant.holder());
+    return isMember(grant.holder())
+        && (holder == null || Long.valueOf(grant.ticket()).equals(holder.leases().get(name)));
+  }
+}

@@ -1,0 +1,208 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.cluster.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Decides which commands bring a [MembershipTable] up to date. It is the same for all engines.
+///
+/// *No member is removed before its lease has ended.* A lease begins when its node asks for it. The
+/// planner sees the beat of this renewal later. If it sees the same beat for the length of a lease,
+/// the lease has ended, and the planner revokes the member. This command fails if the node has
+/// renewed meanwhile. Afterwards, no renewal gives the member a lease, and the next view removes
+/// it.
+///
+/// Several planners do no harm, because each command has a condition.
+public final class ViewPlanner {
+  /// The row of a node that is no member is deleted after this many leases of silence.
+  private static final int FORGET_LEASES = 10;
+
+  /// After an outage of a database, a pool or a name server can keep a living node away for so
+  /// long.
+  private static final long RETURN = Duration.ofSeconds(40).toNanos();
+
+  private final long lease;
+  private final HeartbeatTracker heartbeats;
+  private final SuspectedMembers suspects;
+  private final LeaseQueue queue = new LeaseQueue();
+  private MembershipTable table;
+
+  /// When the last outage of the database ended; empty if there was none.
+  private OptionalLong outageEnd = OptionalLong.empty();
+
+  /// Whether a member may still be on its way back after that outage.
+  private Predicate<AgreedMember> isAwaited = _ -> false;
+
+  /// The last question that needed no next view. The answer costs about a millisecond while actors
+  /// move.
+  private @Nullable Question settled;
+
+  private record Question(ClusterIdentity identity, long number, NextViewBuilder.Facts facts) {}
+
+  public ViewPlanner(AgreementSettings agreementSettings, MembershipTable first, long now) {
+    this.lease = agreementSettings.lease().toNanos();
+    this.heartbeats = new HeartbeatTracker(now);
+    this.suspects = new SuspectedMembers(agreementSettings, heartbeats);
+    this.table = new MembershipTable(first.view(), Map.of());
+    saw(first, now);
+  }
+
+  /// Called with each later table.
+  ///
+  /// @param now a time after the table has arrived
+  public void saw(MembershipTable next, long now) {
+    for (var each : next.rows().entrySet()) {
+      MemberRow former = table.rows().get(each.getKey());
+      Map<String, Long> wanted = each.getValue().report().leases();
+      if (!wanted.equals(former == null ? Map.of() : former.report().leases())) {
+        queue.update(each.getKey(), wanted);
+      }
+    }
+    for (NodeId node : table.rows().keySet()) {
+      if (!next.rows().containsKey(node)) {
+        queue.update(node, Map.of());
+      }
+    }
+    table = next;
+    heartbeats.saw(next, now);
+    suspects.saw(next, now);
+  }
+
+  /// Called after the engine was not available. Silence before the given time does not count. This
+  /// only spares living members; safety does not depend on it.
+  public void forgiveUntil(long time) {
+    heartbeats.forgiveUntil(time);
+  }
+
+  /// Called after an outage of a database. Some members get more time for their first renewal.
+  ///
+  /// @param awaited whether a member still seems to live
+  void awaitReturn(Predicate<AgreedMember> awaited, long now) {
+    outageEnd = OptionalLong.of(now);
+    isAwaited = awaited;
+  }
+
+  /// Returns whether a member suspects a node.
+  boolean isReported(NodeId node) {
+    return suspects.isReported(node);
+  }
+
+  /// Returns whether this planner has seen a node renew.
+  boolean hasRenewed(NodeId node) {
+    return heartbeats.hasChanged(node);
+  }
+
+  /// Returns whether no renewal in the last table can have given a node a lease at a time, or
+  /// later.
+  boolean hadNoLease(NodeId node, long time) {
+    return heartbeats.age(node, time) >= leaseOf(node);
+  }
+
+  private long leaseOf(NodeId node) {
+    MemberRow row = table.rows().get(node);
+    return row == null ? lease : Math.max(lease, row.report().capabilities().lease().toNanos());
+  }
+
+  /// {@return how long ago the last renewal of a node was first seen}
+  public long age(NodeId node, long now) {
+    return heartbeats.age(node, now);
+  }
+
+  /// Returns whether a member can be expected to plan.
+  boolean isAtWork(AgreedMember member, long now) {
+    MemberRow row = table.rows().get(member.id());
+    return row != null
+        && !member.isClient()
+        && row.revoked() < member.since()
+        && row.report().phase() != NodeReport.Phase.HAS_LEFT
+        && heartbeats.silence(member.id(), now) < lease / 2
+        && !suspects.seemsDead(table, member.id(), now);
+  }
+
+  /// Returns whether the next view removes a member.
+  boolean isLost(AgreedMember member, long now) {
+    MemberRow row = table.rows().get(member.id());
+    return row == null ? isSilent(member, now) : row.revoked() >= member.since();
+  }
+
+  private boolean isSilent(AgreedMember member, long now) {
+    long sinceOutage = now - outageEnd.orElse(now - RETURN);
+    boolean mayReturn =
+        sinceOutage < RETURN
+            && heartbeats.age(member.id(), now) >= sinceOutage
+            && isAwaited.test(member);
+    return heartbeats.silence(member.id(), now) >= leaseOf(member.id()) && !mayReturn;
+  }
+
+  /// {@return the commands that the last table needs; empty if it is right}
+  ///
+  /// @param mayJoin whether a node that has renewed lately may become a member
+  /// @param voters the voters of the engine; a voter that has left stays a member until it has
+  ///   handed over its vote
+  /// @param wallClock the present time in milliseconds since 1970
+  public List<TableCommand> plan(
+      Predicate<NodeId> mayJoin, List<NodeId> voters, long now, long wallClock) {
+    View view = table.view();
+    List<TableCommand> commands = new ArrayList<>();
+    Set<NodeId> members = new HashSet<>();
+    // A move to a new member would stop its actors, and then wait for the removal of a dead member.
+    // In a partition, it would wait for the other side.
+    boolean admits = !suspects.isPartitioned();
+    NextViewBuilder.Facts facts =
+        new NextViewBuilder.Facts(
+            new HashMap<>(),
+            new HashSet<>(),
+            new HashSet<>(),
+            new HashSet<>(),
+            suspects.isPartitioned(),
+            voters);
+    for (AgreedMember member : view.members()) {
+      NodeId id = member.id();
+      MemberRow row = table.rows().get(id);
+      members.add(id);
+      if (isLost(member, now)) {
+        facts.lost().add(id);
+      } else if (row != null && (isSilent(member, now) || hasLeft(id, row, voters))) {
+        commands.add(new TableCommand.Revoke(id, row.beat(), member.since()));
+      }
+      admits &= facts.lost().contains(id) || !suspects.seemsDead(table, id, now);
+      if (suspects.contains(table, member, now)) {
+        facts.suspected().add(id);
+      }
+    }
+    if (!commands.isEmpty()) {
+      return commands;
+    }
+    for (var each : table.rows().entrySet()) {
+      NodeId id = each.getKey();
+      boolean isRecent = heartbeats.age(id, now) <= lease / 2;
+      if (members.contains(id) || (admits && isRecent && mayJoin.test(id))) {
+        facts.reports().put(id, each.getValue().report());
+      } else if (heartbeats.silence(id, now) > FORGET_LEASES * lease) {
+        commands.add(new TableCommand.Forget(id, each.getValue().beat()));
+      }
+      if (!isRecent) {
+        facts.quiet().add(id);
+      }
+    }
+    Question question = new Question(view.identity(), view.number(), facts);
+    if (!question.equals(settled)) {
+      NextViewBuilder.next(view, facts, queue, wallClock)
+          .ifPresentOrElse(
+              next -> commands.add(new TableCommand.Replace(next)), () -> settled = question);
+    }
+    return commands;
+  }
+
+  private static boolean hasLeft(NodeId id, MemberRow row, List<NodeId> voters) {
+    return row.report().phase() == NodeReport.Phase.HAS_LEFT && !voters.contains(id);
+  }
+}

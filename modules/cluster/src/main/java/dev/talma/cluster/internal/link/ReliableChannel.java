@@ -1,0 +1,402 @@
+package dev.talma.cluster.internal.link;
+
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.transport.ChannelResumeState;
+import dev.talma.cluster.internal.transport.NetworkSettings.Room;
+import dev.talma.cluster.internal.transport.Session;
+import dev.talma.cluster.internal.transport.Session.Offer;
+import dev.talma.cluster.internal.transport.Session.TrafficClass;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Sends frames to another node. Each frame arrives once and in order, even if the session with the
+/// other node ends and another session follows.
+///
+/// While a session is open and has room, a frame goes directly to the session. Otherwise, the frame
+/// waits in the queue of the pipe. When a session ends, the frames that the other node has not
+/// confirmed come back to the head of the queue. At the beginning of the next session, the other
+/// node says how many frames it has received; the pipe sends the remaining frames again.
+///
+/// *Threading*: every thread may call every method, except [#arrived()] and [#state()]: only the
+/// threads of the network may call these two. No method blocks, unless its comment says so.
+public final class ReliableChannel {
+  /// The number of waiting frames at which senders that may block have to wait.
+  private static final int LONG = 10_000;
+
+  /// The number of waiting bytes at which senders that may block have to wait.
+  private static final long HEAVY = 16L << 20;
+
+  private final NodeId peer;
+  private final long id;
+  private final Room room;
+  private final Deque<Session.Frame> waiting = new ArrayDeque<>();
+  private long bytes;
+
+  /// How many frames at the head of the queue come from an earlier session. The other node may
+  /// already have received these frames.
+  private int returned;
+
+  /// How many frames the other node has received for certain.
+  private long received;
+
+  private @Nullable Session session;
+  private long disconnectedAt = System.nanoTime();
+  private boolean over;
+
+  /// The session, if it was open at the last check, and no frame waits in the queue; otherwise
+  /// null.
+  private volatile @Nullable Session direct;
+
+  /// Whether frames wait in the queue.
+  private volatile boolean waits;
+
+  /// While the queue is long, threads wait here for their turn to create a frame.
+  private final ReentrantLock turn = new ReentrantLock(true);
+
+  // What the other node has sent.
+  private long peerId;
+  private long arrived;
+
+  /// @param id the number of this pipe; a later pipe to the same node has another number
+  /// @param room how much may wait in the queue while there is no session
+  public ReliableChannel(NodeId peer, long id, Room room) {
+    this.peer = peer;
+    this.id = id;
+    this.room = room;
+  }
+
+  public NodeId peer() {
+    return peer;
+  }
+
+  // --- the sessions
+
+  /// {@return what the other node has to know before the next session}
+  public ChannelResumeState state() {
+    return new ChannelResumeState(id, peerId, arrived);
+  }
+
+  /// Called for each frame that has arrived from the other node.
+  public void arrived() {
+    arrived++;
+  }
+
+  /// Returns whether the other node has forgotten this node since the last session, so that a new
+  /// pipe is necessary.
+  public boolean isForgotten(ChannelResumeState peerState) {
+    return peerId != 0 && peerId != peerState.id();
+  }
+
+  /// Whether a new session continues where the last session has ended.
+  public enum Fit {
+    FITS,
+    /// The session is out of date: the two nodes have used a newer session already, or this pipe is
+    /// closed.
+    IS_LATE,
+    /// The other node says that it has received more frames than this pipe has sent.
+    DIFFERS
+  }
+
+  /// Called when a session is open. Sends the waiting frames, except the frames that the other node
+  /// has already received.
+  public synchronized Fit opened(Session next) {
+    long more = next.peerPipe().receivedFrom(id) - received;
+    if (over || more < 0) {
+      return Fit.IS_LATE;
+    }
+    if (more > returned) {
+      return Fit.DIFFERS;
+    }
+    for (long i = 0; i < more; i++) {
+      remove();
+    }
+    received += more;
+    peerId = next.peerPipe().id();
+    session = next;
+    drain();
+    return Fit.FITS;
+  }
+
+  /// Called when a session has ended.
+  ///
+  /// @param frames the frames that the other node has not confirmed, in order
+  /// @return the frames that are lost; empty if the frames can be sent in the next session
+  public synchronized Lost ended(Session ended, List<Session.Frame> frames) {
+    if (ended != session) {
+      return new Lost(frames, frames.size());
+    }
+    received += ended.confirmed();
+    for (Session.Frame frame : frames.reversed()) {
+      waiting.addFirst(frame);
+      bytes += frame.bytes().length;
+    }
+    returned += frames.size();
+    waits = !waiting.isEmpty();
+    session = null;
+    direct = null;
+    disconnectedAt = System.nanoTime();
+    notifyAll();
+    return over ? takeAll() : new Lost(List.of(), 0);
+  }
+
+  /// Called when the session has room again. Sends the waiting frames, and wakes the threads that
+  /// wait for room.
+  public synchronized void proceed() {
+    drain();
+    notifyAll();
+  }
+
+  /// Closes the pipe and its session. All later frames are refused.
+  ///
+  /// @param why the reason for the other node
+  /// @return the frames that are lost; empty if [#ended] returns them later
+  public Lost close(String why) {
+    Session last;
+    Lost lost = new Lost(List.of(), 0);
+    synchronized (this) {
+      over = true;
+      direct = null;
+      last = session;
+      if (last == null) {
+        lost = takeAll();
+      }
+      notifyAll();
+    }
+    if (last != null) {
+      last.close(why);
+    }
+    return lost;
+  }
+
+  /// Returns whether the pipe is closed.
+  public synchronized boolean isOver() {
+    return over;
+  }
+
+  /// Frames that will not be sent any more.
+  ///
+  /// @param frames the frames in the order of sending
+  /// @param uncertain how many frames, counted from the first one, the other node may have received
+  ///   nevertheless
+  public record Lost(List<Session.Frame> frames, int uncertain) {
+    /// Tells each frame that it is lost. This method calls code of the program.
+    public void report() {
+      for (int i = 0; i < frames.size(); i++) {
+        try {
+          if (i < uncertain) {
+            frames.get(i).uncertain();
+          } else {
+            frames.get(i).lost();
+          }
+        } catch (RuntimeException | Error e) { // the other frames must be reported nevertheless
+          NodeLog.notDone("report of a lost message", e);
+        }
+      }
+    }
+  }
+
+  /// Removes frames that no session has got yet. So the other node has not received them for
+  /// certain. {@return the removed frames, in order}
+  ///
+  /// @param selected selects the frames; it must not block
+  public synchronized List<Session.Frame> withdraw(Predicate<Session.Frame> selected) {
+    List<Session.Frame> withdrawn = new ArrayList<>();
+    for (int i = 0, count = waiting.size(); i < count; i++) {
+      Session.Frame frame = waiting.remove();
+      if (i >= returned && selected.test(frame)) {
+        withdrawn.add(frame);
+        bytes -= frame.bytes().length;
+      } else {
+        waiting.add(frame);
+      }
+    }
+    if (!withdrawn.isEmpty()) {
+      waits = !waiting.isEmpty();
+      proceed();
+    }
+    return withdrawn;
+  }
+
+  private Lost takeAll() {
+    Lost lost = new Lost(new ArrayList<>(waiting), returned);
+    waiting.clear();
+    bytes = 0;
+    returned = 0;
+    waits = false;
+    return lost;
+  }
+
+  /// Gives frames of the queue to the session, until the session has no more room.
+  private void drain() {
+    Session now = session;
+    if (now == null || over) {
+      return;
+    }
+    boolean before = isHalfLong();
+    for (Session.Frame next = waiting.peek(); next != null; next = waiting.peek()) {
+      if (now.offer(TrafficClass.MESSAGES, next) != Offer.ACCEPTED) {
+        break;
+      }
+      remove();
+    }
+    if (waiting.isEmpty()) {
+      waits = false;
+      direct = now;
+    }
+    if (waiting.isEmpty() || (before && !isHalfLong())) {
+      notifyAll();
+    }
+  }
+
+  private void remove() {
+    bytes -= waiting.remove().bytes().length;
+    returned = Math.max(0, returned - 1);
+  }
+
+  private void add(Session.Frame frame) {
+    waits = true;
+    direct = null;
+    waiting.add(frame);
+    bytes += frame.bytes().length;
+  }
+
+  // --- frames that may be refused
+
+  /// Offers a frame. {@return `FULL` if there is no room; `CLOSED` if this pipe is closed}
+  public Offer offer(Session.Frame frame) {
+    Session open = direct;
+    Offer offer = open == null ? Offer.CLOSED : open.offer(TrafficClass.MESSAGES, frame);
+    return offer == Offer.CLOSED ? offerSlowly(frame) : offer;
+  }
+
+  private synchronized Offer offerSlowly(Session.Frame frame) {
+    Session open = direct;
+    Offer offer = open == null ? Offer.CLOSED : open.offer(TrafficClass.MESSAGES, frame);
+    if (offer != Offer.CLOSED) {
+      return offer;
+    }
+    if (over) {
+      return Offer.CLOSED;
+    }
+    if (!queueHasRoom(1, frame.bytes().length)) {
+      return Offer.FULL;
+    }
+    add(frame);
+    return Offer.ACCEPTED;
+  }
+
+  /// Returns false if [#offer] would return `FULL` for one of so many frames with this total length.
+  boolean hasRoom(int frames, long length) {
+    Session open = direct;
+    if (open != null && open.isOpen()) {
+      return open.hasRoom(frames, length);
+    }
+    return queueHasRoom(frames, length);
+  }
+
+  /// While a session is open, the queue takes only the frames that must not be rejected.
+  private synchronized boolean queueHasRoom(int frames, long length) {
+    return over
+        || ((session == null || !session.isOpen())
+            && room.fits(waiting.size(), bytes, frames, length));
+  }
+
+  long maxBytes() {
+    return room.bytes();
+  }
+
+  // --- frames that must not be refused
+
+  /// Sends a frame now or as soon as there is room. If the pipe is closed, the frame is lost.
+  public void send(Session.Frame frame) {
+    Session open = direct;
+    if ((open == null || open.offer(TrafficClass.MESSAGES, frame) != Offer.ACCEPTED)
+        && !enqueue(frame)) {
+      frame.lost();
+    }
+  }
+
+  private synchronized boolean enqueue(Session.Frame frame) {
+    if (!over) {
+      add(frame);
+      drain();
+    }
+    return !over;
+  }
+
+  /// As [#send(Session.Frame)], but if the queue is long, this method first waits until the queue
+  /// is shorter. Only one thread at a time creates its frame after the wait. After `nanos`
+  /// nanoseconds, or if the thread is interrupted, this method sends the frame in any case.
+  ///
+  /// @param frame creates the frame
+  public void send(Supplier<? extends Session.Frame> frame, long nanos) {
+    if (!isLong()) {
+      send(frame.get());
+      return;
+    }
+    boolean isMyTurn = false;
+    try {
+      turn.lockInterruptibly();
+      isMyTurn = true;
+      boolean _ = awaitShorter(nanos);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    try {
+      send(frame.get());
+    } finally {
+      if (isMyTurn) {
+        turn.unlock();
+      }
+    }
+  }
+
+  /// Waits until the queue is shorter. An interrupt does not end the wait, because a killed actor
+  /// still has to tell its linked actors about its end. {@return whether the queue is shorter now}
+  public synchronized boolean awaitShorter(long nanos) {
+    long end = System.nanoTime() + nanos;
+    boolean interrupted = false;
+    for (long left = nanos; isLong() && left > 0; left = end - System.nanoTime()) {
+      try {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return !isLong();
+  }
+
+  /// Returns whether the queue is so long that senders that may block should wait.
+  public boolean isLong() {
+    if (!waits) {
+      return false;
+    }
+    synchronized (this) {
+      return !over && (waiting.size() >= LONG || bytes >= heavy());
+    }
+  }
+
+  private boolean isHalfLong() {
+    return waiting.size() >= LONG / 2 || bytes >= heavy() / 2;
+  }
+
+  private long heavy() {
+    return Math.min(HEAVY, room.bytes());
+  }
+
+  /// Returns whether no frame waits here. If there is no session, frames count only for the given
+  /// time after the end of the last session.
+  public synchronized boolean isClear(long nanos) {
+    return waiting.isEmpty() || (session == null && System.nanoTime() - disconnectedAt > nanos);
+  }
+}

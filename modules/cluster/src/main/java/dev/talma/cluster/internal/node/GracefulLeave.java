@@ -1,0 +1,211 @@
+package dev.talma.cluster.internal.node;
+
+import dev.talma.ActorType;
+import dev.talma.cluster.ClusterSettings;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.NodeReport;
+import dev.talma.durable.Store;
+import dev.talma.remote.Stay;
+import dev.talma.spi.PlainText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Hands the work of a closing node over to the other nodes.
+record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
+  /// How often a closing node looks whether it only waits for actors that are busy on other nodes.
+  private static final Duration STRANDED = Duration.ofMillis(300);
+
+  /// How long the node waits for parents whose children it has dismissed. A child has half a second for
+  /// its clean-up, and is given up two seconds after its kill if it ignores the interrupt.
+  private static final Duration AFTER_DISMISSAL = Duration.ofSeconds(3);
+
+  private static final int MAX_LOGGED_CHILDREN = 5;
+
+  /// Moves all named actors to other nodes, ends the tasks of leaders, and hands over the vote.
+  /// Waits for all this, at most for the leave timeout and [#AFTER_DISMISSAL].
+  void leave() {
+    if (parts.driver.closed().isPresent()) {
+      return; // this node was refused, or has left before
+    }
+    if (!hasSuccessor()) {
+      parts.gateway.awaitJobs(); // no other node could take their calls
+    }
+    long begin = System.nanoTime();
+    parts.leases.resign();
+    parts.driver.leave(parts.closedNow());
+    parts.views.say(report -> report.with(NodeReport.Phase.LEAVES));
+    try {
+      // The other nodes may have made this node a member, although it does not know it yet. Then
+      // they already send messages for named actors to this node.
+      if (parts.await(
+          parts::isMember, parts.views.isKnownToOthers() ? NodeWiring.GOODBYE : Duration.ZERO)) {
+        handOver();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    Duration rest = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
+    if (!parts.await(() -> !parts.leases.hasLeaders(), rest)) {
+      parts.log.warn(
+          "This node leaves, although the task of a leader has not ended. Another node may run the"
+              + " task at the same time");
+    }
+    // The others may need this vote for their quorum.
+    parts.await(
+        () -> !parts.views.hasVoteToHandOver(),
+        settings.leaveTimeout().minusNanos(System.nanoTime() - begin));
+  }
+
+  private boolean hasSuccessor() {
+    return parts.views.view().stream()
+        .flatMap(view -> view.members().stream())
+        .anyMatch(member -> member.serves() && !member.id().equals(id));
+  }
+
+  /// Waits until all named actors have moved, or until the time is over.
+  private void handOver() throws InterruptedException {
+    long begin = System.nanoTime();
+    Duration left = settings.leaveTimeout();
+    while (!parts.driver.awaitLeft(left.compareTo(STRANDED) < 0 ? left : STRANDED)) {
+      left = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
+      if (!left.isPositive()) {
+        if (!dismissChildren() || !parts.driver.awaitLeft(AFTER_DISMISSAL)) {
+          giveUp(left);
+        }
+        return;
+      }
+      if (parts.actors.isStranded() && parts.actors.returnStranded(left)) {
+        return;
+      }
+    }
+  }
+
+  /// Saves the states that can still return to their former nodes, and says what becomes of the others.
+  private void giveUp(Duration left) {
+    Set<String> busy = new LinkedHashSet<>(parts.actors.busy());
+    logBusyActors(busy);
+    boolean _ = parts.actors.returnStranded(left);
+    List<String> lost =
+        parts.actors.activations().unmoved().stream()
+            .filter(path -> hasStateInMemory(path) && !busy.contains(path))
+            .toList();
+    if (!lost.isEmpty() && hasSuccessor()) {
+      parts.log.warn(
+          "This node leaves, and loses the states in memory of {} named actors, such as {}. They could"
+              + " not move within the leave timeout of {} ms. {}. To outlast such a delay, raise"
+              + " withLeaveTimeout or talma.cluster.leave-timeout, and the grace period of the process",
+          lost.size(),
+          PlainText.of(lost.getFirst()),
+          settings.leaveTimeout().toMillis(),
+          whyNothingMoves());
+    } else if (busy.isEmpty()) {
+      parts.log.warn(
+          "This node leaves, although the other nodes have not confirmed that they go on alone");
+    }
+  }
+
+  /// A move begins only when the view says that this node leaves.
+  private String whyNothingMoves() {
+    return parts
+        .views
+        .failure()
+        .map(it -> "A move needs the database of the cluster, which fails: " + PlainText.of(it))
+        .or(parts::outage)
+        .orElse("The other nodes, or the database of the cluster, have not answered in time");
+  }
+
+  /// Saves the states in memory whose actors only wait for their children. For example, a device has two
+  /// children that block in reads from sockets. Each is killed after 5 s, one after the other, which uses
+  /// up the leave timeout of 10 s. An earlier limit would cut off clean-ups that finish in time.
+  ///
+  /// @return whether there are such actors
+  private boolean dismissChildren() {
+    var parents = new TreeMap<String, List<String>>();
+    for (Map.Entry<String, Stay> each : parts.actors.stays().entrySet()) {
+      List<String> children = each.getValue().awaitedChildren();
+      if (!children.isEmpty()
+          && hasStateInMemory(each.getKey())
+          && each.getValue().dismissChildren()) {
+        parents.put(each.getKey(), children);
+      }
+    }
+    if (!parents.isEmpty()) {
+      parts.log.warn(
+          "The leave timeout is over, and {} of the named actors only wait for their children, such as {}."
+              + " So that their states can move, these children now stop together, and are killed"
+              + " after half a second. Let the children end sooner, or call stopsChildrenTogether()"
+              + " on the parent",
+          parents.size(),
+          example(parents));
+    }
+    return !parents.isEmpty();
+  }
+
+  /// @param parents the paths of the awaited children, by the path of their parent
+  private static String example(TreeMap<String, List<String>> parents) {
+    List<String> children = parents.firstEntry().getValue();
+    int shown = Math.min(children.size(), MAX_LOGGED_CHILDREN);
+    return parents.firstKey()
+        + " for "
+        + String.join(", ", children.subList(0, shown))
+        + (shown < children.size() ? " and " + (children.size() - shown) + " more" : "");
+  }
+
+  private void logBusyActors(Set<String> paths) {
+    List<String> busy = new ArrayList<>(paths);
+    var parents = new TreeMap<String, List<String>>();
+    parts.actors.stays().forEach((path, stay) -> parents.put(path, stay.awaitedChildren()));
+    parents.values().removeIf(List::isEmpty);
+    if (!parents.isEmpty()) {
+      parts.log.warn(
+          "This node leaves, although {} of the named actors still wait for their children, such as {}."
+              + " Let the children end sooner, or call stopsChildrenTogether() on the parent",
+          parents.size(),
+          example(parents));
+      busy.removeIf(parents::containsKey);
+    }
+    if (!busy.isEmpty()) {
+      logBusy(busy);
+    }
+  }
+
+  /// @param busy the paths of the actors that still handle a message
+  private void logBusy(List<String> busy) {
+    List<String> inMemory = busy.stream().filter(path -> !isInSharedStore(path)).toList();
+    if (inMemory.isEmpty()) {
+      parts.log.info(
+          "This node leaves while {} durable actors handle a message, such as {}. They go on with"
+              + " their stored states on other nodes, and their stored work comes again",
+          busy.size(),
+          busy.getFirst());
+    } else {
+      parts.log.warn(
+          "This node leaves, although {} named actors have not finished their last message, such as"
+              + " {}. These actors start on other nodes without their states",
+          inMemory.size(),
+          inMemory.getFirst());
+    }
+  }
+
+  private @Nullable ActorType<?> typeAt(String path) {
+    return parts.types.get(path.substring(1, path.indexOf(':')));
+  }
+
+  private boolean hasStateInMemory(String path) {
+    ActorType<?> type = typeAt(path);
+    return type != null && type.state().isPresent() && !type.isDurable();
+  }
+
+  private boolean isInSharedStore(String path) {
+    ActorType<?> type = typeAt(path);
+    return type != null
+        && type.isDurable()
+        && settings.system().store().filter(Store::isShared).isPresent();
+  }
+}

@@ -1,0 +1,223 @@
+package dev.talma.cluster.internal.node;
+
+import dev.talma.ActorRef;
+import dev.talma.ExitReason;
+import dev.talma.TalmaException;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.link.MessageFrameCodec;
+import dev.talma.cluster.internal.link.NodeLog;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.RemoteAskId;
+import dev.talma.cluster.internal.link.RemoteEnvelope;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.cluster.internal.link.SenderReplies;
+import dev.talma.cluster.internal.remoting.ExportedActors;
+import dev.talma.cluster.internal.remoting.PendingRemoteAsks;
+import dev.talma.cluster.internal.sharding.EnvelopeDispatcher;
+import dev.talma.cluster.internal.sharding.NamedActorRouter;
+import dev.talma.cluster.internal.sharding.NamedRoute;
+import dev.talma.cluster.internal.sharding.PlacementDriver;
+import dev.talma.cluster.internal.sharding.ShardEnvelope;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.observation.DeadLetter;
+import dev.talma.remote.AskFailure;
+import dev.talma.remote.RoutableEnvelope;
+import dev.talma.spi.SystemMessage;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Handles the frames that other nodes send. If this node does not understand a frame, it refuses
+/// and counts the frame. If the frame contains a request, the asker gets a failure. Other frames
+/// are not affected.
+final class InboundFrameHandler {
+  private final EnvelopeDispatcher dispatcher;
+  private final PendingRemoteAsks pendingAsks;
+  private final ExportedActors exportedActors;
+  private final NamedActorRouter actors;
+  private final PlacementDriver driver;
+
+  InboundFrameHandler(
+      EnvelopeDispatcher dispatcher,
+      PendingRemoteAsks pendingAsks,
+      ExportedActors exportedActors,
+      NamedActorRouter actors,
+      PlacementDriver driver) {
+    this.dispatcher = dispatcher;
+    this.pendingAsks = pendingAsks;
+    this.exportedActors = exportedActors;
+    this.actors = actors;
+    this.driver = driver;
+  }
+
+  void received(PeerLink link, ByteInput frame) {
+    dispatcher.traffic().received();
+    try {
+      arrived(link, MessageFrameCodec.read(link, frame));
+    } catch (MalformedException e) {
+      refused(link, String.valueOf(e.getMessage()));
+    } catch (RuntimeException | Error e) { // only this message is refused; the connection stays
+      NodeLog.failed(link.peer(), e);
+      refused(link, String.valueOf(e));
+    }
+  }
+
+  private void refused(PeerLink link, String why) {
+    dispatcher.traffic().refused();
+    NodeLog.refused(link.peer(), why);
+  }
+
+  private void arrived(PeerLink link, MessageFrameCodec.Arrival arrival) {
+    switch (arrival) {
+      case MessageFrameCodec.Arrival.OfLetter(
+              RemoteEnvelope remoteEnvelope,
+              NodeId source,
+              boolean moved) -> {
+        switch (remoteEnvelope.target()) {
+          case RemoteTarget.Named named -> letter(link, named, remoteEnvelope, source, moved);
+          case RemoteTarget.Single process -> letter(link, process, remoteEnvelope);
+        }
+      }
+      case MessageFrameCodec.Arrival.OfState(
+              RemoteTarget.Named target,
+              Object state,
+              boolean moved) ->
+          actors.arrived(
+              link.peer(), new ShardEnvelope.OfState(actors.route(target), state), moved);
+      case MessageFrameCodec.Arrival.OfNote(NodeMessage nodeMessage) -> note(link, nodeMessage);
+      case MessageFrameCodec.Arrival.OfAnswer(long correlation, ByteInput in) ->
+          answer(link, correlation, in);
+      case MessageFrameCodec.Arrival.Unreadable(
+              RemoteTarget target,
+              Optional<RemoteAskId> askId,
+              var why) -> {
+        refused(link, target.path() + ": " + why.getMessage());
+        askId.ifPresent(asked -> dispatcher.encoder().fail(asked, new AskFailure.Failed(why)));
+      }
+    }
+  }
+
+  private void letter(
+      PeerLink link,
+      RemoteTarget.Named target,
+      RemoteEnvelope remoteEnvelope,
+      NodeId source,
+      boolean moved) {
+    NamedRoute to;
+    try {
+      to = actors.route(target);
+    } catch (MalformedException unknown) {
+      refused(link, String.valueOf(unknown.getMessage()));
+      remoteEnvelope.taken().run();
+      remoteEnvelope
+          .askId()
+          .ifPresent(askId -> dispatcher.encoder().fail(askId, new AskFailure.Failed(unknown)));
+      return;
+    }
+    if (fits(remoteEnvelope, to.type().protocol()::isInstance)) {
+      actors.arrived(
+          link.peer(),
+          new ShardEnvelope.OfParcel(to, dispatcher.parcel(remoteEnvelope), source),
+          moved);
+    } else {
+      misfit(link, remoteEnvelope, actors.handle(target).ref());
+    }
+  }
+
+  /// Returns whether a message belongs to the protocol of its actor.
+  private static boolean fits(RemoteEnvelope remoteEnvelope, Predicate<Object> takes) {
+    return switch (remoteEnvelope.kind()) {
+      case MESSAGE -> takes.test(remoteEnvelope.message());
+      case SYSTEM_MESSAGE ->
+          remoteEnvelope.message() instanceof SystemMessage message
+              && (message.carried() == message || takes.test(message.carried()));
+      default -> true;
+    };
+  }
+
+  /// Refuses a message that does not belong to the protocol of its actor.
+  private void misfit(PeerLink link, RemoteEnvelope remoteEnvelope, ActorRef<?> target) {
+    reject(
+        link,
+        remoteEnvelope,
+        target,
+        new MalformedException(
+            remoteEnvelope.message().getClass().getName()
+                + " is no message that "
+                + target
+                + " takes"));
+  }
+
+  private void reject(
+      PeerLink link, RemoteEnvelope remoteEnvelope, ActorRef<?> target, MalformedException why) {
+    refused(link, String.valueOf(why.getMessage()));
+    dispatcher
+        .parcel(remoteEnvelope)
+        .undeliverable(target, DeadLetter.Reason.NOT_UNDERSTOOD, new AskFailure.Failed(why));
+  }
+
+  private void letter(PeerLink link, RemoteTarget.Single target, RemoteEnvelope arrived) {
+    ActorRef<?> here = exportedActors.find(target).orElse(null);
+    RemoteEnvelope remoteEnvelope = arrived;
+    if (here != null && arrived.message() instanceof SenderReplies.Packed packed) {
+      try {
+        Set<Class<?>> declared = exportedActors.declaredProtocols(here);
+        remoteEnvelope =
+            arrived.withMessage(dispatcher.encoder().senderReplies.unpack(link, packed, declared));
+      } catch (MalformedException unreadable) {
+        reject(link, arrived, here, unreadable);
+        return;
+      }
+    }
+    if (here != null && !fits(remoteEnvelope, message -> exportedActors.takes(target, message))) {
+      misfit(link, remoteEnvelope, here);
+      return;
+    }
+    RoutableEnvelope envelope = dispatcher.parcel(remoteEnvelope);
+    if (here == null || !dispatcher.deliver(envelope, here, link.peer())) {
+      EnvelopeDispatcher.ended(envelope, here == null ? exportedActors.ended(target) : here);
+    }
+  }
+
+  private void note(PeerLink link, NodeMessage nodeMessage) {
+    switch (nodeMessage) {
+      case NodeMessage.Watch(RemoteTarget.Named named, boolean starts) ->
+          actors.watches().begin(named, link.peer(), starts);
+      case NodeMessage.Watch(RemoteTarget.Single process, _) ->
+          exportedActors.begin(process, link.peer());
+      case NodeMessage.Unwatch(RemoteTarget.Named named, boolean moved) ->
+          actors.watches().end(named, link.peer(), moved);
+      case NodeMessage.Unwatch(RemoteTarget.Single process, _) ->
+          exportedActors.end(process, link.peer());
+      case NodeMessage.Busy(RemoteTarget target, boolean busy) -> link.busy(target, busy);
+      case NodeMessage.Ended(RemoteTarget.Named named, ExitReason reason) ->
+          actors.watches().heard(named, link.peer(), reason);
+      case NodeMessage.Ended(RemoteTarget.Single process, ExitReason reason) ->
+          exportedActors.ended(link.peer(), process, reason);
+      case NodeMessage.Failure(long correlation, AskFailure failure) ->
+          pendingAsks.failed(correlation, link.peer(), failure);
+      case NodeMessage.AskMoved(long correlation, var responder) ->
+          pendingAsks.moved(correlation, link.peer(), responder);
+      case NodeMessage.Placement(var message) -> driver.received(link, message);
+      case NodeMessage.OfDetour(var detour) -> actors.received(link, detour);
+      case NodeMessage.OfNameQuery(var query) -> actors.runningActorQuery().received(link, query);
+      case NodeMessage.Answer answer -> throw new AssertionError(answer);
+    }
+  }
+
+  private void answer(PeerLink link, long correlation, ByteInput in) {
+    Optional<Class<?>> request = pendingAsks.request(correlation);
+    if (request.isEmpty()) {
+      return; // the asker does not wait any more
+    }
+    try {
+      pendingAsks.answered(
+          correlation, link.peer(), link.codec().readReply(request.get(), in, link.refCodec()));
+    } catch (TalmaException e) {
+      refused(link, String.valueOf(e.getMessage()));
+      pendingAsks.failed(correlation, link.peer(), new AskFailure.Failed(e));
+    }
+  }
+}

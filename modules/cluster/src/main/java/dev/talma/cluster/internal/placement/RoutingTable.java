@@ -1,0 +1,159 @@
+package dev.talma.cluster.internal.placement;
+
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
+import dev.talma.cluster.internal.agreement.ShardAllocation;
+import dev.talma.cluster.internal.agreement.ShardMove;
+import dev.talma.cluster.internal.agreement.ShardOwners;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the place of each named actor. A routing is a snapshot of what [Placement] knows.
+///
+/// *Threading*: immutable; every thread may call every method.
+public final class RoutingTable {
+  private final NodeId self;
+  private final @Nullable ShardOwners owners;
+  private final Optional<String> refused;
+  private final boolean valid;
+
+  /// For each step of which at least one part is complete: the marks of the actors that this node
+  /// has not got yet.
+  private final Map<ShardTransfer, Set<Long>> opened;
+
+  RoutingTable(
+      NodeId self,
+      @Nullable ShardOwners owners,
+      Optional<String> refused,
+      boolean valid,
+      Map<ShardTransfer, Set<Long>> opened) {
+    this.self = self;
+    this.owners = owners;
+    this.refused = refused;
+    this.valid = valid;
+    this.opened = Map.copyOf(opened);
+  }
+
+  /// {@return the owners in the present view; empty if this node follows none yet}
+  public Optional<ShardOwners> owners() {
+    return Optional.ofNullable(owners);
+  }
+
+  /// {@return the reason if no named actors can run, because there are too few members; empty
+  /// otherwise}
+  public Optional<String> refusal() {
+    return refused;
+  }
+
+  /// {@return whether named actors can run: this node follows a view with enough members, and its
+  /// lease is valid}
+  public boolean isReady() {
+    return isValid() && refused.isEmpty();
+  }
+
+  /// {@return whether this node follows a view, and its lease is valid}
+  public boolean isValid() {
+    return owners != null && valid;
+  }
+
+  /// {@return whether this node follows the given view, or a later view of the same cluster}
+  ///
+  /// @param identity the origin of the view
+  /// @param number the number of the view
+  public boolean follows(ClusterIdentity identity, long number) {
+    return owners != null
+        && owners.view().identity().equals(identity)
+        && owners.view().number() >= number;
+  }
+
+  /// {@return whether the nodes of another cluster have to join the cluster of this node}
+  ///
+  /// @param other the origin of the other cluster
+  public boolean outranks(ClusterIdentity other) {
+    return isValid() && owners != null && owners.view().identity().outranks(other);
+  }
+
+  /// {@return the node that owns an actor; empty if there is none}
+  ///
+  /// @param key the actor
+  public Optional<NodeId> owner(NamedActorKey key) {
+    return owners == null || refused.isPresent()
+        ? Optional.empty()
+        : owners.owner(key.type(), owners.shard(key.mark()));
+  }
+
+  /// {@return the node that still hands the shard of an actor over to this node; empty if there is none}
+  ///
+  /// @param key the actor
+  public Optional<NodeId> formerOwner(NamedActorKey key) {
+    return moveOf(key).filter(move -> move.owner().equals(self)).flatMap(ShardMove::from);
+  }
+
+  /// {@return as [#formerOwner], for a move to any node}
+  ///
+  /// @param key the actor
+  public Optional<NodeId> originOfMove(NamedActorKey key) {
+    return moveOf(key).flatMap(ShardMove::from);
+  }
+
+  private Optional<ShardMove> moveOf(NamedActorKey key) {
+    return Optional.ofNullable(owners)
+        .map(known -> known.move(key.type(), known.shard(key.mark())));
+  }
+
+  /// {@return whether the shard of an actor is on its way from one node to another}
+  ///
+  /// @param key the actor
+  public boolean isMoving(NamedActorKey key) {
+    return Optional.ofNullable(owners)
+        .map(known -> known.move(key.type(), known.shard(key.mark())))
+        .flatMap(ShardMove::from)
+        .isPresent();
+  }
+
+  /// {@return where an actor lives}
+  ///
+  /// @param key the actor
+  public ActorLocation place(NamedActorKey key) {
+    if (owners == null) {
+      return ActorLocation.UNKNOWN;
+    }
+    if (refused.isPresent()) {
+      return new ActorLocation.Nowhere(refused.get());
+    }
+    int shard = owners.shard(key.mark());
+    Optional<NodeId> owner = owners.owner(key.type(), shard);
+    if (owner.isEmpty()) {
+      ShardAllocation known = owners.view().types().get(key.type());
+      String role = known == null ? key.role() : known.role();
+      return new ActorLocation.Nowhere(
+          role.isEmpty()
+              ? "No member of the cluster can run " + key
+              : "No member of the cluster has the role "
+                  + role
+                  + ", which "
+                  + key
+                  + " needs, together with this type");
+    }
+    ShardMove move = owners.move(key.type(), shard);
+    Optional<NodeId> from = move == null ? Optional.empty() : move.from();
+    if (!owner.get().equals(self)) {
+      boolean leaves = from.equals(Optional.of(self));
+      return new ActorLocation.There(
+          owner.get(),
+          leaves && move != null ? new ShardTransfer(owner.get(), move.since()) : null);
+    }
+    if (!valid) {
+      return ActorLocation.LATER;
+    }
+    if (from.isEmpty() || move == null) {
+      return ActorLocation.HERE;
+    }
+    Set<Long> missing = opened.get(new ShardTransfer(from.get(), move.since()));
+    return missing == null || missing.contains(key.mark())
+        ? ActorLocation.LATER
+        : ActorLocation.HERE;
+  }
+}

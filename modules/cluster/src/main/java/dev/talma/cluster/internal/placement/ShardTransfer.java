@@ -1,0 +1,15 @@
+package dev.talma.cluster.internal.placement;
+
+import dev.talma.cluster.NodeId;
+import java.util.Objects;
+
+/// The moves of actors between this node and another node that have begun with the same view.
+///
+/// @param peer the other node
+/// @param since the number of the view
+public record ShardTransfer(NodeId peer, long since) {
+  /// Refuses null.
+  public ShardTransfer {
+    Objects.requireNonNull(peer, "peer");
+  }
+}

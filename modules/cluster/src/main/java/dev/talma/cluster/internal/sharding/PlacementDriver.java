@@ -1,0 +1,411 @@
+package dev.talma.cluster.internal.sharding;
+
+import dev.talma.SystemClosedException;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.AgreedMember;
+import dev.talma.cluster.internal.agreement.ClusterIdentity;
+import dev.talma.cluster.internal.agreement.HandoffReceipt;
+import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.PeerLinks;
+import dev.talma.cluster.internal.link.SerialExecutor;
+import dev.talma.cluster.internal.placement.Placement;
+import dev.talma.cluster.internal.placement.PlacementAction;
+import dev.talma.cluster.internal.placement.PlacementMessage;
+import dev.talma.cluster.internal.placement.RoutingTable;
+import dev.talma.cluster.internal.placement.ShardTransfer;
+import dev.talma.cluster.internal.remoting.OutboundEncoder;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.StampedLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Connects the [Placement] of this node with the rest of the node: passes events to it, and lets
+/// [Actors] carry out its [PlacementAction]s.
+///
+/// When this node follows a new view, it tells the other nodes. Before that, this node must have
+/// put each message that was routed by the old view into the queue of its link. So messages are
+/// routed under the read lock, and the placement changes under the write lock. No thread waits or
+/// runs code of the program while it holds one of the locks.
+public final class PlacementDriver {
+  private static final long LOOK_NANOS = 500_000;
+  private static final Duration LEASE_CHECK = Duration.ofMillis(10);
+
+  /// How long a node that is shutting down lets the next part wait for a confirmation. Without a
+  /// wait, each of many busy actors would get a part of its own, and each part searches all actors.
+  private static final Duration CONFIRMATION_WAIT = Duration.ofMillis(100);
+
+  /// Carries out the actions that concern actors, one after the other.
+  interface Actors {
+    /// Lets the actors of a step finish their last message.
+    void depart(ShardTransfer transfer);
+
+    /// Sends those actors of a step that have finished their last message.
+    void send(ShardTransfer transfer, int part);
+
+    /// Drops the actors that were sent with a part.
+    void drop(ShardTransfer transfer, int part);
+
+    /// Keeps the actors of a step, because the step is over.
+    void cancel(ShardTransfer transfer);
+
+    /// Takes back the unsent messages whose actors have another owner now. Unlike the other
+    /// methods, this method is called under the write lock, so that no later message overtakes
+    /// them.
+    void recall();
+
+    /// Decides again about all named actors and waiting messages on this node.
+    void review();
+  }
+
+  private final Placement placement;
+  private final PeerLinks links;
+  private final OutboundEncoder encoder;
+  private final Consumer<Set<HandoffReceipt>> report;
+  private final BooleanSupplier hasLease;
+  private final StampedLock lock = new StampedLock();
+
+  /// Runs the tasks that take long or call code of the program. These tasks run on a platform
+  /// thread, because a virtual thread might not run while actors compute.
+  private final SerialExecutor executor =
+      new SerialExecutor(Thread.ofPlatform().daemon().name("talma-placement"));
+
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private @Nullable Actors actors;
+  private volatile @Nullable String closed;
+  private volatile @Nullable String leaving;
+  private volatile OptionalLong leavingSince = OptionalLong.empty();
+
+  /// @param report tells the planner from which nodes this node has got all actors
+  /// @param hasLease whether the lease of this node is valid now
+  public PlacementDriver(
+      Placement placement,
+      PeerLinks links,
+      OutboundEncoder encoder,
+      Consumer<Set<HandoffReceipt>> report,
+      BooleanSupplier hasLease) {
+    this.hasLease = hasLease;
+    this.placement = placement;
+    this.links = links;
+    this.encoder = encoder;
+    this.report = report;
+  }
+
+  void begin(Actors those) {
+    actors = those;
+  }
+
+  private Actors actors() {
+    Actors known = actors;
+    if (known == null) {
+      throw new IllegalStateException("The node has not begun yet");
+    }
+    return known;
+  }
+
+  // --- the locks
+
+  /// Takes the read lock. The caller must not wait before it calls [#leave(long)].
+  long enter() {
+    return lock.readLock();
+  }
+
+  void leave(long stamp) {
+    lock.unlockRead(stamp);
+  }
+
+  /// Runs a task while no message is routed. The task must not wait or run code of the program.
+  void exclusively(Runnable task) {
+    long stamp = lock.writeLock();
+    try {
+      task.run();
+    } finally {
+      lock.unlockWrite(stamp);
+    }
+  }
+
+  public RoutingTable routing() {
+    return placement.routing();
+  }
+
+  /// Returns whether this node has got all actors that have to move here, except the actors that
+  /// still handle a message.
+  public boolean hasArrivals() {
+    long stamp = lock.readLock();
+    try {
+      return placement.hasArrivals();
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
+  /// Adds a task that runs after the present actions.
+  void later(Runnable task) {
+    executor.add(task);
+  }
+
+  // --- events
+
+  /// Called when this node follows another view.
+  public void follow(View view) {
+    apply(each -> each.follow(view));
+    if (placement.hasLeft()) {
+      boolean _ = left.complete(null);
+    }
+  }
+
+  /// See [Placement#removed()].
+  public void removed() {
+    apply(
+        each -> {
+          each.removed();
+          return List.of();
+        });
+  }
+
+  /// See [Placement#isOutdated]. The caller holds the read lock.
+  boolean isOutdated(NodeId peer) {
+    return placement.isOutdated(peer);
+  }
+
+  /// Called when the lease of this node begins or ends.
+  public void lease(boolean valid) {
+    apply(each -> each.lease(valid));
+  }
+
+  /// See [Placement#neverConnected].
+  public void neverConnected(NodeId client) {
+    apply(each -> links.find(client).isPresent() ? List.of() : each.neverConnected(client));
+  }
+
+  /// Called when actors of a step are ready to be sent.
+  void ready(ShardTransfer transfer) {
+    apply(each -> each.ready(transfer));
+  }
+
+  /// Called when a part is on the link. A node without a lease does not confirm it, for example
+  /// while the database is down. If this node is shutting down, it must send the later parts anyway,
+  /// or it would exit with their states.
+  void sent(ShardTransfer transfer, int part) {
+    Runnable check =
+        () -> {
+          if (closed != null) {
+            return;
+          }
+          if (leaving != null) {
+            apply(each -> each.stopWaitingFor(transfer, part));
+          } else if (waitsFor(transfer, part)) {
+            sent(transfer, part); // the shutdown may begin later
+          }
+        };
+    var _ = TimeSource.system().schedule(CONFIRMATION_WAIT, () -> later(check));
+  }
+
+  private boolean waitsFor(ShardTransfer transfer, int part) {
+    long stamp = lock.readLock();
+    try {
+      return placement.waitsFor(transfer, part);
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
+  /// Called when the link with another node begins. The first message says which view this node
+  /// follows.
+  public void opened(PeerLink link) {
+    long stamp = lock.writeLock();
+    try {
+      link.isNew(true);
+      links.add(link);
+      placement.connected(link.peer());
+      placement
+          .routing()
+          .owners()
+          .filter(owners -> owners.view().contains(link.peer()))
+          .ifPresent(
+              owners ->
+                  tell(
+                      link.peer(),
+                      new PlacementMessage.Follows(
+                          owners.view().identity(), owners.view().number())));
+    } finally {
+      lock.unlockWrite(stamp);
+    }
+    later(
+        () -> {
+          try {
+            actors().review(); // messages and watches may have waited for this link
+          } finally {
+            exclusively(
+                () -> link.isNew(false)); // so that the next review sees all that has waited
+          }
+          actors().review();
+        });
+  }
+
+  /// Called on the `InboundFrameExecutor` of another node when a message has arrived.
+  public void received(PeerLink link, PlacementMessage message) {
+    if (message instanceof PlacementMessage.Follows(ClusterIdentity identity, long number)
+        && !awaitView(link, identity, number)) {
+      return;
+    }
+    apply(each -> each.received(link.peer(), message));
+  }
+
+  /// Waits until this node follows the view of another node. The other node routes its later
+  /// messages by this view, so these messages have to wait, too. {@return false if this node will
+  /// not follow the view, because the other node is about to leave its cluster for the cluster of
+  /// this node}
+  private boolean awaitView(PeerLink link, ClusterIdentity identity, long number) {
+    while (!routing().follows(identity, number) && !link.channel().isOver() && closed == null) {
+      if (routing().outranks(identity)) {
+        return false;
+      }
+      LockSupport.parkNanos(this, LOOK_NANOS);
+    }
+    return true;
+  }
+
+  private void apply(Function<Placement, List<PlacementAction>> event) {
+    exclusively(() -> event.apply(placement).forEach(this::perform));
+  }
+
+  private void perform(PlacementAction action) {
+    switch (action) {
+      // The earlier reviews run first. They end an actor from before the move, whose state is old.
+      case PlacementAction.Tell(NodeId peer, PlacementMessage.Received received) ->
+          executor.add(() -> confirm(peer, received));
+      case PlacementAction.Tell(NodeId peer, PlacementMessage message) -> tell(peer, message);
+      case PlacementAction.Depart(ShardTransfer transfer) ->
+          executor.add(() -> actors().depart(transfer));
+      case PlacementAction.Send(ShardTransfer transfer, int part) ->
+          executor.add(() -> actors().send(transfer, part));
+      case PlacementAction.Drop(ShardTransfer transfer, int part) ->
+          executor.add(() -> actors().drop(transfer, part));
+      case PlacementAction.Cancel(ShardTransfer transfer) ->
+          executor.add(() -> actors().cancel(transfer));
+      case PlacementAction.Review() -> {
+        actors().recall();
+        executor.add(() -> actors().review());
+      }
+      case PlacementAction.Report(Set<HandoffReceipt> all) -> report.accept(all);
+    }
+  }
+
+  /// Lets the former owner drop its copy of the actors, as soon as this node has a valid lease.
+  /// Without a lease, this node may be removed before it can run the actors, and their states would
+  /// be lost. A node that is shutting down confirms at once, because it has to pass the actors on.
+  private void confirm(NodeId peer, PlacementMessage.Received received) {
+    if (leaving != null || hasLease.getAsBoolean() || exitsWithUnsentStates(peer)) {
+      tell(peer, received);
+      return;
+    }
+    Runnable again =
+        () -> {
+          if (closed == null && expects(new ShardTransfer(peer, received.since()))) {
+            confirm(peer, received);
+          }
+        };
+    var _ = TimeSource.system().schedule(LEASE_CHECK, () -> later(again));
+  }
+
+  /// A node of release 8 sends no further part before a confirmation, even if it is shutting down.
+  /// During an outage of the database, it would exit with the states of its busy actors.
+  private boolean exitsWithUnsentStates(NodeId peer) {
+    return links.find(peer).filter(link -> !link.knowsNameQueries()).isPresent()
+        && routing()
+            .owners()
+            .flatMap(owners -> owners.view().find(peer))
+            .filter(AgreedMember::leaving)
+            .isPresent();
+  }
+
+  private boolean expects(ShardTransfer transfer) {
+    long stamp = lock.readLock();
+    try {
+      return placement.expects(transfer);
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
+  /// Sends a message to another node. If there is no link with that node, the message is dropped:
+  /// when a link begins, the other node gets the number of the present view anyway.
+  private void tell(NodeId peer, PlacementMessage message) {
+    boolean _ = encoder.tell(peer, new NodeMessage.Placement(message));
+  }
+
+  // --- the end
+
+  /// Called when this node is about to leave.
+  ///
+  /// @param why the reason that senders on this node get if no other node can run the actor
+  public void leave(String why) {
+    leavingSince = OptionalLong.of(System.nanoTime());
+    leaving = why;
+  }
+
+  /// {@return the `System.nanoTime()` of [#leave(String)]}
+  public OptionalLong leavingSince() {
+    return leavingSince;
+  }
+
+  /// See [Placement#awaitsOnlyBusyActors()].
+  public boolean awaitsOnlyBusyActors() {
+    long stamp = lock.readLock();
+    try {
+      return placement.awaitsOnlyBusyActors();
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
+  /// {@return the reason from [#leave(String)]; empty if this node is not about to leave}
+  public Optional<String> leaving() {
+    return Optional.ofNullable(leaving);
+  }
+
+  /// Waits until this leaving node has handed over everything. {@return false if the time is over}
+  public boolean awaitLeft(Duration timeout) throws InterruptedException {
+    try {
+      left.get(timeout.toNanos(), java.util.concurrent.TimeUnit.NANOSECONDS);
+      return true;
+    } catch (java.util.concurrent.TimeoutException e) {
+      return false;
+    } catch (java.util.concurrent.ExecutionException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /// Ends the routing of messages. If this method is called again, the first reason stays.
+  public void close(String why) {
+    if (closed == null) {
+      closed = why;
+    }
+  }
+
+  /// {@return the reason from [#close(String)]; empty if this node is open}
+  public Optional<String> closed() {
+    return Optional.ofNullable(closed);
+  }
+
+  /// Checks that messages are still routed.
+  ///
+  /// @throws SystemClosedException if [#close(String)] was called
+  public void requireOpen() {
+    String why = closed;
+    if (why != null) {
+      throw new SystemClosedException(why);
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package dev.talma.cluster.internal.sharding;
+
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.PeerLinks;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.cluster.internal.placement.ActorLocation;
+import dev.talma.cluster.internal.placement.RoutingTable;
+import dev.talma.cluster.internal.remoting.OutboundEncoder;
+import dev.talma.cluster.internal.remoting.UnsentEnvelope;
+import dev.talma.remote.Gateway;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/// The messages and signals for named actors that wait on this node for a way to their owner node.
+/// They wait here if this node has no view yet or no link with the owner, and after their actor has
+/// got another owner.
+///
+/// While two members have a link but no connection, messages wait in the queue of the link. When
+/// the routing changes, [#recall()] moves the unsent messages from there to this class.
+///
+/// *Order.* A message stays in the queue of its name until it has been passed on. As long as a name
+/// has a queue, later messages go behind it.
+///
+/// *Threading*: callers add messages under a lock of the [PlacementDriver]. Only the thread of the mover
+/// calls [#flush()].
+final class UnroutedMessageBuffer {
+  /// How many messages of a name are passed on before the other tasks of the mover get their turn.
+  private static final int BATCH = 1024;
+
+  private final NamedActorRouter actors;
+  private final EnvelopeDispatcher dispatcher;
+  private final PeerLinks links;
+  private final PlacementDriver driver;
+  private final ConcurrentMap<RemoteTarget.Named, Deque<ShardEnvelope.OfParcel>> queues =
+      new ConcurrentHashMap<>();
+
+  UnroutedMessageBuffer(
+      NamedActorRouter actors,
+      EnvelopeDispatcher dispatcher,
+      PeerLinks links,
+      PlacementDriver driver) {
+    this.actors = actors;
+    this.dispatcher = dispatcher;
+    this.links = links;
+    this.driver = driver;
+  }
+
+  /// Returns whether messages for an actor wait here.
+  boolean holds(RemoteTarget.Named target) {
+    return !queues.isEmpty() && queues.containsKey(target);
+  }
+
+  /// Adds an item that cannot be passed on before the next review.
+  void add(ShardEnvelope.OfParcel item) {
+    queues.compute(
+        item.to().target(),
+        (_, present) -> {
+          Deque<ShardEnvelope.OfParcel> queue =
+              present == null ? new ConcurrentLinkedDeque<>() : present;
+          queue.add(item);
+          return queue;
+        });
+  }
+
+  /// Adds an item behind the waiting items of its actor. {@return false if there are none}
+  boolean addBehind(ShardEnvelope.OfParcel item) {
+    return queues.computeIfPresent(
+            item.to().target(),
+            (_, queue) -> {
+              queue.add(item);
+              return queue;
+            })
+        != null;
+  }
+
+  // --- taking messages back
+
+  /// Takes back the unsent messages that wait for a node which does not own their actors any more.
+  /// The caller holds the write lock.
+  void recall() {
+    RoutingTable routing = driver.routing();
+    for (PeerLink link : links.all()) {
+      Optional<NodeId> peer = Optional.of(link.peer());
+      recall(link, target -> !routing.owner(actors.route(target).key()).equals(peer));
+    }
+  }
+
+  /// Takes back all unsent messages that wait for a removed member, and closes its link for later
+  /// messages.
+  void retire(PeerLink link) {
+    driver.exclusively(
+        () -> {
+          link.retire();
+          recallAll(link);
+        });
+  }
+
+  /// Takes back all unsent messages that wait for a node. The caller holds the write lock.
+  void recallAll(PeerLink link) {
+    recall(link, _ -> true);
+  }
+
+  private void recall(PeerLink link, Predicate<RemoteTarget.Named> selected) {
+    for (UnsentEnvelope each : dispatcher.encoder().withdraw(link, selected).reversed()) {
+      queues
+          .computeIfAbsent(each.target(), _ -> new ConcurrentLinkedDeque<>())
+          .addFirst(
+              new ShardEnvelope.OfParcel(
+                  actors.route(each.target()), each.envelope(), each.source()));
+    }
+  }
+
+  /// Removes all items. {@return the items}
+  List<ShardEnvelope.OfParcel> clear() {
+    List<ShardEnvelope.OfParcel> all = new ArrayList<>();
+    driver.exclusively(
+        () -> {
+          queues.values().forEach(all::addAll);
+          queues.clear();
+        });
+    return all;
+  }
+
+  // --- passing messages on
+
+  /// Passes on all items for which there is a way now.
+  void flush() {
+    // A failed ask runs code of the program. If that code sends, it must not wait for this thread.
+    ScopedValue.where(Gateway.AT_ONCE, true).run(() -> queues.keySet().forEach(this::flush));
+  }
+
+  private void flush(RemoteTarget.Named target) {
+    for (int i = 0; i < BATCH; i++) {
+      Optional<ShardEnvelope.OfParcel> first = first(target);
+      if (first.isEmpty() || !pass(first.get())) {
+        return;
+      }
+    }
+    driver.later(() -> ScopedValue.where(Gateway.AT_ONCE, true).run(() -> flush(target)));
+  }
+
+  private Optional<ShardEnvelope.OfParcel> first(RemoteTarget.Named target) {
+    return Optional.ofNullable(queues.get(target)).map(Deque::peek);
+  }
+
+  /// Passes on the first item of a name, unless the routing changes meanwhile. {@return false if
+  /// the item has to wait longer}
+  private boolean pass(ShardEnvelope.OfParcel item) {
+    ActorLocation location = item.to().place(driver.routing());
+    if (OutboundEncoder.isAbandoned(item.envelope())) {
+      if (take(item, location, () -> true, () -> {})) {
+        OutboundEncoder.abandoned(item.envelope(), item.to().ref());
+      }
+      return true;
+    }
+    switch (location) {
+      case ActorLocation.Unknown() -> {
+        return false;
+      }
+      case ActorLocation.Nowhere(String why) -> {
+        if (take(item, location, () -> true, () -> {})) {
+          item.refuse(dispatcher, item.to().ref(), why);
+        }
+      }
+      case ActorLocation.There(NodeId owner, _) -> {
+        Optional<PeerLink> link = links.find(owner).filter(PeerLink::isUsable);
+        if (link.isEmpty()) {
+          return false;
+        }
+        boolean _ =
+            take(item, location, link.get()::isUsable, item.prepare(dispatcher, link.get(), false));
+      }
+      case ActorLocation.Here _, ActorLocation.Later _ -> {
+        boolean _ =
+            take(
+                item,
+                location,
+                () -> true,
+                () -> actors.take(item, false, location == ActorLocation.HERE));
+      }
+    }
+    return true;
+  }
+
+  /// Runs the step that passes an item on, and removes the item. {@return false if nothing was
+  /// done, because the place of the actor or the first item has changed, or the way is closed}
+  private boolean take(
+      ShardEnvelope.OfParcel item, ActorLocation location, BooleanSupplier isOpen, Runnable step) {
+    RemoteTarget.Named target = item.to().target();
+    long stamp = driver.enter();
+    try {
+      if (first(target).orElse(null) != item
+          || !item.to().place(driver.routing()).equals(location)
+          || !isOpen.getAsBoolean()) {
+        return false;
+      }
+      try {
+        step.run();
+      } finally {
+        queues.computeIfPresent(
+            target,
+            (_, queue) -> {
+              queue.remove();
+              return queue.isEmpty() ? null : queue;
+            });
+      }
+      return true;
+    } finally {
+      driver.leave(stamp);
+    }
+  }
+}

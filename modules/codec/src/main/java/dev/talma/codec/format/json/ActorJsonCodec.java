@@ -1,0 +1,344 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.ActorType;
+import dev.talma.codec.format.copy.Copier;
+import dev.talma.codec.format.copy.Copiers;
+import dev.talma.codec.format.json.JsonConverter.From.Merges;
+import dev.talma.codec.format.types.JavaType;
+import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.codec.format.types.LocalTypeDescriptor;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.TypeGraphWalker;
+import dev.talma.codec.format.types.UnsupportedTypeErrors;
+import dev.talma.codec.format.types.UnwritableException;
+import dev.talma.durable.References;
+import dev.talma.durable.Translator.LoadedState;
+import dev.talma.durable.Translator.Snapshot;
+import dev.talma.durable.Translator.StateWriter;
+import dev.talma.durable.Translator.WrittenState;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.lang.reflect.Type;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Converts the states, messages and replies of one actor type to JSON, and back.
+///
+/// *Threading*: every method may be called from every thread.
+public final class ActorJsonCodec {
+  private final String actors;
+  private final Optional<JavaType> state;
+  private final List<LocalRecord> recordsOfState;
+  private final JavaType messages;
+  private final Optional<Kind> states;
+  private final Kind requests;
+  private final Map<Class<?>, Kind> replies = new HashMap<>();
+
+  /// Prepares the conversion for an actor type.
+  ///
+  /// @param type the actor type
+  /// @param references converts references to named actors into their type and name, and back
+  /// @throws IllegalArgumentException if a class in the state or in the messages cannot be stored;
+  ///   the message names the field, and says what to do
+  public ActorJsonCodec(ActorType<?> type, References references) {
+    this(
+        " of the actor type \"" + type.name() + "\"",
+        "state",
+        type.stateType(),
+        type.protocol(),
+        references);
+  }
+
+  /// Prepares the conversion for single values, which take the place of the states.
+  ///
+  /// @param owner the type of the actors that store the values
+  /// @param value the type of the values
+  /// @param references as for an actor type
+  public ActorJsonCodec(ActorType<?> owner, Type value, References references) {
+    this(" of \"" + owner.name() + "\"", "value", Optional.of(value), String.class, references);
+  }
+
+  private ActorJsonCodec(
+      String actors, String noun, Optional<Type> stateType, Type protocol, References references) {
+    TypeGraphWalker walk = new TypeGraphWalker(UnaryOperator.identity(), false);
+    this.actors = actors;
+    this.state = stateType.map(it -> type(walk, it, "the " + noun + actors));
+    this.recordsOfState =
+        walk.shapes().values().stream()
+            .filter(LocalRecord.class::isInstance)
+            .map(LocalRecord.class::cast)
+            .toList();
+    this.messages = type(walk, protocol, "the protocol" + actors);
+    JsonConverters converters = new JsonConverters(references);
+    this.states = state.map(it -> kind(converters, it, noun + actors));
+    this.requests = kind(converters, messages, "message" + actors);
+    for (LocalTypeDescriptor each : walk.shapes().values()) {
+      if (each instanceof LocalRecord record && record.type instanceof Class<?> request) {
+        record
+            .reply()
+            .ifPresent(it -> replies.put(request, kind(converters, it, "reply to " + record.name)));
+      }
+    }
+  }
+
+  private static JavaType type(TypeGraphWalker walk, Type type, String what) {
+    try {
+      return walk.type(type, what);
+    } catch (IllegalArgumentException e) {
+      throw UnsupportedTypeErrors.in(what, e);
+    }
+  }
+
+  private static Kind kind(JsonConverters converters, JavaType type, String what) {
+    return new Kind(converters.of(type, "the " + what), "A " + what, type);
+  }
+
+  /// {@return the converter for states; empty if the actor type has no state}
+  public Optional<Kind> states() {
+    return states;
+  }
+
+  /// {@return the converter for messages}
+  public Kind messages() {
+    return requests;
+  }
+
+  /// {@return the converter for the replies to a request; empty if the actor type has no such
+  /// request}
+  ///
+  /// @param request the class of the request
+  public Optional<Kind> replies(Class<?> request) {
+    return Optional.ofNullable(replies.get(request));
+  }
+
+  /// {@return the replies of all requests, by the class of the request}
+  public Map<Class<?>, Kind> replies() {
+    return Collections.unmodifiableMap(replies);
+  }
+
+  /// {@return a description of all types within the states, messages and replies, as JSON}
+  public String schema() {
+    return JsonText.write(JsonSchema.of(state, messages));
+  }
+
+  /// {@return a sentence that names a class or field of an older schema whose stored data this
+  /// program cannot read; empty if this program can read all data of the older schema}
+  ///
+  /// @param storedSchema a former result of [#schema()]
+  /// @throws MalformedException if `storedSchema` is no result of [#schema()]
+  public Optional<String> mismatch(String storedSchema) {
+    try {
+      return SchemaCompatibility.problem(
+          JsonText.parse(storedSchema), state, messages, (_, _) -> {});
+    } catch (MalformedException e) {
+      throw unreadableSchema(e);
+    }
+  }
+
+  /// {@return the comparison of the present classes with the schemas of a store}
+  ///
+  /// @param storedSchemas former results of [#schema()], oldest first
+  /// @throws MalformedException if one of them is no result of [#schema()]
+  public SchemaHistory history(List<String> storedSchemas) {
+    try {
+      return new SchemaHistory(
+          storedSchemas.stream().map(JsonText::parse).toList(), state, messages, recordsOfState);
+    } catch (MalformedException e) {
+      throw unreadableSchema(e);
+    }
+  }
+
+  /// See [SchemaCompatibility#removal].
+  Optional<String> removal(JsonNode storedSchema) {
+    return SchemaCompatibility.removal(storedSchema, messages);
+  }
+
+  private MalformedException unreadableSchema(MalformedException e) {
+    return new MalformedException(
+        "The stored schema" + actors + " cannot be read: " + e.getMessage(), e);
+  }
+
+  private record FirstWriter(StateWriter writer, boolean hasUnstoredDefaults)
+      implements StateWriter {
+    @Override
+    public WrittenState write(Object state) {
+      return writer.write(state);
+    }
+  }
+
+  /// Converts the values of one type to JSON, and back.
+  public static final class Kind {
+    private final JsonConverter converter;
+    private final String what;
+    private final JavaType type;
+
+    /// Null until the first use, because most kinds are never copied.
+    private volatile @Nullable Copier copier;
+
+    private Kind(JsonConverter converter, String what, JavaType type) {
+      this.converter = converter;
+      this.what = what;
+      this.type = type;
+    }
+
+    /// {@return a value as JSON}
+    ///
+    /// @param value the value
+    /// @throws UnwritableException if the value contains a value that cannot be stored
+    public String write(Object value) {
+      return write(value, null);
+    }
+
+    /// See [dev.talma.durable.ValueCodec#writeUpTo].
+    public Optional<String> writeUpTo(Object value, int maxLength) {
+      return writeInto(new BoundedJsonWriter(maxLength, /* allowsConverters= */ true), value);
+    }
+
+    /// See [dev.talma.durable.Translator#writePlainMessage].
+    public Optional<String> writePlain(Object value, int maxLength) {
+      return writeInto(new BoundedJsonWriter(maxLength, /* allowsConverters= */ false), value);
+    }
+
+    private Optional<String> writeInto(BoundedJsonWriter text, Object value) {
+      try {
+        return Optional.of(write(value, null, text))
+            .filter(json -> json.length() <= text.maxLength);
+      } catch (UnwritableException e) {
+        if (text.isExceeded()) {
+          return Optional.empty();
+        }
+        throw e;
+      }
+    }
+
+    Copier copier() {
+      Copier known = copier;
+      if (known == null) {
+        known = Copiers.ofWhole(type);
+        copier = known;
+      }
+      return known;
+    }
+
+    /// {@return as [dev.talma.durable.Translator#snapshot] says}
+    ///
+    /// @param state the state
+    /// @param isLoaded whether the program has not got the state yet
+    public Optional<Snapshot> snapshot(Object state, boolean isLoaded) {
+      if (!copier().canChange()) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          isLoaded
+              ? CopiedState.beginningWith(this, state)
+              : CopiedState.of(this, state, null, new Copier.Pass()));
+    }
+
+    /// {@return a snapshot whose state reports its changes, as far as it can}
+    ///
+    /// @param state the state
+    /// @param isLoaded whether the program has not got the state yet
+    /// @param listener gets the reports
+    public Optional<Snapshot> snapshot(Object state, boolean isLoaded, Runnable listener) {
+      return copier().canChange()
+          ? Optional.of(CopiedState.reporting(this, state, isLoaded, listener))
+          : Optional.empty();
+    }
+
+    /// {@return a value that shares nothing changeable with the given value}
+    ///
+    /// @param value the value
+    /// @throws IllegalArgumentException if a constructor or a converter refuses the value
+    public Object copy(Object value) {
+      return copier().canChange() ? copy(value, null, new Copier.Pass()) : value;
+    }
+
+    Object copy(Object value, @Nullable Object former, Copier.Pass pass) {
+      try {
+        return Objects.requireNonNull(copier().copy(value, former, pass));
+      } catch (StackOverflowError _) {
+        throw new IllegalArgumentException(
+            what + " cannot be stored: it contains itself, or is nested too deep");
+      } catch (RuntimeException e) {
+        throw new IllegalArgumentException(
+            what + " cannot be stored, because it could not be read again: " + e, e);
+      }
+    }
+
+    UnwritableException refusal(String why) {
+      return new UnwritableException(what + " cannot be stored. " + why);
+    }
+
+    String write(Object value, @Nullable RecordLocations locations) {
+      return write(value, locations, new StringWriter());
+    }
+
+    private String write(Object value, @Nullable RecordLocations locations, Writer text) {
+      try {
+        return JsonText.write(
+            text, out -> converter.write(value, new JsonConverter.To(out, locations)));
+      } catch (UnwritableException e) {
+        throw new UnwritableException(what + " cannot be stored. " + e.getMessage(), e);
+      } catch (RuntimeException | StackOverflowError e) {
+        throw new UnwritableException(what + " cannot be stored: " + e, e);
+      }
+    }
+
+    /// {@return the value that a JSON text describes}
+    ///
+    /// @param text a result of [#write(Object)], possibly written with older versions of the
+    ///   classes
+    /// @throws MalformedException if the text is not valid JSON, or does not fit the classes of
+    ///   this program
+    public Object read(String text) {
+      return read(text, new JsonConverter.From(null));
+    }
+
+    /// {@return the value that another program has written}
+    ///
+    /// @param text the value as JSON
+    /// @throws MalformedException also if a part of the text would be lost, or a value made up
+    public Object readStrictly(String text) {
+      return read(text, JsonConverter.From.foreign());
+    }
+
+    /// {@return as [#read(String)]}
+    ///
+    /// @param text as for [#read(String)]
+    /// @throws MalformedException also if a set or a map would keep fewer entries than the text has
+    public Object readWhole(String text) {
+      return read(text, new JsonConverter.From(null, Merges.NOWHERE));
+    }
+
+    /// {@return the value that a JSON text describes, and a writer that keeps its unknown fields}
+    /// The writer throws an [UnwritableException].
+    ///
+    /// @param text as for [#read(String)]
+    /// @param history says which fields are removed, and so are not kept
+    /// @throws MalformedException as for [#read(String)]
+    public LoadedState load(String text, SchemaHistory history) {
+      UnknownFields.Found found = new UnknownFields.Found(history);
+      Object value = read(text, new JsonConverter.From(found));
+      return new LoadedState(
+          value, new FirstWriter(UnknownFields.after(this, value, found), found.hasDefaults));
+    }
+
+    Object read(String text, JsonConverter.From from) {
+      try {
+        return converter.read(JsonText.parse(text), from);
+      } catch (JsonMisfit e) {
+        String place =
+            e.place().isEmpty() ? "" : "in " + SchemaCompatibility.words(type) + e.place() + ", ";
+        throw new MalformedException(what + " cannot be read: " + place + e.getMessage(), e);
+      } catch (RuntimeException | StackOverflowError e) {
+        throw new MalformedException(what + " cannot be read: " + e.getMessage(), e);
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.codec.format.json.JsonNode.Digits;
+import dev.talma.codec.format.json.JsonNode.Fields;
+import dev.talma.codec.format.json.JsonNode.Items;
+import dev.talma.codec.format.types.SubstituteConversion;
+import java.math.BigDecimal;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Converts the texts of `JacksonBridge`, which stay readable within the stored JSON.
+record JacksonValueConverter(SubstituteConversion conversion) implements JsonConverter {
+  @Override
+  public void write(Object value, To to) {
+    JsonText.write(JsonText.parse((String) value), to.out);
+  }
+
+  @Override
+  public Object read(JsonNode node, From from) {
+    String text = JsonText.write(out -> JsonText.write(node, out));
+    if (from.isForeign()) {
+      // The strict reader also refuses a computed property, which Jackson itself writes.
+      if (!isKept(node, reread(text, conversion::fromSubstitute), "")) {
+        JsonNode _ = reread(text, conversion::fromForeign);
+      }
+    }
+    return text;
+  }
+
+  private JsonNode reread(String text, UnaryOperator<Object> reader) {
+    try {
+      return JsonText.parse((String) conversion.toSubstitute(reader.apply(text)));
+    } catch (RuntimeException e) {
+      throw new JsonMisfit("Jackson refuses the value: " + e.getMessage(), e);
+    }
+  }
+
+  /// Whether the bean has each given field, and each null. Throws an exception for a cut number:
+  /// Jackson can refuse 1.5 for an `int` only together with 1.0.
+  private static boolean isKept(JsonNode given, @Nullable JsonNode read, String place) {
+    boolean isKept = read != null && (given != JsonNode.Null.NULL || read == JsonNode.Null.NULL);
+    if (given instanceof Fields(var all) && read instanceof Fields(var kept)) {
+      for (var each : all.entrySet()) {
+        isKept &= isKept(each.getValue(), kept.get(each.getKey()), place + "." + each.getKey());
+      }
+    } else if (given instanceof Items(var all) && read instanceof Items(var kept)) {
+      for (int i = 0; i < Math.min(all.size(), kept.size()); i++) {
+        isKept &= isKept(all.get(i), kept.get(i), place + "[" + i + "]");
+      }
+    } else if (given instanceof Digits(String exact)
+        && read instanceof Digits(String kept)
+        && new BigDecimal(exact).stripTrailingZeros().scale() > 0
+        && new BigDecimal(exact).toBigInteger().toString().equals(kept)) {
+      throw new JsonMisfit(given.words() + " is no whole number").in(place);
+    }
+    return isKept;
+  }
+}

@@ -1,0 +1,125 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.codec.format.json.JsonConverters.TextConverter;
+import dev.talma.codec.format.json.JsonNode.Fields;
+import dev.talma.codec.format.json.JsonNode.Items;
+import dev.talma.codec.format.types.Utf16Surrogates;
+import dev.talma.codec.format.types.ValueWriterFactory;
+import dev.talma.codec.format.types.WriteContext;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Converts maps to JSON. If the keys can be converted to strings, a map becomes an object. If some
+/// keys cannot be converted to strings, the map becomes an array of pairs.
+///
+/// @param sorted whether the map is sorted
+/// @param key converts the keys
+/// @param value converts the values
+/// @param names converts the keys to field names; null if the keys cannot be converted to strings
+/// @param keysNeedProgram whether the keys have a converter of the program
+/// @param where the place of the map in words, for error messages
+record JsonMapConverter(
+    boolean sorted,
+    JsonConverter key,
+    JsonConverter value,
+    @Nullable TextConverter names,
+    boolean keysNeedProgram,
+    String where)
+    implements JsonConverter {
+
+  @Override
+  public void write(Object map, To to) {
+    if (map instanceof SortedMap<?, ?> it) {
+      ValueWriterFactory.checkOrder(it.comparator(), where);
+    }
+    Map<?, ?> entries = (Map<?, ?>) map;
+    BoundedJsonWriter.beforeWriting(entries.size(), to);
+    if (keysNeedProgram && !entries.isEmpty()) {
+      BoundedJsonWriter.beforeConverter(to);
+    }
+    to.enter(where);
+    if (names != null && areNames(entries, names)) {
+      to.out.writeStartObject();
+      entries.forEach((k, v) -> field(names, k, v, to));
+      to.out.writeEndObject();
+    } else {
+      to.out.writeStartArray();
+      entries.forEach((k, v) -> pair(k, v, to));
+      to.out.writeEndArray();
+    }
+    to.leave();
+  }
+
+  /// {@return whether all keys can be field names} The JSON parser refuses a field name in which
+  /// one half of a surrogate pair is missing. Such a name arises if a program cuts a string within
+  /// an emoji.
+  private static boolean areNames(Map<?, ?> entries, TextConverter converter) {
+    if (converter.isFree()) {
+      for (Object each : entries.keySet()) {
+        if (each != null && Utf16Surrogates.hasHalfPair(converter.text().apply(each))) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private void pair(@Nullable Object mapKey, @Nullable Object mapped, To to) {
+    to.out.writeStartArray();
+    JsonConverters.write(key, mapKey, "a key of " + where, to);
+    JsonConverters.write(value, mapped, "a value of " + where, to);
+    to.out.writeEndArray();
+  }
+
+  private void field(
+      TextConverter converter, @Nullable Object mapKey, @Nullable Object mapped, To to) {
+    if (mapKey == null) {
+      throw WriteContext.missing("a key of " + where);
+    }
+    to.out.writeName(converter.text().apply(mapKey));
+    JsonConverters.write(value, mapped, "a value of " + where, to);
+  }
+
+  @Override
+  public Object read(JsonNode node, From from) {
+    Map<Object, Object> map = sorted ? new TreeMap<>() : new LinkedHashMap<>();
+    from.enter();
+    if (names != null && node instanceof Fields(Map<String, JsonNode> fields)) {
+      fields.forEach(
+          (name, each) -> {
+            String place = "[" + name + "]";
+            try {
+              map.put(names.value().apply(name), value.read(each, from));
+            } catch (JsonMisfit e) {
+              throw e.in(place);
+            }
+          });
+      from.keptKeys(map.size(), fields.size());
+    } else if (node instanceof Items(List<JsonNode> items)) {
+      for (int i = 0; i < items.size(); i++) {
+        readPair(items.get(i), "[" + i + "]", map, from);
+      }
+      from.keptKeys(map.size(), items.size());
+    } else {
+      throw JsonMisfit.of(node, names == null ? "an array of keys with their values" : "an object");
+    }
+    from.leave();
+    return map instanceof TreeMap<Object, Object> tree
+        ? Collections.unmodifiableNavigableMap(tree)
+        : Collections.unmodifiableSequencedMap((LinkedHashMap<Object, Object>) map);
+  }
+
+  private void readPair(JsonNode pair, String place, Map<Object, Object> map, From from) {
+    if (!(pair instanceof Items(List<JsonNode> items)) || items.size() != 2) {
+      throw JsonMisfit.of(pair, "an array of a key and its value").in(place);
+    }
+    map.put(
+        JsonConverters.read(key, items.getFirst(), place + "[0]", from),
+        JsonConverters.read(value, items.getLast(), place + "[1]", from));
+  }
+}

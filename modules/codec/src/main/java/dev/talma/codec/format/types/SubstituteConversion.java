@@ -1,0 +1,198 @@
+package dev.talma.codec.format.types;
+
+import dev.talma.ActorRef;
+import java.lang.reflect.Type;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Converts the values of one class to substitutes that the codec knows, and back.
+public final class SubstituteConversion {
+  private static final Map<Class<?>, SubstituteConversion> REGISTERED = new ConcurrentHashMap<>();
+
+  public final Class<?> type;
+  final Type substitute;
+
+  /// Whether the substitute is a text of JSON from [JacksonBridge].
+  public final boolean isJson;
+
+  /// Whether one value has had two substitutes, as with an encryption that has a random IV.
+  private volatile boolean isRandom;
+
+  private final Function<Object, ? extends @Nullable Object> write;
+  private final Function<Object, ? extends @Nullable Object> read;
+  private final Function<Object, ? extends @Nullable Object> readStrictly;
+
+  @SuppressWarnings("unchecked") // Class.cast would refuse the box of a primitive substitute
+  <T, S> SubstituteConversion(
+      Class<T> type,
+      Class<S> substitute,
+      Function<? super T, ? extends S> write,
+      Function<? super S, ? extends T> read) {
+    this(
+        type,
+        substitute,
+        false,
+        value -> write.apply(type.cast(value)),
+        value -> read.apply((S) value));
+  }
+
+  public SubstituteConversion(
+      Class<?> type,
+      Type substitute,
+      boolean isJson,
+      Function<Object, ? extends @Nullable Object> write,
+      Function<Object, ? extends @Nullable Object> read) {
+    this(type, substitute, isJson, write, read, read);
+  }
+
+  SubstituteConversion(
+      Class<?> type,
+      Type substitute,
+      boolean isJson,
+      Function<Object, ? extends @Nullable Object> write,
+      Function<Object, ? extends @Nullable Object> read,
+      Function<Object, ? extends @Nullable Object> readStrictly) {
+    this.readStrictly = readStrictly;
+    this.type = type;
+    this.substitute = substitute;
+    this.isJson = isJson;
+    this.write = write;
+    this.read = read;
+  }
+
+  /// Implements [dev.talma.codec.Converters#register].
+  ///
+  /// @param type the class to convert
+  /// @param substitute the class that is sent and stored
+  /// @param write returns the substitute of a value
+  /// @param read returns the value of a substitute
+  /// @param <T> the class to convert
+  /// @param <S> the class of the substitutes
+  public static synchronized <T, S> void register(
+      Class<T> type,
+      Class<S> substitute,
+      Function<? super T, ? extends S> write,
+      Function<? super S, ? extends T> read) {
+    if (hasFixedFormat(type)) {
+      throw new IllegalArgumentException(
+          type.getTypeName()
+              + " cannot have a converter, because its format is fixed. Wrap the value in a record"
+              + " of your own");
+    }
+    SubstituteConversion known = REGISTERED.get(type);
+    if (known != null && known.substitute != substitute) {
+      throw new IllegalArgumentException(
+          "%s already has a converter to %s, so it cannot get one to %s. Register one converter"
+              .formatted(type.getName(), known.substitute.getTypeName(), substitute.getTypeName()));
+    }
+    if (leadsTo(substitute, type)) {
+      throw new IllegalArgumentException(
+          "The converter of %s to %s leads back to its own class. Convert to a String or a record"
+              .formatted(type.getName(), substitute.getTypeName()));
+    }
+    REGISTERED.put(type, new SubstituteConversion(type, substitute, write, read));
+  }
+
+  private static boolean hasFixedFormat(Class<?> type) {
+    return Scalar.of(type) != null
+        || type.isArray()
+        || type == Object.class
+        || type == ActorRef.class
+        || type == Optional.class
+        || JavaType.OptionalType.ofPrimitive(type) != null
+        || JavaType.CollectionKind.of(type) != null
+        || JavaType.MapType.is(type);
+  }
+
+  private static boolean leadsTo(Class<?> from, Class<?> type) {
+    if (from.isArray()) {
+      return leadsTo(from.componentType(), type);
+    }
+    SubstituteConversion next = of(from);
+    return from == type || (next != null && leadsTo(TypeNormalizer.raw(next.substitute), type));
+  }
+
+  /// {@return the conversion of a class; null if it has none} The program's conversion comes first,
+  /// so a conversion that a later release adds cannot change the program's stored data.
+  static @Nullable SubstituteConversion of(Class<?> type) {
+    SubstituteConversion registered = REGISTERED.get(type);
+    return registered != null ? registered : JdkValues.of(type);
+  }
+
+  /// {@return a superclass or an interface of a class for which the program has registered a converter}
+  static Optional<Class<?>> registeredSupertype(Class<?> type) {
+    return REGISTERED.keySet().stream()
+        .filter(it -> it != type && it.isAssignableFrom(type))
+        .min(Comparator.comparing(Class::getName));
+  }
+
+  /// Whether this conversion runs code of the program: a registered converter, or a bean's getters.
+  public boolean isOfProgram() {
+    return isJson || REGISTERED.containsKey(type);
+  }
+
+  /// {@return the name of the class in schemas and tables of types}
+  public String name() {
+    return TypeNormalizer.simple(TypeNormalizer.name(type)) + (isJson ? " (Jackson)" : "");
+  }
+
+  /// {@return what is written in place of a value}
+  ///
+  /// @throws UnwritableException if the converter fails
+  public Object toSubstitute(Object value) {
+    Object result;
+    try {
+      result = write.apply(value);
+    } catch (RuntimeException e) {
+      String text = failure("has thrown " + e);
+      throw new UnwritableException(
+          isJson ? text + UnsupportedTypeErrors.insteadOfJackson(type) : text, e);
+    }
+    if (result == null) {
+      throw new UnwritableException(failure("has returned null"));
+    }
+    return result;
+  }
+
+  /// {@return the value for a substitute that was read}
+  ///
+  /// @throws MalformedException if the converter fails
+  public Object fromSubstitute(Object value) {
+    Object result;
+    try {
+      result = read.apply(value);
+    } catch (RuntimeException e) {
+      throw new MalformedException(failure("has thrown " + e), e);
+    }
+    if (result == null) {
+      throw new MalformedException(failure("has returned null"));
+    }
+    return result;
+  }
+
+  /// {@return the value of a substitute that another program has written}
+  public Object fromForeign(Object value) {
+    return Objects.requireNonNull(readStrictly.apply(value), "it is null");
+  }
+
+  private String failure(String what) {
+    return "The converter of "
+        + type.getName()
+        + " "
+        + what
+        + ". Correct the value or the converter";
+  }
+
+  public boolean isRandom() {
+    return isRandom;
+  }
+
+  public void markRandom() {
+    isRandom = true;
+  }
+}

@@ -1,0 +1,288 @@
+package dev.talma.codec.format.types;
+
+import dev.talma.ActorRef;
+import dev.talma.codec.format.types.JavaType.ArrayType;
+import dev.talma.codec.format.types.JavaType.CollectionType;
+import dev.talma.codec.format.types.JavaType.ConvertedType;
+import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.OptionalType;
+import dev.talma.codec.format.types.JavaType.PlainType;
+import dev.talma.codec.format.types.JavaType.RefType;
+import dev.talma.codec.format.types.JavaType.ShapeType;
+import dev.talma.codec.format.types.WireType.Mapping;
+import dev.talma.codec.format.types.WireType.Maybe;
+import dev.talma.codec.format.types.WireType.Named;
+import dev.talma.codec.format.types.WireType.Plain;
+import dev.talma.codec.format.types.WireType.Reference;
+import dev.talma.codec.format.types.WireType.Sequence;
+import java.time.DateTimeException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Creates the readers for the values of one peer. Each reader converts one type of the peer to one
+/// type of this node. So the peer cannot choose the class of a value, and each field gets only
+/// values of its declared type.
+public final class ValueReaderFactory {
+  private final TypeTable theirs;
+  private final TypeCompatibility compatibility;
+  private final Map<String, LocalTypeDescriptor> ours;
+  private final UnknownFieldSkipper skipper;
+  private final ValueReader[] shapes;
+
+  /// The readers for values that `PeerCodec.write(Object, ByteOutput, RefCodec)` has written. The index of a
+  /// reader is the number of its type. If `write` cannot write a type, the reader for this type
+  /// throws an exception.
+  private final ValueReader[] byClass;
+
+  private final Map<LocalUnion, ValueReader> unions = new HashMap<>();
+
+  public ValueReaderFactory(
+      Map<String, LocalTypeDescriptor> ours,
+      TypeTable theirs,
+      TypeCompatibility compatibility,
+      String peer) {
+    this.ours = ours;
+    this.theirs = theirs;
+    this.compatibility = compatibility;
+    this.skipper = new UnknownFieldSkipper(theirs);
+    this.shapes = new ValueReader[theirs.size()];
+    // This loop creates the readers of records, enums and sealed types. The next loop creates the
+    // readers of the fields, because types can refer to each other.
+    for (int i = 0; i < shapes.length; i++) {
+      shapes[i] = shape(i, peer);
+    }
+    for (int i = 0; i < shapes.length; i++) {
+      if (shapes[i] instanceof RecordReader record) {
+        record.link(this);
+      } else if (theirs.shape(i) instanceof TypeDescriptor.OfValue(String name, WireType type)
+          && compatibility.problem(i) == null
+          && ours.get(name) instanceof LocalValue value) {
+        shapes[i] = of(type, value.javaType());
+      }
+    }
+    this.byClass = new ValueReader[shapes.length];
+    for (int i = 0; i < shapes.length; i++) {
+      LocalTypeDescriptor local = ours.get(theirs.shape(i).name());
+      byClass[i] =
+          local == null || local.isByClass()
+              ? shapes[i]
+              : refusal("A value of " + local.name + " is not allowed here");
+    }
+  }
+
+  /// {@return the reader for the type with this number in the peer's table}
+  public ValueReader shape(int number) {
+    if (number < 0 || number >= shapes.length) {
+      throw new MalformedException("The table of the peer has no type " + number);
+    }
+    return shapes[number];
+  }
+
+  /// {@return the reader for a value that `PeerCodec.write(Object, ByteOutput, RefCodec)` has written}
+  ///
+  /// @param number the number of the value's type in the peer's table
+  public ValueReader byClass(int number) {
+    if (number < 0 || number >= byClass.length) {
+      return shape(number); // throws an exception: there is no such shape
+    }
+    return byClass[number];
+  }
+
+  UnknownFieldSkipper skipper() {
+    return skipper;
+  }
+
+  private ValueReader shape(int number, String peer) {
+    String problem = compatibility.problem(number);
+    if (problem != null) {
+      return refusal(problem);
+    }
+    TypeDescriptor descriptor = theirs.shape(number);
+    LocalTypeDescriptor local = ours.get(descriptor.name());
+    return switch (descriptor) {
+      case TypeDescriptor.OfRecord it when local instanceof LocalRecord record -> {
+        TypeDescriptor.OfRecord known =
+            (TypeDescriptor.OfRecord) Objects.requireNonNull(compatibility.partner(number));
+        yield new RecordReader(
+            record, it, TypeCompatibility.constructor(it, known).orElseThrow(), peer);
+      }
+      case TypeDescriptor.OfEnum it when local instanceof LocalEnum constants ->
+          constant(number, it, constants);
+      case TypeDescriptor.OfUnion _ when local instanceof LocalUnion union -> union(union);
+      default -> refusal("A value of " + descriptor.name() + " is sent only within other values");
+    };
+  }
+
+  private static ValueReader refusal(String problem) {
+    return from -> {
+      throw new MalformedException(problem);
+    };
+  }
+
+  private ValueReader constant(int number, TypeDescriptor.OfEnum theirConstants, LocalEnum local) {
+    @Nullable Object[] constants = new @Nullable Object[theirConstants.constants().size()];
+    for (int i = 0; i < local.names().size(); i++) {
+      int place = theirConstants.constants().indexOf(local.names().get(i));
+      if (place >= 0) {
+        constants[place] = local.constants().get(i);
+      }
+    }
+    @Nullable String[] problems = compatibility.constantProblems(number);
+    return from -> {
+      int place = from.in.varint();
+      if (place < 0 || place >= constants.length) {
+        throw new MalformedException(local.name + " has no constant " + place);
+      }
+      Object constant = constants[place];
+      if (constant == null) {
+        throw new MalformedException(
+            problems.length == 0
+                ? "Constant " + place + " of " + local.name + " is not known"
+                : String.valueOf(problems[place]));
+      }
+      return constant;
+    };
+  }
+
+  private ValueReader union(LocalUnion union) {
+    return unions.computeIfAbsent(union, this::made);
+  }
+
+  private ValueReader made(LocalUnion union) {
+    boolean[] members = new boolean[theirs.size()];
+    for (int i = 0; i < members.length; i++) {
+      LocalTypeDescriptor local = ours.get(theirs.shape(i).name());
+      members[i] = local != null && union.holds(local);
+    }
+    return from -> {
+      int number = from.in.varint();
+      ValueReader reader = shape(number);
+      if (!members[number] && compatibility.problem(number) == null) {
+        throw new MalformedException(
+            theirs.shape(number).name() + " is no part of " + union.name + " on this node");
+      }
+      return reader.read(from);
+    };
+  }
+
+  /// {@return a reader that converts a type of the peer to a type of this node}
+  ///
+  /// @param type the type on the peer
+  /// @param java the type on this node
+  public ValueReader of(WireType type, JavaType java) {
+    return switch (java) {
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) -> {
+        ValueReader reader =
+            of(type instanceof WireType.Converted it ? it.substitute() : type, substitute);
+        yield from -> conversion.fromSubstitute(reader.read(from));
+      }
+      case JavaType _ when type instanceof WireType.Converted(_, WireType their) -> of(their, java);
+      case PlainType(Scalar kind, _) when type instanceof Plain(Scalar their) -> plain(their, kind);
+      case CollectionType(JavaType.CollectionKind kind, JavaType element)
+          when type instanceof Sequence(WireType their) -> {
+        ValueReader elements = of(their, element);
+        yield from -> kind.mutable(CollectionReader.read(elements, from));
+      }
+      case ArrayType(Class<?> component, JavaType element)
+          when type instanceof Sequence(WireType their) ->
+          CollectionReader.array(component, their, of(their, element));
+      case MapType(boolean sorted, JavaType key, JavaType value)
+          when type instanceof Mapping(WireType theirKey, WireType theirValue) ->
+          map(sorted, of(theirKey, key), of(theirValue, value));
+      case OptionalType optional when type instanceof Maybe(WireType their) ->
+          optional(optional, of(their, optional.value()));
+      case RefType(Class<?> protocol) when type instanceof Reference -> ref(protocol);
+      case ShapeType(LocalTypeDescriptor shape) when type instanceof Named(int number) ->
+          named(number, shape);
+      default -> throw new IllegalStateException(type + " cannot be read as " + java);
+    };
+  }
+
+  private ValueReader named(int number, LocalTypeDescriptor shape) {
+    if (shape instanceof LocalUnion union) {
+      // The two nodes may declare the field differently: the peer as a record, and this node as a
+      // sealed type that permits this record.
+      return theirs.shape(number) instanceof TypeDescriptor.OfUnion
+          ? union(union)
+          : from -> shapes[number].read(from);
+    }
+    return shapes[number];
+  }
+
+  private static ValueReader plain(Scalar their, Scalar kind) {
+    return their == kind ? new Same(kind) : from -> kind.widen((Number) their.read(from.in));
+  }
+
+  /// Reads values of a simple type, such as int or String, that is the same on both nodes.
+  ///
+  /// @param kind the type
+  record Same(Scalar kind) implements ValueReader {
+    @Override
+    public Object read(ReadContext from) {
+      try {
+        return kind.read(from.in);
+      } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+        throw new MalformedException("The bytes of a " + kind.text + " cannot be read: " + e, e);
+      }
+    }
+  }
+
+  private static ValueReader map(boolean sorted, ValueReader keys, ValueReader values) {
+    return from -> {
+      int count = from.in.count();
+      from.enter();
+      if (sorted) {
+        TreeMap<Object, Object> map = new TreeMap<>();
+        for (int i = 0; i < count; i++) {
+          map.put(keys.read(from), values.read(from));
+        }
+        from.leave();
+        return map;
+      }
+      LinkedHashMap<Object, Object> map = new LinkedHashMap<>();
+      for (int i = 0; i < count; i++) {
+        map.put(keys.read(from), values.read(from));
+      }
+      from.leave();
+      return map;
+    };
+  }
+
+  private static ValueReader optional(JavaType.OptionalType type, ValueReader reader) {
+    Object empty = type.defaultValue();
+    return from -> {
+      if (!present(from.in)) {
+        return empty;
+      }
+      return type.of(reader.read(from));
+    };
+  }
+
+  static boolean present(ByteInput in) {
+    int flag = in.u8();
+    if (flag > 1) {
+      throw new MalformedException("A value is neither absent nor present");
+    }
+    return flag == 1;
+  }
+
+  private static ValueReader ref(Class<?> protocol) {
+    return from -> {
+      int outer = from.in.narrow(from.in.count());
+      ActorRef<?> ref;
+      try {
+        ref = from.refs.read(from.in, protocol);
+      } catch (MalformedException e) {
+        throw e;
+      } catch (RuntimeException e) {
+        throw new MalformedException("The bytes of a reference cannot be read: " + e, e);
+      }
+      from.in.widen(outer);
+      return Objects.requireNonNull(ref, "ref");
+    };
+  }
+}

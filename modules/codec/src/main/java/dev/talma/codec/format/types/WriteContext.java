@@ -1,0 +1,91 @@
+package dev.talma.codec.format.types;
+
+import org.jspecify.annotations.Nullable;
+
+/// Contains the output while a value is written, and the present depth of nested values.
+public final class WriteContext {
+  /// The greatest depth of nested values. A greater depth could overflow the stack of the thread.
+  public static final int DEPTH = 64;
+
+  final ByteOutput out;
+  final RefCodec refs;
+  // For each type, by its number: why the peer does not understand the type; null if the peer
+  // understands it.
+  private final @Nullable String[] problems;
+  private final @Nullable String[][] constants;
+  private final TypeCompatibility outgoing;
+  private final boolean marksNulls;
+  private int depth;
+
+  public WriteContext(
+      ByteOutput out,
+      RefCodec refs,
+      @Nullable String[] problems,
+      @Nullable String[][] constants,
+      TypeCompatibility outgoing) {
+    this.outgoing = outgoing;
+    this.marksNulls = outgoing.hasNulls();
+    this.out = out;
+    this.refs = refs;
+    this.problems = problems;
+    this.constants = constants;
+  }
+
+  void enter(String what) {
+    if (++depth > DEPTH) {
+      throw tooDeep(what);
+    }
+  }
+
+  public static UnwritableException tooDeep(String what) {
+    return new UnwritableException(
+        "A value is nested more than "
+            + DEPTH
+            + " deep, or holds itself ("
+            + what
+            + "). Use a flatter value, such as a List in place of a chain");
+  }
+
+  void leave() {
+    depth--;
+  }
+
+  /// Throws an [UnwritableException] if the peer does not understand values of this type.
+  public void check(LocalTypeDescriptor shape) {
+    String problem = problems[shape.number];
+    if (problem != null) {
+      throw new UnwritableException(problem);
+    }
+  }
+
+  void checkConstant(LocalTypeDescriptor shape, int ordinal) {
+    @Nullable String[] each = constants[shape.number];
+    String problem = each.length == 0 ? null : each[ordinal];
+    if (problem != null) {
+      throw new UnwritableException(problem);
+    }
+  }
+
+  /// Begins a field that can be null, and has a value.
+  void present() {
+    if (marksNulls) {
+      out.u8(1);
+    }
+  }
+
+  /// Writes a field that is null, or throws an [UnwritableException] if the peer cannot read it.
+  void absent(LocalRecord record, String field) {
+    String problem = outgoing.nullProblem(record.number, field);
+    if (problem != null) {
+      throw new UnwritableException(problem);
+    }
+    out.u8(0);
+  }
+
+  public static UnwritableException missing(String where) {
+    return new UnwritableException(
+        "There is a null in "
+            + where
+            + ", and only a field of a record can be null. Make it an Optional, or give it a value");
+  }
+}

@@ -1,0 +1,75 @@
+package dev.talma.codec.format.wire;
+
+import dev.talma.ActorRef;
+import dev.talma.codec.format.copy.RoundTripDifferences;
+import dev.talma.codec.format.types.ByteInput;
+import dev.talma.codec.format.types.ByteOutput;
+import dev.talma.codec.format.types.JavaType;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.RefCodec;
+import dev.talma.codec.format.types.TypeGraphWalker;
+import dev.talma.codec.format.types.UnwritableException;
+import dev.talma.spi.ClassCheck;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Shows what a load or a move does to the values of one type, without a store or another node.
+///
+/// *Threading*: any thread.
+public final class RoundTripSimulator implements ClassCheck.Transfer {
+  private static final int MAX_BYTES = 256 << 20;
+
+  private final Type type;
+  private final JavaType declared;
+
+  /// Null until the first copy, because a durable type needs none.
+  private volatile @Nullable PeerCodec peer;
+
+  public RoundTripSimulator(Type type) {
+    this.type = type;
+    this.declared = new TypeGraphWalker(UnaryOperator.identity(), false).type(type, "the state");
+  }
+
+  @Override
+  public Optional<String> alteration(Object value) {
+    return RoundTripDifferences.first(declared, value);
+  }
+
+  @Override
+  public Object sent(Object value) {
+    PeerCodec self = peer;
+    if (self == null) {
+      WireSchema schema = WireSchema.of(List.of(type));
+      self = schema.peer(schema.table(), "another node");
+      peer = self;
+    }
+    var references = new SameReferences();
+    var out = new ByteOutput(MAX_BYTES);
+    try {
+      self.write(value, type, out, references);
+      return self.read(ByteInput.of(out.toBytes()), type, references);
+    } catch (UnwritableException | MalformedException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /// Reads the references in the order in which they were written.
+  private static final class SameReferences implements RefCodec {
+    private final List<ActorRef<?>> all = new ArrayList<>();
+
+    @Override
+    public void write(ActorRef<?> ref, Class<?> protocol, ByteOutput out) {
+      out.varint(all.size());
+      all.add(ref);
+    }
+
+    @Override
+    public ActorRef<?> read(ByteInput in, Class<?> protocol) {
+      return all.get(in.varint());
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.talma.internal;
+
+import dev.talma.internal.durable.DurableActor;
+import java.lang.invoke.MethodType;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// The state that an actor keeps with `ctx.save`. A durable actor keeps it in its store. Any other
+/// actor keeps it in its [ActorResources], from where a move takes it along.
+///
+/// *Threading*: only the actor.
+final class ActorSavedState {
+  private ActorSavedState() {}
+
+  static void save(ActorRuntime<?> cell, Object state) {
+    Objects.requireNonNull(state, "The state is null. To delete a stored state, call deleteState");
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (durable != null) {
+      durable.data().state.save(state);
+    } else {
+      ActorResources has = cell.resources();
+      if (has.isReceivedUnread) {
+        has.isReceivedUnread = false;
+        cell.system.registry().stateLossWarnings.replaces(cell);
+      }
+      has.saved = state;
+    }
+  }
+
+  static <S> Optional<S> get(ActorRuntime<?> cell, Class<S> type) {
+    Objects.requireNonNull(type, "type");
+    ActorResources has = cell.resourcesIfAny();
+    if (has != null) {
+      has.isReceivedUnread = false;
+    }
+    DurableActor durable = DurableEffectGate.of(cell);
+    Object state =
+        durable != null
+            ? durable.data().state.get().orElse(null)
+            : has == null ? null : has.received;
+    if (state == null) {
+      return Optional.empty();
+    }
+    @SuppressWarnings("unchecked") // Int::class.java of Kotlin is the primitive class
+    Class<S> boxed = (Class<S>) MethodType.methodType(type).wrap().returnType();
+    if (!boxed.isInstance(state)) {
+      throw new IllegalArgumentException(
+          "The saved state of "
+              + cell
+              + " is a "
+              + state.getClass().getName()
+              + " and not a "
+              + type.getName());
+    }
+    return Optional.of(boxed.cast(state));
+  }
+
+  /// See [dev.talma.Context#onRestore].
+  @SuppressWarnings("unchecked") // only the type arguments of the state are unchecked
+  static <S> void restore(ActorRuntime<?> cell, Class<? super S> type, UnaryOperator<S> restore) {
+    Objects.requireNonNull(restore, "restore");
+    if (cell.latest() != null) {
+      throw new IllegalStateException(
+          cell
+              + " has called onRestore while it handles a message. Call it in the initialization code");
+    }
+    ActorResources has = cell.resources();
+    has.hasRestoreHook = true;
+    Object before = get(cell, type).orElse(null);
+    if (before != null) {
+      Object after =
+          Objects.requireNonNull(
+              restore.apply((S) before),
+              "The function of onRestore has returned null. Return the state to use");
+      if (after != before) {
+        save(cell, after);
+        has.received = DurableEffectGate.of(cell) != null ? null : after;
+      }
+    }
+  }
+
+  /// Lets a behaviour supply the state, instead of calls of [#save].
+  static void follow(ActorRuntime<?> cell, Supplier<?> state, @Nullable Consumer<Object> restore) {
+    Objects.requireNonNull(state, "state");
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (durable != null) {
+      durable.stateFrom(state, restore);
+    } else {
+      cell.resources().stateSource = state;
+    }
+  }
+}

@@ -1,0 +1,241 @@
+package dev.talma.internal;
+
+import dev.talma.Cancellable;
+import dev.talma.ExitReason;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.VirtualThreads;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/// Stops the children of an actor without blocking a thread. The children stop one after the other,
+/// the last child first, or all at the same time. A child that does not end within its stop timeout
+/// is killed; [ChildPoolMonitor] has the exception to this rule.
+///
+/// All children share one timer. The timer fires at the earliest time at which a stop timeout can
+/// be over. When the timer fires, it kills the children whose timeout is over, and is set again for
+/// the others. Most children end long before their timeout, so the timer rarely fires.
+final class ChildStopper {
+  private static final ExitReason REASON = ExitReason.shutdown();
+
+  /// More kills at once get one line in the log.
+  private static final int MOST_LINES = 10;
+
+  /// How often in one stop timeout the progress of a pool's worker is checked.
+  private static final int PROGRESS_CHECKS = 5;
+
+  private final LocalSystem system;
+  private final ChildrenContainer children;
+  private final boolean together;
+  private final @Nullable ShutdownOrder order;
+  private final Runnable done;
+
+  /// Null unless the children are the workers of a pool.
+  private final @Nullable ChildPoolMonitor workers;
+
+  /// The children that were last asked to stop.
+  @GuardedBy("this")
+  private List<ActorCell<?>> told = List.of();
+
+  @GuardedBy("this")
+  private long toldAt;
+
+  @GuardedBy("this")
+  private @Nullable Cancellable timer;
+
+  @GuardedBy("this")
+  private long timerAt;
+
+  @GuardedBy("this")
+  private boolean over;
+
+  /// @param owner the actor, which can start no new child any more
+  /// @param done runs when all children have ended, on the thread that ended the last child
+  ChildStopper(ActorCell<?> owner, Runnable done) {
+    this.system = owner.system;
+    this.order = system.closeOrder(owner);
+    this.children = owner.children();
+    this.together = owner.blueprint.together();
+    this.workers = children.arePoolWorkers ? new ChildPoolMonitor() : null;
+    this.done = done;
+  }
+
+  /// Asks the next children to stop. When these have ended, the method runs again.
+  void begin() {
+    while (true) {
+      if (order != null && order.streamFlush.needFlush()) {
+        ShutdownStreamFlush streamFlush = order.streamFlush;
+        VirtualThreads.virtual(
+                "talma-close",
+                system.loader,
+                () -> {
+                  streamFlush.flush();
+                  if (tellNext()) {
+                    begin();
+                  }
+                })
+            .start();
+        return;
+      }
+      if (!tellNext()) {
+        return;
+      }
+    }
+  }
+
+  private List<ActorCell<?>> next() {
+    if (order != null) {
+      return order.next();
+    }
+    ActorCell<?> last = children.last();
+    return together || last == null ? children.list() : List.of(last);
+  }
+
+  /// {@return whether the caller has to go on, because these children have ended already}
+  private boolean tellNext() {
+    List<ActorCell<?>> next = next();
+    if (next.isEmpty()) {
+      finishIfEmpty();
+      return false;
+    }
+    synchronized (this) {
+      told = next;
+      toldAt = system.time().nanoTime();
+    }
+    var open = new AtomicInteger(next.size() + 1);
+    Runnable ended =
+        () -> {
+          if (order != null) {
+            beginTimeouts(); // actors that stop together may queue for one resource
+          }
+          if (open.decrementAndGet() == 0) {
+            begin();
+          }
+        };
+    for (ActorCell<?> child : next) {
+      if (!tell(child, ended)) {
+        open.decrementAndGet();
+      }
+    }
+    return open.decrementAndGet() == 0;
+  }
+
+  private synchronized void beginTimeouts() {
+    toldAt = system.time().nanoTime();
+  }
+
+  /// Asks one child to stop.
+  ///
+  /// @param ended runs when the child has ended
+  /// @return false if the child has ended already; then `ended` does not run
+  private boolean tell(ActorCell<?> child, Runnable ended) {
+    if (!child.relations().onEnd(_ -> ended.run())) {
+      return false;
+    }
+    if (child.isScope()) {
+      child.stopAtOnce(REASON); // no timer: the scope stops its own actors with their timeouts
+    } else if (child.stopTimeout().isZero()) {
+      child.killHere();
+    } else {
+      if (workers != null) {
+        workers.stops(child);
+      }
+      setTimer(child);
+      ShutdownOrder close = system.plannedClose();
+      if (close != null && close.restarts.areFor(child)) {
+        close.restarts.stop((ActorRuntime<?>) child, REASON);
+      } else {
+        child.stopAtOnce(REASON);
+      }
+    }
+    return true;
+  }
+
+  private void finishIfEmpty() {
+    if (!children.isEmpty()) {
+      return;
+    }
+    synchronized (this) {
+      if (over) {
+        return;
+      }
+      over = true;
+      if (timer != null) {
+        timer.cancel();
+      }
+    }
+    done.run();
+  }
+
+  // --- children that take too long
+
+  /// Sets the timer to the end of the child's stop timeout, unless the timer already fires earlier.
+  /// For a worker of a pool, the timer also fires at each check of its progress.
+  private synchronized void setTimer(ActorCell<?> child) {
+    long wait = timeoutOf(child);
+    if (workers != null && workers.watches(child)) {
+      long interval = Math.max(1, wait / PROGRESS_CHECKS);
+      long waited = system.time().nanoTime() - toldAt;
+      wait = Math.min(wait, (waited / interval + 1) * interval);
+    }
+    long at = toldAt + wait;
+    if (over || (timer != null && timerAt - at <= 0)) {
+      return;
+    }
+    if (timer != null) {
+      timer.cancel();
+    }
+    timerAt = at;
+    timer = system.time().scheduleAt(at, this::killLate);
+  }
+
+  private long timeoutOf(ActorCell<?> child) {
+    ShutdownOrder close = system.plannedClose();
+    return Nanos.of(child.stopTimeout()) + (close == null ? 0 : close.restarts.spent());
+  }
+
+  private void killLate() {
+    List<ActorCell<?>> candidates;
+    long waited;
+    synchronized (this) {
+      timer = null;
+      waited = system.time().nanoTime() - toldAt;
+      candidates = told;
+    }
+    List<ActorCell<?>> unlogged = new ArrayList<>();
+    int lines = 0;
+    for (ActorCell<?> child : candidates) {
+      if (child.isScope() || child.isKilled() || !child.isAlive()) {
+        continue;
+      }
+      long left = timeoutOf(child) - waited;
+      if (workers != null && workers.renewsTimeout(child)) {
+        beginTimeouts();
+        setTimer(child);
+      } else if (left > 0) {
+        setTimer(child);
+      } else if (lines++ >= MOST_LINES) {
+        unlogged.add(child);
+        kill(child);
+      } else {
+        String at = child.whereabouts(); // before the kill interrupts its code
+        kill(child);
+        RuntimeLog.killing(child, child.stopTimeout(), at);
+      }
+    }
+    if (!unlogged.isEmpty()) {
+      RuntimeLog.killingAll(unlogged, "their stop timeout");
+    }
+  }
+
+  private void kill(ActorCell<?> late) {
+    ShutdownOrder close = system.plannedClose();
+    if (close != null) {
+      close.hasKilled = true;
+    }
+    late.killHere();
+  }
+}

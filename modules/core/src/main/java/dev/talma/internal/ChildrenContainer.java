@@ -1,0 +1,229 @@
+package dev.talma.internal;
+
+import dev.talma.NameTakenException;
+import dev.talma.SystemClosedException;
+import dev.talma.internal.support.GuardedBy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The children of one actor. A linked list holds all children in the order of [ActorBlueprint#place()].
+/// Children with the same place are in the order of their start. The links of the list are fields
+/// of the children. A map holds the children with a given name.
+public final class ChildrenContainer {
+  /// The shared instance for all actors that have no children and can start no children.
+  static final ChildrenContainer CLOSED_AND_EMPTY = new ChildrenContainer();
+
+  static {
+    CLOSED_AND_EMPTY.close();
+  }
+
+  @GuardedBy("this")
+  private final Map<String, ActorCell<?>> named = new HashMap<>(4);
+
+  @GuardedBy("this")
+  private @Nullable ActorCell<?> first;
+
+  @GuardedBy("this")
+  private @Nullable ActorCell<?> last;
+
+  @GuardedBy("this")
+  private boolean closed;
+
+  /// See [ChildPoolMonitor].
+  volatile boolean arePoolWorkers;
+
+  /// The root of the actors whose end the owner waits for; null if it does not wait. See
+  /// [ChildAskGuard].
+  volatile @Nullable ActorCell<?> awaited;
+
+  /// The children without a name, by their steps; null until the first search for such a child.
+  @GuardedBy("this")
+  private @Nullable Map<String, ActorCell<?>> unnamed;
+
+  /// Null until a child has to go before another one.
+  @GuardedBy("this")
+  private @Nullable NavigableMap<Long, ActorCell<?>> lastOfPlace;
+
+  /// The number of children that are neither scopes nor adapters.
+  @GuardedBy("this")
+  private int actors;
+
+  /// Removes the name of an actor that ends, and adds its successor: the next actor with the same
+  /// name.
+  public synchronized void replace(ActorCell<?> former, ActorCell<?> child) {
+    freeName(former);
+    add(child);
+  }
+
+  synchronized void add(ActorCell<?> child) {
+    // Without a child, the owner may have ended, and nobody would stop the new one.
+    if (closed && (first == null || !child.system.allowsLateStart(child))) {
+      throw closed(child);
+    }
+    if (child.givenName != null) {
+      ActorCell<?> holder = named.putIfAbsent(child.givenName, child);
+      if (holder != null) {
+        throw taken(holder);
+      }
+    }
+    long place = child.blueprint.place();
+    insertAfter(last == null || last.blueprint.place() <= place ? last : lastUpTo(place), child);
+    if (lastOfPlace != null) {
+      lastOfPlace.put(place, child);
+    }
+    actors += isActor(child) ? 1 : 0;
+    if (unnamed != null && child.givenName == null) {
+      unnamed.put(child.step(), child);
+    }
+  }
+
+  @GuardedBy("this")
+  private @Nullable ActorCell<?> lastUpTo(long place) {
+    if (lastOfPlace == null) {
+      lastOfPlace = new TreeMap<>();
+      for (ActorCell<?> child = first; child != null; child = child.after) {
+        lastOfPlace.put(child.blueprint.place(), child);
+      }
+    }
+    var found = lastOfPlace.floorEntry(place);
+    return found == null ? null : found.getValue();
+  }
+
+  static boolean isActor(ActorCell<?> child) {
+    return !child.isScope() && !(child instanceof Adapter);
+  }
+
+  synchronized int actors() {
+    return actors;
+  }
+
+  private static NameTakenException taken(ActorCell<?> holder) {
+    String start = "The name \"" + holder.name() + "\" is taken by ";
+    return new NameTakenException(
+        holder.isEnding() || holder.hasOrder()
+            ? start
+                + holder
+                + ", which is still stopping; nothing was started. Start the next actor of this"
+                + " name after the Down of this one, or after ref.awaitTermination; or leave the"
+                + " name out"
+            : start
+                + "the living actor "
+                + holder
+                + "; nothing was started. Choose another name, or none; to share one actor by its"
+                + " name, get it with ActorSystem.actor(type, name) everywhere");
+  }
+
+  private static SystemClosedException closed(ActorCell<?> child) {
+    ActorCell<?> owner = child.owner;
+    return new SystemClosedException(
+        owner == null || child.system.isInternal(owner)
+            ? "The system " + child.system + " is closing or closed; nothing was started"
+            : owner + " is stopping or has ended, and starts no children; nothing was started");
+  }
+
+  /// @param predecessor the child before the new one; null if the new child is the first
+  @GuardedBy("this")
+  private void insertAfter(@Nullable ActorCell<?> predecessor, ActorCell<?> child) {
+    ActorCell<?> successor = predecessor == null ? first : predecessor.after;
+    child.before = predecessor;
+    child.after = successor;
+    if (predecessor == null) {
+      first = child;
+    } else {
+      predecessor.after = child;
+    }
+    if (successor == null) {
+      last = child;
+    } else {
+      successor.before = child;
+    }
+  }
+
+  public synchronized void freeName(ActorCell<?> child) {
+    if (child.givenName != null) {
+      named.remove(child.givenName, child);
+    }
+  }
+
+  synchronized void remove(ActorCell<?> child) {
+    freeName(child);
+    if (child.before == null) {
+      if (first != child) {
+        return; // the child was removed before
+      }
+      first = child.after;
+    } else {
+      child.before.after = child.after;
+    }
+    if (child.after == null) {
+      last = child.before;
+    } else {
+      child.after.before = child.before;
+    }
+    if (lastOfPlace != null
+        && lastOfPlace.remove(child.blueprint.place(), child)
+        && child.before != null) {
+      lastOfPlace.put(child.before.blueprint.place(), child.before);
+    }
+    child.before = null;
+    child.after = null;
+    actors -= isActor(child) ? 1 : 0;
+    if (unnamed != null) {
+      unnamed.remove(child.step());
+    }
+  }
+
+  synchronized @Nullable ActorCell<?> byStep(String step) {
+    if (!step.startsWith("$")) {
+      return named.get(step);
+    }
+    if (unnamed == null) {
+      unnamed = new HashMap<>();
+      for (ActorCell<?> child = first; child != null; child = child.after) {
+        if (child.givenName == null) {
+          unnamed.put(child.step(), child);
+        }
+      }
+    }
+    return unnamed.getOrDefault(step, named.get(step));
+  }
+
+  public synchronized @Nullable ActorCell<?> byName(String name) {
+    return named.get(name);
+  }
+
+  /// {@return the children, in the order of the linked list}
+  public synchronized List<ActorCell<?>> list() {
+    List<ActorCell<?>> list = new ArrayList<>();
+    for (ActorCell<?> child = first; child != null; child = child.after) {
+      list.add(child);
+    }
+    return list;
+  }
+
+  synchronized @Nullable ActorCell<?> last() {
+    return last;
+  }
+
+  synchronized void close() {
+    closed = true;
+  }
+
+  public synchronized boolean isClosed() {
+    return closed;
+  }
+
+  synchronized void reopen() {
+    closed = false;
+    awaited = null;
+  }
+
+  synchronized boolean isEmpty() {
+    return first == null;
+  }
+}

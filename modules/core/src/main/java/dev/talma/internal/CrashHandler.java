@@ -1,0 +1,297 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.Restart;
+import dev.talma.Supervision;
+import dev.talma.internal.observe.CrashLog;
+import dev.talma.internal.observe.MessageHistory;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.observation.SystemEvent;
+import dev.talma.spi.Tracing.Trace;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/// Decides what happens to an actor, and to its unfinished messages and asks, when the code of the
+/// actor has returned or thrown an exception. Only the receiver calls these methods. The table
+/// shows each case:
+///
+/// | the actor | its current message | its deferred asks | its waiting messages |
+/// |---|---|---|---|
+/// | stops or returns | is handled | stay open until the actor ends | leave at once |
+/// | crashes without a restart, or is killed | fails at once | fail at once | leave at once |
+/// | crashes and restarts | fails at once | fail at once | wait for the next run |
+///
+/// Messages that leave an actor go to the next actor with the same name, or become dead letters:
+/// see [LifecycleTermination#settleWaiting].
+final class CrashHandler {
+  private CrashHandler() {}
+
+  /// @param thrown what the actor's code has thrown, or null if the code has returned
+  static RestartDecision of(ActorRuntime<?> cell, @Nullable Throwable thrown) {
+    Throwable caught = CrashResumption.awaitingRestart(cell);
+    Throwable cause = caught != null ? caught : thrown;
+    cell.concludeStep(cause);
+    RestartDecision result = decide(cell, cell.escalation != null ? cell.escalation : cause);
+    if (caught != null) {
+      cell.resources().awaitsRestart = null; // the step is discarded, so the clean-up may ask
+    }
+    cell.flushHandled();
+    return result;
+  }
+
+  private static RestartDecision decide(ActorRuntime<?> cell, @Nullable Throwable thrown) {
+    if (cell.isKilled()) {
+      return ended(cell, RestartDecision.End.as(ExitReason.killed()));
+    }
+    boolean stopped = thrown != null && cell.isStop(thrown);
+    if (thrown != null && !stopped) {
+      return crashed(cell, thrown);
+    }
+    if (HandoffTrials.isReason(cell.runEndReason)) {
+      return new RestartDecision.Again(cell.runEndReasonOrNormal(), Duration.ZERO);
+    }
+    return ended(
+        cell,
+        new RestartDecision.End(cell.runEndReasonOrNormal(), Optional.empty(), null, !stopped));
+  }
+
+  /// Called when the actor will not run again. If the actor has children or a clean-up, its end may
+  /// take long. In this case, this method closes the mailbox at once, and fails the asks that will
+  /// get no reply. Otherwise, [LifecycleTermination] does this work immediately afterwards. [LifecycleTermination] first frees
+  /// the name of the actor and then fails the asks. So if an asker then looks up the name, it gets
+  /// a new actor.
+  private static RestartDecision.End ended(ActorRuntime<?> cell, RestartDecision.End end) {
+    if (cell.hasChildren() || cell.hasCleanUp()) {
+      LifecycleState before = cell.stopTaking(end.reason());
+      if (!before.isEnding() && before.move() == null) {
+        LifecycleTermination.refuseLaterMessages(cell, end.reason());
+      }
+      cell.settleMessagesInHand(end.completed(), end.reason());
+      if (!end.completed()) {
+        LifecycleTermination.releaseDeferred(cell, end.reason());
+      }
+      cell.settleMailbox(before, end.reason());
+    }
+    return end;
+  }
+
+  private static RestartDecision crashed(ActorRuntime<?> cell, Throwable cause) {
+    ExitReason reason = ExitReason.crashed(cause);
+    if (cell.isScope()) { // a scope has no code of its own: it escalates the crash of its child
+      return new RestartDecision.End(reason, Optional.ofNullable(cause.getCause()), null, false);
+    }
+    TelemetryListenerChain.keep(cell);
+    Envelope failed = cell.latest();
+    LoadShedder.timeOutIfLate(cell, cause);
+    cell.hasCrashedAtMessage = failed != null;
+    HandoffDelay.crashed(cell);
+    HandoffTrials.isOver(cell);
+    RestartDecision result = afterCrash(cell, reason, cause);
+    if (result instanceof RestartDecision.End end) {
+      result = ended(cell, end);
+    } else {
+      if (failed != null) {
+        ChildPoolMonitor.crashed(cell);
+      }
+      cell.settleMessagesInHand(false, reason);
+      LifecycleTermination.releaseDeferred(cell, reason);
+      LifecycleState.Order order = cell.lifecycle.order();
+      if (order != null) { // the actor was asked to stop, and does not run again
+        cell.closeMailbox(order.reason());
+      }
+    }
+    report(cell, failed, cause, losesSavedState(cell, result));
+    if (cell.crashes != null && cell.crashes.isLimitReached()) {
+      RuntimeLog.limitReached(cell);
+    }
+    return result;
+  }
+
+  /// Whether the reference will lead to a new run, which lacks the value of `ctx.save`. A named actor
+  /// that ends starts again at its next message.
+  private static boolean losesSavedState(ActorRuntime<?> cell, RestartDecision result) {
+    ActorResources has = cell.resourcesIfAny();
+    return has != null
+        && has.saved != null
+        && cell.runEndReason == null
+        && (result instanceof RestartDecision.Again || cell.isNamed);
+  }
+
+  /// @param failed the message that has crashed the actor; null if there is none
+  private static void report(
+      ActorRuntime<?> cell, @Nullable Envelope failed, Throwable cause, boolean losesState) {
+    String messageType = failed == null ? "none" : failed.messageType();
+    Trace trace = failed == null ? Trace.NONE : failed.trace();
+    cell.system.systemCounters().crashed();
+    cell.system.diagnostics.crashed(cell, messageType, cause);
+    if (cell.system.telemetry != null) {
+      cell.system.telemetry.report(recorder -> recorder.crashed(Telemetry.typeOf(cell)));
+    }
+    Telemetry.within(
+        cell.system, trace, () -> CrashLog.crashed(cell, messageType, cause, losesState));
+    cell.publish(
+        new SystemEvent.Crashed(
+            AbstractActorRef.shown(cell), messageType, cause, MessageHistory.before(failed)));
+  }
+
+  private static RestartDecision afterCrash(
+      ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
+    if (isFatal(cause)) {
+      return new RestartDecision.End(reason, Optional.empty(), (Error) cause, false);
+    }
+    if (cell.runEndReason != null) {
+      return RestartDecision.End.as(reason); // the actor was already stopping when it crashed
+    }
+    if (CrashResumption.awaitingRestart(cell) != null && cell.escalation == null) {
+      return restartedToResume(cell, reason, cause);
+    }
+    return switch (verdict(cell, cause)) {
+      case Restart restart -> restarted(cell, restart, reason, cause);
+      case Supervision.Plain.ESCALATE ->
+          new RestartDecision.End(reason, Optional.of(cause), null, false);
+      case Supervision.Plain.RESUME -> insteadOfResuming(cell, reason, cause);
+      case Supervision verdict -> RestartDecision.End.as(reason);
+    };
+  }
+
+  /// {@return the supervision for this crash} Calls the user's supervision function only once for
+  /// each crash.
+  private static Supervision verdict(ActorRuntime<?> cell, Throwable cause) {
+    Supervision verdict = cell.supervision();
+    if (!(verdict instanceof Supervision.ByCause)) {
+      return verdict;
+    }
+    Supervision decided = cell.decided;
+    cell.decided = null;
+    if (decided != null) {
+      return decided;
+    }
+    try {
+      while (verdict instanceof Supervision.ByCause(var decide)) {
+        verdict = Objects.requireNonNull(decide.apply(cause), "the supervision for a crash");
+      }
+      return verdict;
+    } catch (Throwable failure) {
+      RuntimeLog.notDecided(cell, failure);
+      return Supervision.stop();
+    }
+  }
+
+  /// Called after a crash. Decides whether the handler keeps its present state and continues with
+  /// the next message. If the handler continues, the current message becomes a dead letter, and its
+  /// ask fails.
+  ///
+  /// @return false if the run ends
+  static boolean resumes(ActorRuntime<?> cell, Throwable thrown) {
+    Supervision supervision = cell.supervision();
+    boolean mayResume =
+        supervision == Supervision.resume() || supervision instanceof Supervision.ByCause;
+    if (!mayResume
+        // a state in the handler's fields may be only partly changed, and may not agree with the
+        // stored state
+        || !cell.commitHooks().canResume()
+        || CrashResumption.awaitingRestart(cell) != null
+        || cell.isKilled()
+        || cell.runEndReason != null
+        || cell.isStop(thrown)
+        || isFatal(thrown)) {
+      return false;
+    }
+    Throwable cause = cell.escalation != null ? cell.escalation : thrown;
+    Supervision decided = verdict(cell, cause);
+    if (decided != Supervision.resume()) {
+      cell.decided = decided;
+      return false;
+    }
+    cell.escalation = null;
+    cell.concludeStep(cause);
+    cell.commitHooks().resume();
+    failMessagesInHand(cell, cause);
+    return true;
+  }
+
+  /// Reports a crash after which the actor continues with the same run.
+  static void failMessagesInHand(ActorRuntime<?> cell, Throwable cause) {
+    Envelope failed = cell.latest();
+    Envelope outer = cell.received == null ? null : cell.current;
+    if (failed != null) {
+      cell.resources().resumedMessages++;
+      ChildPoolMonitor.crashed(
+          cell); // before the asker learns of the crash, and sends its next job
+    }
+    TelemetryListenerChain.keep(cell);
+    LoadShedder.timeOutIfLate(cell, cause);
+    cell.settleMessagesInHand(false, ExitReason.crashed(cause));
+    if (failed instanceof Timer.Tick tick) {
+      tick.handled();
+    }
+    if (outer instanceof Timer.Tick tick) {
+      tick.handled();
+    }
+    report(cell, failed, cause, /* losesState= */ false);
+  }
+
+  /// A handler that has started fails to resume only if it is durable, and Talma cannot reset its state
+  /// in place. A restart gives it the stored state, and keeps its mailbox.
+  private static RestartDecision insteadOfResuming(
+      ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
+    if (!(cell instanceof HandlerCell<?> handler && handler.isPastStart())) {
+      RuntimeLog.cannotResume(cell);
+      return RestartDecision.End.as(reason);
+    }
+    return restartedToResume(cell, reason, cause);
+  }
+
+  /// Restarts a durable actor that has asked to resume, by its supervision or by `ctx.resume`.
+  private static RestartDecision restartedToResume(
+      ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
+    // A loop can have two messages in hand. A stored one decides, because it uses up an attempt.
+    Envelope failed =
+        cell.current == null || cell.received instanceof DurableMessageWork
+            ? cell.received
+            : cell.current;
+    if (cell.crashes == null) {
+      cell.crashes = new CrashHistory();
+    }
+    cell.crashes.resetAfterGoodMessages(failed);
+    if (!isFromOwnTree(cell, failed)
+        && cell.crashes.skipsBackoff(failed, cause, cell.system.time().nanoTime())) {
+      return new RestartDecision.Again(reason, Duration.ZERO);
+    }
+    return restarted(cell, Restart.always(), reason, cause);
+  }
+
+  /// Whether the actor or one of its descendants has sent a message. Each restart would send that
+  /// message again, so no caller sets the pace.
+  private static boolean isFromOwnTree(ActorRuntime<?> cell, @Nullable Envelope message) {
+    ActorCell<?> from = message != null && message.sender instanceof ActorCell<?> it ? it : null;
+    while (from != null && from != cell) {
+      from = from.owner;
+    }
+    return from != null;
+  }
+
+  private static RestartDecision restarted(
+      ActorRuntime<?> cell, Restart policy, ExitReason reason, Throwable cause) {
+    CrashHistory crashes = Objects.requireNonNull(cell.crashes);
+    crashes.lastCause = cause;
+    crashes.resetAfterGoodRequests(policy, cell.current, cell.received);
+    if (LoadShedder.explainCrash(cell, cause)) { // a back-off would make the next request late, too
+      crashes.interrupted(cell.system.time().nanoTime());
+      return new RestartDecision.Again(reason, Duration.ZERO);
+    }
+    Optional<Duration> delay =
+        crashes.crashed(policy, cell.system.time().nanoTime(), ThreadLocalRandom.current());
+    return delay.isPresent()
+        ? new RestartDecision.Again(reason, delay.get())
+        : new RestartDecision.End(
+            reason, policy.escalates() ? Optional.of(cause) : Optional.empty(), null, false);
+  }
+
+  static boolean isFatal(Throwable cause) {
+    return cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError);
+  }
+}

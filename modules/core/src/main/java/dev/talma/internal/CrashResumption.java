@@ -1,0 +1,60 @@
+package dev.talma.internal;
+
+import dev.talma.internal.work.CommitHooks;
+import org.jspecify.annotations.Nullable;
+
+/// Implements [dev.talma.Context#resume]: treats an exception that the actor's code has caught as a
+/// crash after which the actor resumes.
+///
+/// An actor in memory continues in place. A durable actor must restart, because its variables may
+/// not agree with its stored state. For example, a wallet adds 5 to its variable, and throws before
+/// it saves. If the wallet continued, its next message would store these 5, too.
+///
+/// *Threading*: only the actor.
+final class CrashResumption {
+  private CrashResumption() {}
+
+  static void resume(ActorRuntime<?> cell, Throwable cause) {
+    if (cell.runEndReason != null
+        || cell.escalation != null
+        || cell.isEnding()
+        || CrashHandler.isFatal(cause)
+        || (cell instanceof LoopCell<?> loop && !loop.prepareResume())) {
+      throw rethrow(cause);
+    }
+    if (cell.commitHooks() != CommitHooks.NONE) {
+      if (awaitingRestart(cell) == null) {
+        cell.resources().awaitsRestart = cause;
+      }
+      throw rethrow(cause);
+    }
+    LoopSpans.end(cell, cause);
+    cell.concludeStep(cause);
+    CrashHandler.failMessagesInHand(cell, cause);
+    boolean _ = Thread.interrupted(); // a leftover interrupt must not fail the next message
+    cell.requireNotKilled(); // the interrupt may have been that of a kill
+  }
+
+  /// {@return the exception for which a durable actor has to restart; null if there is none}
+  static @Nullable Throwable awaitingRestart(ActorRuntime<?> cell) {
+    ActorResources has = cell.gate == null ? null : cell.resourcesIfAny();
+    return has == null ? null : has.awaitsRestart;
+  }
+
+  /// Called before a message counts as handled, and before a step ends. An outer `catch` may have
+  /// swallowed the exception of [#resume], or a `finally` block may ask another actor. But the changes
+  /// of the failed message must not be stored.
+  static void requireNoRestart(ActorRuntime<?> cell) {
+    Throwable cause = awaitingRestart(cell);
+    if (cause != null) {
+      throw rethrow(cause);
+    }
+  }
+
+  /// Throws any exception, also a checked one. It is meant for the runtime, so the methods and lambdas
+  /// between the `catch` and the actor's function need not declare it.
+  @SuppressWarnings("unchecked") // the cast is erased
+  static <E extends Throwable> RuntimeException rethrow(Throwable cause) throws E {
+    throw (E) cause;
+  }
+}

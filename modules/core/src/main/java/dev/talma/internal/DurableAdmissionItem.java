@@ -1,0 +1,134 @@
+package dev.talma.internal;
+
+import dev.talma.admission.WorkGate;
+import dev.talma.admission.WorkGate.Demand;
+import dev.talma.internal.stored.ReminderTick;
+import dev.talma.internal.work.DurableWork;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// A stored message or a reminder at the front of a mailbox, as the admission control sees it.
+///
+/// @param before the last entry that a selective receive has skipped; null if there is none
+record DurableAdmissionItem(
+    ActorRuntime<?> cell,
+    String name,
+    @Nullable Envelope before,
+    Envelope envelope,
+    DurableWork work,
+    WorkGate.Past past)
+    implements WorkGate.Item {
+  @Override
+  public String id() {
+    return work.retries() + "/" + work.id();
+  }
+
+  @Override
+  public String kind() {
+    return envelope.messageType();
+  }
+
+  /// The actor waits meanwhile, so its own list does not change.
+  @Override
+  public Demand demand() {
+    if ((cell.lifecycle != LifecycleState.RUNNING && !HandoffDelay.staysForTurn(cell))
+        || cell.system.isClosing()) {
+      return Demand.GONE;
+    }
+    if (isNested()) {
+      return Demand.ACTOR;
+    }
+    if (!has(cell.front, DurableAdmissionItem::isAwaited)) {
+      return Demand.NONE;
+    }
+    return has(cell.front, each -> isAwaited(each) && each.sender != null)
+        ? Demand.ACTOR
+        : Demand.REQUEST;
+  }
+
+  @Override
+  public boolean isNested() {
+    return cell.current != null;
+  }
+
+  @Override
+  public boolean mustPrecedeRequest() {
+    return (envelope instanceof DurableMessageWork
+            || has(following(), DurableMessageWork.class::isInstance))
+        && has(following(), each -> isAwaited(each) && each.sender != null);
+  }
+
+  @Override
+  public boolean blocksRequest() {
+    return has(following(), DurableAdmissionItem::isAwaited);
+  }
+
+  @Override
+  public long position(long last) {
+    if (work.position == 0) {
+      work.position = last;
+    }
+    return work.position;
+  }
+
+  /// Puts the item back into the mailbox, behind the next request. Stored work keeps its order, and
+  /// so do the other messages: `reminder 1, send, reminder 2, ask` becomes `send, ask, reminder 1,
+  /// reminder 2`. Only the receiver calls this.
+  void makeWay() {
+    boolean seeksRequest = blocksRequest();
+    cell.inbox.comeBack(envelope);
+    envelope.next = following();
+    link(before, envelope);
+    Envelope lastAhead = before;
+    Envelope lastStored = envelope;
+    while (seeksRequest) {
+      Envelope each = lastStored.next == null ? cell.inbox.take() : lastStored.next;
+      if (each == null) {
+        return;
+      }
+      if (each instanceof DurableMessageWork || each instanceof ReminderTick) {
+        lastStored.next = each;
+        lastStored = each;
+      } else {
+        lastStored.next = each.next;
+        each.next = envelope;
+        link(lastAhead, each);
+        lastAhead = each;
+        seeksRequest = !(each instanceof AskEnvelope);
+      }
+    }
+  }
+
+  private @Nullable Envelope following() {
+    return before == null ? cell.front : before.next;
+  }
+
+  private void link(@Nullable Envelope earlier, Envelope later) {
+    if (earlier == null) {
+      cell.front = later;
+    } else {
+      earlier.next = later;
+    }
+  }
+
+  private static boolean isAwaited(Envelope waiting) {
+    return waiting instanceof AskEnvelope ask && ask.pending.isOpen();
+  }
+
+  private boolean has(@Nullable Envelope first, Predicate<Envelope> condition) {
+    for (Envelope each = first; each != null; each = each.next) {
+      if (condition.test(each)) {
+        return true;
+      }
+    }
+    return cell.inbox.has(condition);
+  }
+
+  /// Ends the turn of a message that its actor has left unfinished.
+  static void endTurn(@Nullable Envelope envelope) {
+    DurableWork work = envelope == null ? null : envelope.work();
+    if (work != null) {
+      work.endTurn();
+    }
+  }
+}

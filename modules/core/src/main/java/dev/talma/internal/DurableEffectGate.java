@@ -1,0 +1,144 @@
+package dev.talma.internal;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorStoppingException;
+import dev.talma.ActorType;
+import dev.talma.ExitReason;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.stored.CommitWaits;
+import dev.talma.internal.stored.TransientOutputs;
+import dev.talma.internal.work.DurableWork;
+import dev.talma.spi.Cast;
+import dev.talma.spi.Poll;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the effects of a durable actor until their step is stored. The store fences that commit,
+/// so only a blocking ask needs the lease of the node, too.
+public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLeaseGate lease)
+    implements EffectGate {
+  /// {@return the durable part of an actor; null if there is no actor, or if it is not durable}
+  public static @Nullable DurableActor of(@Nullable ActorCell<?> cell) {
+    return cell != null && cell.gate instanceof DurableEffectGate gate ? gate.commitHooks : null;
+  }
+
+  /// If the target is a named actor, the store keeps the message until the target has handled it.
+  /// Of the system messages, only a [Cast] is stored.
+  @Override
+  public void send(
+      ActorCell<?> self,
+      @Nullable ActorRef<?> sender,
+      AbstractActorRef<?> target,
+      Object message,
+      boolean isSystem) {
+    ActorId to = !isSystem || message instanceof Cast ? target.id() : null;
+    ActorType<?> type = to == null ? null : self.system.registry().type(to.type());
+    if (to != null && type != null) {
+      var courier =
+          new DurableMessageTransport(self, sender, to, target, Telemetry.current(self.system));
+      Object carried = isSystem ? ((Cast) message).carried() : message;
+      if (commitHooks
+          .outputs()
+          .send(
+              to, type, carried, isSystem, courier, commitHooks.data().state.canChangeInPlace())) {
+        return;
+      }
+    } else if (to != null && target instanceof NamedRef<?> && target.system == self.system) {
+      throw self.system.registry().unknownType(to);
+    }
+    commitHooks
+        .outputs()
+        .buffer(
+            target.id(),
+            new TransientOutputs.Sent(
+                target, Envelope.sent(self.system, message, sender, self, isSystem)));
+  }
+
+  @Override
+  public boolean trySend(ActorCell<?> self, AbstractActorRef<?> target, Object message) {
+    send(self, self, target, message, false);
+    return true;
+  }
+
+  @Override
+  public void request(
+      ActorCell<?> self, AbstractActorRef<?> target, AskEnvelope request, boolean isAdmitted) {
+    ActorId to = target.id();
+    var output = new TransientOutputs.Sent(target, request);
+    if (!isAdmitted && !(request.isSystem() && request.message instanceof Poll)) {
+      commitHooks.outputs().buffer(to, output);
+    } else if (to == null || !commitHooks.outputs().sendBehind(to, output)) {
+      target.deliver(request);
+    }
+  }
+
+  @Override
+  public boolean awaitOpen(ActorCell<?> self, @Nullable PendingAsk ask) {
+    return awaitOwned(self, commitHooks, ask) && (lease == null || lease.awaitOpen(self, ask));
+  }
+
+  /// Ends the present step, waits until it is stored, and makes certain that the actor still owns
+  /// its state. The result and the exception are those of [#awaitOpen].
+  static boolean awaitOwned(ActorCell<?> self, DurableActor steps, @Nullable PendingAsk ask) {
+    if (self instanceof ActorRuntime<?> runtime) {
+      CrashResumption.requireNoRestart(runtime);
+    }
+    steps.endStep();
+    steps.committer().checkOwner();
+    if (!CommitWaits.awaitSettled(self, ask)) {
+      return false;
+    }
+    if (!steps.requireStored()) {
+      throw new ActorStoppingException(
+          "Another actor with the type and name of " + steps.id() + " has loaded its state");
+    }
+    return true;
+  }
+
+  @Override
+  public void reply(ActorCell<?> self, PendingAsk ask, Object value) {
+    Object reply = commitHooks.detached(ask.request, value);
+    DurableWork.Request withId = ask.storedFor;
+    if (withId != null) {
+      commitHooks.data().requests.reply(withId, reply);
+    }
+    commitHooks.outputs().buffer(null, new TransientOutputs.Reply(null, ask, reply));
+    ask.isReplyHeld = true;
+  }
+
+  /// The reply may depend on changes that are not stored yet, so another thread passes it to the
+  /// actor.
+  @Override
+  public void replyLater(ActorCell<?> self, PendingAsk ask, Object value) {
+    if (ActorThreadLookup.currentCell() == self) {
+      reply(self, ask, value);
+    } else if (self.isAlive() && !endsSubscription(ask)) {
+      self.deliver(new SignalEnvelope.LateReply(ask, value));
+    } else {
+      ask.answer(value);
+    }
+  }
+
+  /// The hub of a stream learns only what the actor has stored, so its reply needs no commit. In the
+  /// mailbox of an actor that ends, that reply would be lost, and with it the report of a gap.
+  private static boolean endsSubscription(PendingAsk ask) {
+    ActorCell<?> caller = ActorThreadLookup.currentCell();
+    return caller != null && ShutdownStreamFlush.isHub(caller) && ask.storedFor == null;
+  }
+
+  @Override
+  public void stop(ActorCell<?> self, AbstractActorRef<?> target, ExitReason reason) {
+    // an actor stops itself whatever becomes of its messages to itself
+    commitHooks
+        .outputs()
+        .buffer(target == self ? null : target.id(), new TransientOutputs.Stop(target, reason));
+  }
+
+  @Override
+  public void replyForOther(ActorCell<?> other, PendingAsk ask, Object value) {
+    commitHooks
+        .outputs()
+        .buffer(
+            null, new TransientOutputs.Reply(other, ask, commitHooks.detached(ask.request, value)));
+  }
+}

@@ -1,0 +1,356 @@
+package dev.talma.internal;
+
+import dev.talma.ActorType;
+import dev.talma.Done;
+import dev.talma.ExitReason;
+import dev.talma.admission.RetryGate;
+import dev.talma.admission.WorkGate;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.durable.delivery.Deduplicator;
+import dev.talma.internal.stored.SystemStorage;
+import dev.talma.internal.support.SafeToString;
+import dev.talma.internal.support.TimeoutCauses;
+import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.FinalRefusal;
+import dev.talma.internal.work.ForwardedRequest;
+import dev.talma.remote.AskFailure;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Passes the [DurableWork] in the mailbox of an actor to its [DurableActor]. A named actor that is not
+/// durable can get stored messages, too; it has only a [Deduplicator]. Only the receiver calls
+/// these methods, unless a comment says otherwise.
+public final class DurableWorkDispatcher {
+  private final Deduplicator deduplicator;
+
+  private DurableWorkDispatcher(ActorCell<?> cell) {
+    deduplicator = new Deduplicator(cell);
+  }
+
+  /// {@return whether the actor may handle an envelope with work now} If not, the sender of the
+  /// work gets an answer. May wait for the store.
+  static boolean admit(ActorRuntime<?> cell, Envelope envelope) {
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (durable == null) {
+      return !(envelope instanceof DurableMessageWork stored)
+          || deduplicator(cell).admit(stored.work);
+    }
+    boolean isAdmitted = durable.data().incoming.admit(Objects.requireNonNull(envelope.work()));
+    if (isAdmitted && envelope.work() instanceof DurableWork.Reminder reminder) {
+      Optional<RuntimeException> unreadable = reminder.whyUnreadable();
+      unreadable.ifPresent(why -> durable.park(reminder, new FinalRefusal(why)));
+      return unreadable.isEmpty();
+    }
+    if (isAdmitted && envelope instanceof DurableRequestWork ask) {
+      ask.pending.storedFor = ask.work;
+    } else if (envelope instanceof DurableRequestWork ask && ask.work.forward != null) {
+      forwardAgain(cell, ask, ask.work.forward);
+    }
+    return isAdmitted;
+  }
+
+  /// Waits until the system has room for an admitted message or reminder.
+  ///
+  /// @param before the entry of the mailbox after which the envelope stood; null if it was the first
+  /// @return false if the actor must not handle it now. It then is back in the mailbox, stays in the
+  ///   store, or is parked
+  static boolean awaitTurn(ActorRuntime<?> cell, @Nullable Envelope before, Envelope envelope) {
+    DurableWork work = envelope.work();
+    SystemStorage storage = cell.system.storageIfAny();
+    if (work == null || work instanceof DurableWork.Request || storage == null) {
+      return true;
+    }
+    DurableActor durable = DurableEffectGate.of(cell);
+    ActorId id = durable == null ? cell.id() : durable.id();
+    if (id == null || (durable != null && durable.hasCompanion())) {
+      return true; // a workflow takes a turn for each step
+    }
+    if (work instanceof DurableWork.Reminder && cell.system.jobs.areLast && cell.current == null) {
+      return false;
+    }
+    WorkGate gate = storage.gate(id.type());
+    WorkGate.Past past = storage.isOld(work) ? WorkGate.Past.OLD : WorkGate.Past.NEW;
+    var item = new DurableAdmissionItem(cell, id.name(), before, envelope, work, past);
+    Optional<RetryGate.Running> lane = enterLane(durable, work, item);
+    if (lane.isEmpty()) {
+      return false;
+    }
+    try {
+      if (takeTurn(gate, item, work, lane.get())) {
+        return true;
+      }
+    } catch (IllegalStateException endsProcess) {
+      parkPoison(durable, work, new FinalRefusal(endsProcess));
+      return false;
+    }
+    stepAside(cell, item, work);
+    return false;
+  }
+
+  /// {@return empty if a reminder has to wait for its retry lane}
+  private static Optional<RetryGate.Running> enterLane(
+      @Nullable DurableActor durable, DurableWork work, DurableAdmissionItem item) {
+    return durable != null && work instanceof DurableWork.Reminder reminder
+        ? durable.enterLane(reminder, item.isNested())
+        : Optional.of(RetryGate.Running.NONE);
+  }
+
+  /// Waits for a turn. Work that gets none leaves its lane.
+  ///
+  /// @throws IllegalStateException if the work is a poison message
+  private static boolean takeTurn(
+      WorkGate gate, DurableAdmissionItem item, DurableWork work, RetryGate.Running lane) {
+    work.turn = null;
+    try {
+      work.turn = gate.enter(item).orElse(null);
+      return work.turn != null;
+    } finally {
+      work.lane = lane;
+      if (work.turn == null) {
+        lane.end(false);
+      }
+    }
+  }
+
+  private static void parkPoison(
+      @Nullable DurableActor durable, DurableWork work, FinalRefusal why) {
+    if (work instanceof DurableWork.Message message) {
+      message.reject(why);
+    } else {
+      Objects.requireNonNull(durable).park((DurableWork.Reminder) work, why);
+    }
+  }
+
+  /// Lets other messages overtake work without a turn, or leaves that work to the store.
+  private static void stepAside(ActorRuntime<?> cell, DurableAdmissionItem item, DurableWork work) {
+    if (item.demand() != WorkGate.Demand.GONE) {
+      item.makeWay();
+    } else if (work instanceof DurableWork.Message message) {
+      message.giveBack(cell, "the message has not had its turn");
+    }
+  }
+
+  /// Whether a message is a [job][ShutdownJobDrain] for an actor. Any thread may call this.
+  static boolean isJob(ActorCell<?> cell, Envelope message) {
+    DurableActor durable = DurableEffectGate.of(cell);
+    DurableWork work = message.work();
+    return durable != null
+        && !durable.hasCompanion()
+        && work != null
+        && !(work instanceof DurableWork.Request);
+  }
+
+  /// Called when the code of an actor has handled work. A crash mark stays until the commit.
+  static void succeeded(ActorRuntime<?> cell, DurableWork work) {
+    WorkGate.Turn turn = work.turn;
+    if (turn == null) {
+      return;
+    }
+    work.turn = null; // the work stays in memory until its commit
+    work.lane.end(true);
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (durable != null && turn.isMarked()) {
+      turn.leave();
+      durable.afterCommit(turn::end);
+    } else {
+      turn.end();
+    }
+  }
+
+  /// Called when the code of an actor has thrown an exception. Work that has only queued loses no attempt.
+  static void thrown(ActorRuntime<?> cell, Throwable thrown) {
+    for (DurableWork work : cell.workInHand()) {
+      work.endTurn();
+      if (TimeoutCauses.isOverload(thrown) && !hasSingleAttempt(cell)) {
+        work.disturb();
+      }
+    }
+  }
+
+  /// Whether the program has said that failed work must not run again.
+  private static boolean hasSingleAttempt(ActorCell<?> cell) {
+    return Optional.ofNullable(cell.id())
+        .map(id -> cell.system.registry().type(id.type()))
+        .flatMap(ActorType::retries)
+        .filter(it -> it.attempts() == 1)
+        .isPresent();
+  }
+
+  private static Deduplicator deduplicator(ActorRuntime<?> cell) {
+    ActorResources has = cell.resources();
+    if (has.durableWorkDispatcher == null) {
+      has.durableWorkDispatcher = new DurableWorkDispatcher(cell);
+    }
+    return has.durableWorkDispatcher.deduplicator;
+  }
+
+  /// Answers a probe. {@return null: there is nothing to handle}
+  static @Nullable Envelope answer(ActorRuntime<?> cell, DeliveryProbe.InMailbox probe) {
+    var id = ((DeliveryProbe) probe.message).id();
+    DurableActor durable = DurableEffectGate.of(cell);
+    boolean isTaken =
+        durable != null ? durable.data().incoming.hasTaken(id) : deduplicator(cell).hasTaken(id);
+    probe.pending.answer(
+        isTaken ? Done.DONE : new AskFailure.NotSent(cell, "it has not taken " + id));
+    return null;
+  }
+
+  /// Called when an actor has handled a stored message. A durable actor confirms it with its step.
+  static void confirm(ActorRuntime<?> cell, DurableMessageWork stored) {
+    if (DurableEffectGate.of(cell) == null && deduplicator(cell).handled(stored.work)) {
+      stored.pending.answerFrom(cell, Done.DONE);
+    }
+  }
+
+  /// See [dev.talma.spi.BehaviourContext#reject].
+  static void reject(ActorRuntime<?> cell, RuntimeException cause, boolean isFinal) {
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (durable == null || !(cell.latest() instanceof DurableMessageWork stored)) {
+      throw cause;
+    }
+    durable.data().incoming.reject(stored.work, isFinal ? new FinalRefusal(cause) : cause);
+  }
+
+  /// Called when a run has ended before the actor has handled a message completely.
+  static void fail(ActorRuntime<?> cell, Envelope inHand, ExitReason reason) {
+    DurableAdmissionItem.endTurn(inHand);
+    if (DurableEffectGate.of(cell) == null
+        && inHand instanceof DurableMessageWork stored
+        && reason instanceof ExitReason.Crashed(Throwable cause)) {
+      deduplicator(cell).failed(stored.work, cause, cell.system.isClosing());
+    }
+    AskFailure failure = new AskFailure.Stopped(cell, reason);
+    if (inHand instanceof DurableRequestWork ask) {
+      MessageRejections.report(cell, ask, LifecycleTermination.fate(reason));
+      boolean isBlameless = reason instanceof ExitReason.Crashed && ask.work.isDisturbed();
+      ask.endHandling(
+          isBlameless ? new AskFailure.NodeLost(cell, SafeToString.why(reason)) : failure);
+    } else {
+      MessageRejections.discardOne(cell, inHand, LifecycleTermination.fate(reason), failure);
+    }
+  }
+
+  /// {@return whether a system message is meant for the runtime, and is handled now}
+  static boolean handleSystemMessage(ActorRuntime<?> cell, Object message) {
+    if (message instanceof WakeUp(boolean isDue)) {
+      if (isDue) {
+        woken(cell);
+      } else if (DurableEffectGate.of(cell) == null) {
+        cell.resources().wakeUps++;
+      }
+      return true;
+    }
+    if (message instanceof MovedTimer<?> timer) {
+      TimersByKey.resume(cell, timer);
+      return true;
+    }
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (message instanceof InboxFilled) {
+      if (durable != null) {
+        durable.takeInbox();
+      }
+      return true;
+    }
+    if (message instanceof JobProbe probe && durable != null) {
+      Replies.answer(cell, probe, true);
+      durable.outputs().endInternalStep();
+      return true;
+    }
+    if (message instanceof RetryParked retry && durable != null) {
+      Object outcome;
+      try {
+        outcome = durable.retry(retry.id());
+      } catch (UnreadableStateException unreadable) {
+        outcome = new AskFailure.Failed(unreadable);
+      }
+      Replies.answer(cell, retry, outcome);
+      durable.outputs().endInternalStep();
+      return true;
+    }
+    return false;
+  }
+
+  /// Called when the store's wake-up time for an actor has come.
+  static void woken(ActorCell<?> cell) {
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (durable != null) {
+      durable.woken();
+    }
+  }
+
+  // --- requests
+
+  /// {@return the id for an ask; null if it needs none} If a durable actor handles work that may
+  /// come again, it may also repeat its asks. Another durable actor recognizes them by their ids.
+  static DurableWork.@Nullable AskId nestedId(
+      @Nullable ActorCell<?> asker, AbstractActorRef<?> target) {
+    DurableActor durable = DurableEffectGate.of(asker);
+    if (durable != null && asker instanceof ActorRuntime<?> cell) {
+      List<DurableWork> inHand = cell.workInHand();
+      if (!inHand.isEmpty() && cell.system.registry().durable(target) != null) {
+        return inHand.getFirst().nextAsk(durable.id());
+      }
+    }
+    return null;
+  }
+
+  /// Whether the replies of an actor need no commit. Any thread may call this.
+  static boolean repliesAtOnce(ActorCell<?> cell) {
+    return DurableEffectGate.of(cell) == null;
+  }
+
+  /// {@return how many calls of `ctx.ask` are lost with the run, although the state stays}
+  public static int unstoredAsks(ActorCell<?> cell) {
+    if (DurableEffectGate.of(cell) != null) {
+      return cell.resources().openAsks().size();
+    }
+    return cell.move() == null ? 0 : cell.resources().asksOfMessages().size();
+  }
+
+  /// Called when an actor defers the reply to a request with an id.
+  static void defer(ActorCell<?> cell, DurableRequestWork ask) {
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (durable != null) {
+      durable.data().requests.postpone(ask.work, false);
+    }
+  }
+
+  /// Called when an actor forwards a request with an id. {@return the ask that the target answers}
+  static PendingAsk forward(
+      ActorCell<?> cell, DurableRequestWork ask, Object message, AbstractActorRef<?> to) {
+    DurableActor durable = DurableEffectGate.of(cell);
+
+    if (durable == null) {
+      return ask.pending;
+    }
+    PendingAsk replies = new DurableForwardedAsk(cell, ask, to);
+    ActorId named = to.system == cell.system ? to.id() : null;
+    ask.work.forward = named != null && ask.isOpen() ? new ForwardedRequest(named, message) : null;
+    if (ask.isOpen()) {
+      durable.data().requests.postpone(ask.work, true);
+    }
+    return replies;
+  }
+
+  /// Repeats a stored forward, without the actor's code.
+  private static void forwardAgain(
+      ActorRuntime<?> cell, DurableRequestWork ask, ForwardedRequest forward) {
+    AbstractActorRef<?> to = AbstractActorRef.of(cell.system.registry().refer(forward.to()));
+    to.requestFrom(
+        cell, ask.forwardedAs(forward.message(), new DurableForwardedAsk(cell, ask, to)));
+    cell.endStep();
+  }
+
+  /// Stores the outcome of a [DurableForwardedAsk].
+  static void relayed(ActorRuntime<?> cell, SignalEnvelope.Relayed signal) {
+    Objects.requireNonNull(DurableEffectGate.of(cell))
+        .data()
+        .requests
+        .reply(signal.request, signal.outcome);
+    cell.endStep();
+  }
+}

@@ -1,0 +1,230 @@
+package dev.talma.internal;
+
+import dev.talma.ActorType;
+import dev.talma.internal.named.NamedActorRegistry;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.support.AlteredStateCheck;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Reports what a move would lose, as soon as a named actor has it: in a cluster with one warning for
+/// each type, and under [HandoffTrials] with a failure.
+///
+/// A call of the context only [notes][#uses] what it has made. The end of the message then looks
+/// whether that still exists. What the start code makes is no loss, because that code runs again after
+/// a move. The exceptions are a lock, which stays taken, and a child of an actor with a state, which may
+/// refer to the child.
+///
+/// *Threading*: only the receiver of an actor passes that actor.
+public final class HandoffLossChecks {
+  /// An actor that cannot move, or whose behaviour takes care of its moves.
+  static final byte UNWATCHED = 0;
+
+  static final byte STARTING = 1;
+  static final byte RUNNING = 2;
+
+  private static final HandoffLoss[] LOSSES = HandoffLoss.values();
+
+  /// The [code][ActorBlueprint#code()] of the children that the start code creates again as they were.
+  private static final Set<String> HELPERS =
+      Set.of("dev.talma.routing.Router", "dev.talma.otp.Agent");
+
+  /// The code of the workers of `ctx.async`.
+  private static final Set<String> WORKERS = Set.of("dev.talma.Context", TimedWork.class.getName());
+
+  private final NamedActorRegistry actors;
+  private final Map<String, OfType> types = new ConcurrentHashMap<>();
+
+  private static final class OfType {
+    final ActorType<?> type;
+    final Optional<AlteredStateCheck> states;
+    final Set<Object> reported = ConcurrentHashMap.newKeySet();
+
+    /// Why the trial moves have failed; null while they have not.
+    volatile @Nullable String failure;
+
+    OfType(ActorType<?> type) {
+      this.type = type;
+      this.states = type.stateType().map(it -> new AlteredStateCheck(type.name(), it));
+    }
+  }
+
+  public HandoffLossChecks(NamedActorRegistry actors) {
+    this.actors = actors;
+  }
+
+  private static OfType of(ActorRuntime<?> cell) {
+    HandoffLossChecks checks = cell.system.registry().lossChecks;
+    return checks.types.computeIfAbsent(
+        Objects.requireNonNull(cell.id()).type(),
+        name -> new OfType(Objects.requireNonNull(checks.actors.type(name))));
+  }
+
+  /// Called when the code of an actor has made something that cannot move.
+  static void uses(@Nullable ActorCell<?> actor, HandoffLoss loss) {
+    if (actor instanceof ActorRuntime<?> cell
+        && (cell.moveStage == RUNNING
+            || (cell.moveStage == STARTING
+                && (loss == HandoffLoss.LOCK
+                    || (loss == HandoffLoss.CHILD && of(cell).type.state().isPresent()))))) {
+      cell.resources().unchecked |= loss.bit();
+    }
+  }
+
+  /// Called when an actor has started a child. Talma's own children are no loss, but the subscription
+  /// to a topic that a message has made is one.
+  static void spawned(ActorRuntime<?> cell, ActorCell<?> child) {
+    if (cell.moveStage == UNWATCHED) {
+      return;
+    }
+    if (ShutdownStreamFlush.isTopicSubscriber(child)) {
+      uses(cell, HandoffLoss.SUBSCRIPTION);
+    } else if (!isOwnChild(child)
+        && !(cell.moveStage == STARTING && HELPERS.contains(child.blueprint.code()))) {
+      uses(cell, HandoffLoss.CHILD);
+    }
+  }
+
+  /// Whether a child belongs to a stream, a topic or a `ctx.async`.
+  static boolean isOwnChild(ActorCell<?> child) {
+    return ShutdownStreamFlush.stage(child) >= 0 || WORKERS.contains(child.blueprint.code());
+  }
+
+  /// Called when a timer of the start code replaces a moved timer that differs from it. That may be
+  /// what the program wants, so no trial fails for it.
+  static void discards(ActorRuntime<?> cell, MovedTimer<?> timer) {
+    OfType known = of(cell);
+    if (known.reported.add(MovedTimer.class)) {
+      RuntimeLog.moveWouldLose(
+          cell,
+          known.type,
+          "its timer for %s, because its initialization code sets the same key with another delay or message. Let that code choose the timer by the saved state, or use two keys"
+              .formatted(timer.message().getClass().getSimpleName()));
+    }
+  }
+
+  /// Called before the start code. After a failed trial, no actor of the type starts, so that the test
+  /// fails even if the message that has caused the loss got its reply.
+  static void beforeRun(ActorRuntime<?> cell) {
+    cell.moveStage = STARTING;
+    String failure = HandoffTrials.isFor(cell) ? of(cell).failure : null;
+    if (failure != null) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  /// Called after the start code, and after each message.
+  ///
+  /// @param handled the message; null after the start code, or if the message is on hold
+  static void betweenMessages(ActorRuntime<?> cell, @Nullable Envelope handled) {
+    cell.moveStage = RUNNING;
+    ActorResources has = cell.resourcesIfAny();
+    if (has == null) {
+      return;
+    }
+    int unchecked = has.unchecked;
+    // A move waits for open work, whose outcome may give the deferred reply. So look again later.
+    has.unchecked = has.awaitsOutcome() ? unchecked & HandoffLoss.DEFERRED_REPLY.bit() : 0;
+    for (int i = 0; unchecked != 0 && i < LOSSES.length; i++) {
+      if ((unchecked & LOSSES[i].bit()) != 0) {
+        check(cell, LOSSES[i]);
+      }
+    }
+    if (has.isOnTrial) {
+      checkState(cell, true);
+      HandoffTrials.afterMessage(cell, handled);
+    } else if (handled != null && Integer.bitCount(cell.progress()) == 1) {
+      // after the 1st, 2nd, 4th, 8th… message, so that the other messages cost no lookup
+      checkState(cell, false);
+    }
+  }
+
+  static void check(ActorRuntime<?> cell, HandoffLoss loss) {
+    OfType known = of(cell);
+    if (!(loss.isRestorable && cell.resources().hasRestoreHook)
+        && !known.reported.contains(loss)
+        && loss.isPresentIn(cell)) {
+      report(cell, loss, loss.what + ". " + loss.remedy);
+    }
+  }
+
+  /// The store checks the states of durable actors at each save. That is repeated here only to fail
+  /// a trial.
+  private static void checkState(ActorRuntime<?> cell, boolean isTrial) {
+    OfType known = of(cell);
+    boolean isDurable = known.type.isDurable();
+    Object state =
+        !isDurable
+            ? cell.resources().stateToLeave()
+            : isTrial ? cell.commitHooks().lastState() : null;
+    if (state == null || (known.states.isEmpty() && known.type.hasConstantInitialState())) {
+      return;
+    }
+    if (known.type.state().filter(it -> it.isInstance(state)).isEmpty()) {
+      String name = state.getClass().getSimpleName();
+      report(
+          cell,
+          "state",
+          "its state, because its type does not declare %s. Call withState(%s.class) on the type, or withConstantInitialState() if the actor needs no state"
+              .formatted(state.getClass().getName(), name));
+      return;
+    }
+    AlteredStateCheck states = known.states.orElseThrow();
+    if (isTrial) {
+      states
+          .transfer()
+          .flatMap(it -> it.alteration(state))
+          .ifPresent(why -> report(cell, "alteration", "the behaviour of its state: " + why));
+    } else if (states.isDue() && !known.reported.contains("state")) {
+      states.check(state);
+    } else {
+      return;
+    }
+    if (!isDurable) {
+      Object _ = sent(cell, state);
+    }
+  }
+
+  /// {@return a state as another node would get it; the state itself after a warning}
+  static Object sent(ActorRuntime<?> cell, Object state) {
+    try {
+      return of(cell)
+          .states
+          .flatMap(AlteredStateCheck::transfer)
+          .map(it -> it.sent(state))
+          .orElse(state);
+    } catch (IllegalArgumentException unsendable) {
+      report(cell, "state", "its state, which cannot be sent. " + unsendable.getMessage());
+      return state;
+    }
+  }
+
+  /// Called when an actor takes its sender as a reference for messages of a class. The node of a remote
+  /// sender reports a message that it cannot read.
+  static void repliesWith(ActorRuntime<?> cell, AbstractActorRef<?> sender, Class<?> protocol) {
+    if (cell.system.extension().filter(node -> !node.repliesWith(protocol)).isPresent()
+        && cell.moveStage != UNWATCHED
+        && sender instanceof ActorCell<?>
+        && ActorProtocols.declaredFor(sender).isEmpty()
+        && of(cell).reported.add(protocol)) {
+      RuntimeLog.senderNotReachable(cell, protocol);
+    }
+  }
+
+  /// @param kind each kind is reported once for a type
+  private static void report(ActorRuntime<?> cell, Object kind, String what) {
+    OfType known = of(cell);
+    if (HandoffTrials.isFor(cell)) {
+      String failure = "A move of " + cell + " would lose " + what;
+      known.failure = failure;
+      throw new IllegalStateException(failure);
+    }
+    if (known.reported.add(kind)) {
+      RuntimeLog.moveWouldLose(cell, known.type, what);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.remote.AskFailure;
+import dev.talma.streams.Subscribe;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Moves the actors of a type [with trial moves][dev.talma.ActorType#withTrialMoves()] after their
+/// messages, without another node.
+///
+/// A trial move ends the run and begins the next one in the same cell. So the mailbox and the monitors
+/// of other actors stay, as they follow a real move. The next run gets what a real move carries: a copy
+/// of the state that has passed the codec, and the timers with a key.
+///
+/// A real move starts its actor on a node that continues to run. So a system completes the trial moves
+/// that have begun before it shuts down, and begins no more. Each system has one object for this.
+///
+/// *Threading*: only the receiver of an actor passes that actor.
+final class HandoffTrials {
+  private static final ExitReason REASON = ExitReason.shutdown("moved to another node");
+
+  /// How long a shutdown waits for the moves, whose initialization code could block forever.
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+  /// The actors whose next run has not finished its initialization code.
+  @GuardedBy("this")
+  private final Set<ActorCell<?>> moving = new HashSet<>();
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  /// Called before the system shuts down. Waits in real time.
+  synchronized void close() {
+    isClosed = true;
+    long end = System.nanoTime() + MAX_WAIT.toNanos();
+    try {
+      while (!moving.isEmpty() && end - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized boolean begins(ActorCell<?> cell) {
+    return !isClosed && moving.add(cell);
+  }
+
+  private synchronized void ends(ActorCell<?> cell) {
+    if (moving.remove(cell)) {
+      notifyAll();
+    }
+  }
+
+  /// Called when an actor has started, crashed or ended. Its trial move, if it had one, is then over.
+  static void isOver(ActorRuntime<?> cell) {
+    if (isFor(cell)) {
+      cell.system.trialMoves.ends(cell);
+    }
+  }
+
+  static boolean isFor(ActorRuntime<?> cell) {
+    ActorResources has = cell.resourcesIfAny();
+    return has != null && has.isOnTrial;
+  }
+
+  /// Whether a run ends for a trial move.
+  static boolean isReason(@Nullable ExitReason reason) {
+    return reason == REASON;
+  }
+
+  /// Ends the run, unless the actor has open work, as it would before a real move.
+  ///
+  /// The start code runs again after a move. If the messages that it causes led to a move, the moves
+  /// would never end. So a run first needs a message from outside, or from a timer that has moved.
+  static void afterMessage(ActorRuntime<?> cell, @Nullable Envelope handled) {
+    ActorResources has = cell.resources();
+    if (cell.runEndReason == null) {
+      isOver(cell);
+    }
+    has.hasHadMessage |= handled != null && isFromOutside(cell, handled);
+    if (has.hasHadMessage
+        && !has.awaitsOutcome()
+        && (cell.waiting() == 0 || cell.childList().isEmpty()) // or a pool would work one by one
+        && cell.lifecycle == LifecycleState.RUNNING
+        && cell.runEndReason == null
+        && !cell.system.isClosing()
+        && cell.system.trialMoves.begins(cell)) {
+      cell.runEndReason = REASON;
+    }
+  }
+
+  private static boolean isFromOutside(ActorRuntime<?> cell, Envelope handled) {
+    if (handled instanceof Timer.Tick tick) {
+      return tick.isOfMovedTimer();
+    }
+    return handled.isCounted()
+        && !(handled.message instanceof MovedTimer)
+        && !(handled.message instanceof Subscribe) // each move causes the next subscription
+        && handled.sender != cell
+        && !(handled.sender instanceof ActorCell<?> sender && cell.owns(sender));
+  }
+
+  /// Replaces the resources of the run that has ended.
+  static void carry(ActorRuntime<?> cell) {
+    ActorResources has = cell.resources();
+    Object state = has.stateToLeave();
+    List<MovedTimer<?>> timers = TimersByKey.moving(has);
+    has.trialMovedAt = cell.system.time().nanoTime();
+    has.endRun(new AskFailure.Stopped(cell, REASON));
+    has.stateSource = null;
+    has.saved = null;
+    cell.commitHooks().prepareRestart();
+    cell.commitHooks().reloadState();
+    if (state != null) {
+      has.begin(HandoffLossChecks.sent(cell, state));
+    }
+    LifecycleTermination.putBackHeld(cell);
+    timers.reversed().forEach(it -> cell.putBack(new Envelope.OfSystem(it, null)));
+  }
+}

@@ -1,0 +1,178 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.named.MessagesForSuccessor;
+import org.jspecify.annotations.Nullable;
+
+/// The stage of an actor, and the strongest *order* that another thread has given it: to stop, to
+/// move to another node, or to die. An actor holds this value in one volatile field. Each
+/// transition method returns the new value, or the same value if nothing changes. The package
+/// documentation has a picture of the stages.
+///
+/// *Threading*: immutable. [ActorCell] replaces the value by compare-and-set.
+///
+/// @param stage how far the actor is
+/// @param order what another thread has told the actor to do; a kill replaces a move, and a move
+///   replaces a stop; null if no thread has told the actor anything
+/// @param reason why the actor ends, from [Stage#ENDING] on
+/// @param delay the wait before the next run, while the stage is [Stage#RESTARTING]
+/// @param forSuccessor the messages that a named actor leaves to the next actor with the same name
+record LifecycleState(
+    Stage stage,
+    @Nullable Order order,
+    @Nullable ExitReason reason,
+    @Nullable RestartDelay delay,
+    @Nullable MessagesForSuccessor forSuccessor) {
+
+  /// The life of a running actor that no other thread has told to stop, move or die. All these
+  /// actors share this value.
+  static final LifecycleState RUNNING = new LifecycleState(Stage.RUNNING, null, null, null, null);
+
+  /// The stages in the life of an actor.
+  enum Stage {
+    /// The actor has started, and takes messages.
+    RUNNING,
+    /// The actor has crashed and waits for its next run.
+    RESTARTING,
+    /// The actor takes no message any more. The children of the actor stop, and its clean-up runs.
+    ENDING,
+    /// The actor was killed, but its thread is still in the user's code. The runtime ends the actor
+    /// without that thread. The thread notices the end of its actor when the user's code next calls
+    /// the runtime.
+    GIVEN_UP,
+    /// The actor has ended, and its name is free.
+    ENDED
+  }
+
+  /// What another thread has told the actor to do.
+  sealed interface Order {
+    /// {@return the exit reason of an actor that follows this order}
+    ExitReason reason();
+
+    /// The actor has to stop. The stop signal waits in the mailbox behind earlier messages.
+    ///
+    /// @param reason the reason of the first call of `stop`
+    record Stop(ExitReason reason) implements Order {}
+
+    /// The actor has to end after its current message, and continues on another node.
+    ///
+    /// @param move gets the messages and the state of the actor
+    record Leave(Handoff move) implements Order {
+      @Override
+      public ExitReason reason() {
+        return move.reason();
+      }
+    }
+
+    /// The actor has to end at once.
+    enum Kill implements Order {
+      NOW;
+
+      @Override
+      public ExitReason reason() {
+        return ExitReason.killed();
+      }
+    }
+  }
+
+  /// {@return the [LifecycleState] of the actor after a call of `stop`} If another thread has already told
+  /// the actor to stop, move or die, this call changes nothing.
+  LifecycleState stop(ExitReason why) {
+    return order == null && stage.compareTo(Stage.ENDING) < 0 ? with(new Order.Stop(why)) : this;
+  }
+
+  /// {@return the [LifecycleState] of the actor after the cluster has told it to move to another node} If the
+  /// actor was killed, or is already moving or ending, nothing changes.
+  LifecycleState leave(Handoff move) {
+    return order instanceof Order.Kill
+            || order instanceof Order.Leave
+            || stage.compareTo(Stage.ENDING) >= 0
+        ? this
+        : with(new Order.Leave(move));
+  }
+
+  /// {@return the [LifecycleState] of an actor that ends by itself before its move has begun}
+  LifecycleState stopInsteadOfMove(ExitReason why) {
+    return move() != null && !isEnding() ? with(new Order.Stop(why)) : this;
+  }
+
+  /// {@return the [LifecycleState] of the actor after a kill}
+  LifecycleState kill() {
+    return order instanceof Order.Kill || stage == Stage.ENDED ? this : with(Order.Kill.NOW);
+  }
+
+  /// {@return the [LifecycleState] of the actor after a crash, while the actor waits for its next run} If
+  /// another thread has told the actor to stop, move or die, nothing changes.
+  LifecycleState restartAfter(RestartDelay wait) {
+    return order == null && stage == Stage.RUNNING
+        ? new LifecycleState(Stage.RESTARTING, null, null, wait, null)
+        : this;
+  }
+
+  /// {@return the [LifecycleState] of the actor at the beginning of its next run} If another thread has told
+  /// the actor to stop, move or die, nothing changes.
+  LifecycleState runAgain() {
+    return order == null && stage == Stage.RESTARTING ? RUNNING : this;
+  }
+
+  /// {@return the [LifecycleState] of the actor when it begins to end, and takes no more messages}
+  ///
+  /// @param to gets the messages of the actor; null if they become dead letters
+  LifecycleState end(ExitReason why, @Nullable MessagesForSuccessor to) {
+    return stage.compareTo(Stage.ENDING) < 0
+        ? new LifecycleState(Stage.ENDING, order, why, null, to)
+        : this;
+  }
+
+  /// {@return the [LifecycleState] of a killed actor that the runtime ends although its thread is still in
+  /// the user's code}
+  LifecycleState giveUp() {
+    return isKilled() && stage.compareTo(Stage.GIVEN_UP) < 0
+        ? new LifecycleState(Stage.GIVEN_UP, order, ExitReason.killed(), null, forSuccessor)
+        : this;
+  }
+
+  /// {@return the [LifecycleState] of the actor after its end} If the actor has already passed the stage
+  /// `by`, nothing changes. So if the runtime has ended a killed actor without waiting for its
+  /// thread, this thread cannot end the actor a second time.
+  ///
+  /// @param by the last stage from which the caller may end the actor
+  LifecycleState ended(ExitReason why, Stage by) {
+    return stage.compareTo(by) <= 0
+        ? new LifecycleState(Stage.ENDED, order, why, null, forSuccessor)
+        : this;
+  }
+
+  private LifecycleState with(Order given) {
+    return new LifecycleState(stage, given, reason, delay, forSuccessor);
+  }
+
+  // --- queries
+
+  boolean isKilled() {
+    return order instanceof Order.Kill;
+  }
+
+  /// {@return the move of this actor to another node; null if it does not move}
+  @Nullable Handoff move() {
+    return order instanceof Order.Leave(Handoff move) ? move : null;
+  }
+
+  /// Whether another actor gets the messages that come after the mailbox has closed.
+  boolean hasSuccessor() {
+    return forSuccessor != null || order instanceof Order.Leave;
+  }
+
+  /// {@return why the actor ends, as far as that is known now; null if it is not ending}
+  @Nullable ExitReason endingReason() {
+    return stage == Stage.ENDING && isKilled() ? ExitReason.killed() : reason;
+  }
+
+  boolean isEnding() {
+    return stage.compareTo(Stage.ENDING) >= 0;
+  }
+
+  boolean hasEnded() {
+    return stage == Stage.ENDED;
+  }
+}

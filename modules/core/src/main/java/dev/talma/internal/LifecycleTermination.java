@@ -1,0 +1,346 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.mailbox.MailboxNode;
+import dev.talma.internal.named.MessagesForSuccessor;
+import dev.talma.internal.named.NamedActorRegistry;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.stored.SystemStorage;
+import dev.talma.internal.support.OutOfMemoryRetry;
+import dev.talma.observation.DeadLetter;
+import dev.talma.remote.AskFailure;
+import dev.talma.remote.Extension;
+import dev.talma.remote.RoutableEnvelope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Performs the last steps of an actor: decides what becomes of its unhandled messages, and tells
+/// monitors, linked actors and event subscribers.
+///
+/// Other actors and threads wait for each of these steps. So a step that throws an
+/// `OutOfMemoryError` is tried again. If a step throws another error, the next steps still run.
+final class LifecycleTermination {
+  /// The steps, in order.
+  private enum Step {
+    MESSAGES_IN_HAND,
+    WAITING_MESSAGES,
+    RESOURCES,
+    MOVE,
+    COUNTER,
+    ENDED_EVENT,
+    ESCALATION,
+    PLACE_IN_TREE,
+    RELATIONS,
+    STORED_WORK,
+    STATE
+  }
+
+  private static final Step[] STEPS = Step.values();
+
+  private LifecycleTermination() {}
+
+  /// Ends the actor after its children have ended. Only the receiver calls this.
+  static void complete(ActorRuntime<?> cell, RestartDecision.End end) {
+    if (!complete(cell, end, LifecycleState.Stage.ENDING)) {
+      cell.settleMessagesInHand(
+          end.completed(), end.reason()); // the actor was given up, and another thread has ended it
+    }
+  }
+
+  /// Called after the children have ended: ends a killed actor whose thread is still in the user's
+  /// code. When the thread of the actor returns to the runtime, it finishes the messages that the
+  /// actor was handling.
+  private static void completeGivenUp(ActorRuntime<?> cell) {
+    boolean _ =
+        complete(cell, RestartDecision.End.as(ExitReason.killed()), LifecycleState.Stage.GIVEN_UP);
+  }
+
+  /// Ends an actor that is counted and in the tree, but has never run.
+  static void afterFailedStart(ActorRuntime<?> cell) {
+    complete(cell, RestartDecision.End.as(ExitReason.killed()));
+  }
+
+  /// Ends an actor after an error in the runtime itself, most likely an `OutOfMemoryError`. Without
+  /// this method, other threads would wait for ever for the end of the actor.
+  static void afterBrokenRun(ActorRuntime<?> cell, Throwable failure) {
+    for (int pauses = 0; cell.isAlive(); pauses++) {
+      try {
+        cell.closeChildren();
+        cell.childList().forEach(ActorCell::killHere);
+        complete(cell, RestartDecision.End.as(ExitReason.crashed(failure)));
+        RuntimeLog.broken(cell, failure);
+        return;
+      } catch (OutOfMemoryError stillFull) {
+        if (!OutOfMemoryRetry.pause(pauses)) {
+          throw stillFull;
+        }
+      }
+    }
+  }
+
+  /// Fails the asks of the current messages. Called by another thread if the thread of the actor
+  /// does not leave the user's code.
+  static void failAsksInHand(ActorRuntime<?> cell, ExitReason reason) {
+    // Only the actor's thread writes `received` and `current`, and it has been in the user's code
+    // for a while. If the thread writes one of these fields at this moment, the ask already has an
+    // outcome and keeps it.
+    for (Envelope envelope : new Envelope[] {cell.received, cell.current}) {
+      DurableAdmissionItem.endTurn(envelope);
+      if (envelope instanceof AskEnvelope ask) {
+        ask.endHandling(new AskFailure.Stopped(cell, reason));
+      }
+    }
+  }
+
+  /// Ends a killed actor whose thread is still in the user's code.
+  static void giveUp(ActorRuntime<?> cell) {
+    LifecycleState before = cell.change(LifecycleState::giveUp);
+    if (before.stage().compareTo(LifecycleState.Stage.GIVEN_UP) >= 0) {
+      return;
+    }
+    ExitReason killed = ExitReason.killed();
+    failAsksInHand(cell, killed);
+    if (!before.isEnding()) {
+      settleWaiting(cell, killed);
+    }
+    cell.stopChildren(() -> completeGivenUp(cell));
+  }
+
+  private static boolean complete(
+      ActorRuntime<?> cell, RestartDecision.End end, LifecycleState.Stage last) {
+    if (cell.lifecycle.stage().compareTo(last) > 0) {
+      return false;
+    }
+    freeName(cell, end.reason()); // before any thread can see that the actor has ended
+    cell.system.systemCounters().dying();
+    try {
+      LifecycleState before =
+          cell.change(now -> HandoffDelay.atEnd(cell, now, end.reason()).ended(end.reason(), last));
+      boolean ours = before.stage().compareTo(last) <= 0;
+      if (ours) {
+        int first = last == LifecycleState.Stage.ENDING ? 0 : 1;
+        for (int i = first; i < STEPS.length; i++) {
+          performUntilDone(cell, end, STEPS[i]);
+        }
+      }
+      return ours;
+    } finally {
+      cell.system.systemCounters().gone();
+    }
+  }
+
+  private static void freeName(ActorRuntime<?> cell, ExitReason reason) {
+    NamedActorRegistry named = cell.system.registry();
+    if (cell.lifecycle.move() == null && named.leavesMessages(cell, reason)) {
+      cell.closeMailbox(reason); // first, because the next actor of this name gets the messages
+    }
+    MessagesForSuccessor forSuccessor = cell.lifecycle.forSuccessor();
+    if (forSuccessor != null) {
+      named.passName(cell, forSuccessor);
+    } else if (cell.owner != null) {
+      cell.owner.children().freeName(cell);
+    }
+  }
+
+  private static void performUntilDone(ActorRuntime<?> cell, RestartDecision.End end, Step step) {
+    for (int pauses = 0; ; pauses++) {
+      try {
+        perform(cell, end, step);
+        return;
+      } catch (OutOfMemoryError full) {
+        if (!OutOfMemoryRetry.pause(pauses)) {
+          RuntimeLog.broken(cell, full);
+          return;
+        }
+      } catch (Throwable failure) {
+        RuntimeLog.broken(cell, failure);
+        return;
+      }
+    }
+  }
+
+  /// Does one step. After an `OutOfMemoryError`, this method is called again, and does only the
+  /// part of the step that is still missing.
+  private static void perform(ActorRuntime<?> cell, RestartDecision.End end, Step step) {
+    ExitReason reason = end.reason();
+    switch (step) {
+      case MESSAGES_IN_HAND -> cell.settleMessagesInHand(end.completed(), reason);
+      case WAITING_MESSAGES -> {
+        if (cell.move() == null) {
+          settleWaiting(cell, reason);
+        }
+      }
+      case RESOURCES -> {
+        ActorResources had = cell.resourcesIfAny();
+        if (had != null) {
+          RuntimeLog.abandoned(cell, had, reason);
+          Handoff move = cell.move();
+          if (move != null) {
+            move.pack(cell, had);
+          }
+          had.endRun(new AskFailure.Stopped(cell, reason));
+          if (had.passivation != null) {
+            had.passivation.cancel();
+          }
+        }
+        cell.commitHooks().end(NamedActorPassivation.hasEnded(cell));
+      }
+      case MOVE -> {
+        Handoff move = cell.move();
+        if (move != null) {
+          moveOut(cell, move);
+        }
+      }
+      case COUNTER -> cell.system.countEnd(cell);
+      case ENDED_EVENT -> cell.system.publishEnd(cell, reason);
+      case ESCALATION -> {
+        if (cell.owner != null && end.escalated().isPresent()) {
+          cell.owner.deliver(new SignalEnvelope.Escalation(cell, end.escalated().get()));
+        }
+      }
+      case PLACE_IN_TREE -> {
+        if (cell.owner != null) {
+          cell.owner.children().remove(cell); // from here on, the owner can end
+        }
+      }
+      case RELATIONS -> tellRelations(cell, reason);
+      case STORED_WORK -> cell.commitHooks().passWork(reason);
+      case STATE -> {
+        Thread running = cell.runningThread(); // code that was given up still needs its objects
+        if ((running == null || running == Thread.currentThread()) && !cell.isScope()) {
+          cell.forgetState();
+        }
+      }
+    }
+  }
+
+  // --- messages that no actor will handle
+
+  /// {@return the dead letter reason for the messages of an actor that ends with this exit reason}
+  static DeadLetter.Reason fate(ExitReason reason) {
+    return reason instanceof ExitReason.Crashed
+        ? DeadLetter.Reason.CRASHED
+        : DeadLetter.Reason.STOPPED;
+  }
+
+  /// Closes the mailbox, and passes the waiting messages and the messages on hold to the next actor
+  /// with the same name. If no such actor will get the messages, they become dead letters.
+  static void settleWaiting(ActorRuntime<?> cell, ExitReason reason) {
+    MessagesForSuccessor forSuccessor = cell.lifecycle.forSuccessor();
+    if (forSuccessor != null && forSuccessor.takesWaiting) {
+      putBackHeld(cell);
+      Envelope first = cell.front;
+      cell.front = null;
+      forSuccessor.leaveAll(first, cell.inbox);
+      return;
+    }
+    Optional<Extension> cluster = cell.system.extension();
+    if (cluster.isPresent() && cell.system.registry().leavesMessages(cell, reason)) {
+      leaveToCluster(cell, reason, cluster.get());
+      return;
+    }
+    DeadLetter.Reason fate = fate(reason);
+    AskFailure failure = new AskFailure.Stopped(cell, reason);
+    discardFront(cell, fate, failure);
+    cell.front = cell.inbox.close();
+    discardFront(cell, fate, failure);
+    ActorResources had = cell.resourcesIfAny();
+    while (had != null && !had.held.isEmpty()) {
+      MessageRejections.discardOne(cell, had.held.removeFirst().envelope, fate, failure);
+    }
+  }
+
+  /// Closes the inbox of a named actor in a cluster whose waiting messages become dead letters. A
+  /// caller that learns of the crash must reach the next actor with its next message.
+  static void refuseLaterMessages(ActorRuntime<?> cell, ExitReason reason) {
+    if (!cell.isNamed
+        || cell.system.extension().isEmpty()
+        || cell.system.registry().leavesMessages(cell, reason)) {
+      return;
+    }
+    Envelope waiting = cell.inbox.close();
+    Envelope last = MailboxNode.endOf(cell.front);
+    if (last == null) {
+      cell.front = waiting;
+    } else {
+      last.next = waiting;
+    }
+  }
+
+  private static void leaveToCluster(ActorRuntime<?> cell, ExitReason reason, Extension cluster) {
+    putBackHeld(cell);
+    List<RoutableEnvelope> left = new ArrayList<>();
+    Consumer<Envelope> sort =
+        each -> {
+          if (each instanceof Adapter.Adapted) { // the next actor has other adapters
+            MessageRejections.noProcess(cell, each, reason);
+          } else if (each.isCounted()) { // signals were meant for the ended actor
+            if (SystemStorage.wasLeftToHolder(cell)) {
+              each.taken();
+              SystemStorage.relay(cell, each);
+            } else {
+              each.leftToSuccessor();
+              left.add(each);
+            }
+          }
+        };
+    Envelope front = cell.front;
+    cell.front = null;
+    Envelope later = cell.inbox.close();
+    MailboxNode.drain(front, sort);
+    MailboxNode.drain(later, sort);
+    if (!left.isEmpty()) {
+      cluster.left(cell, left);
+    }
+  }
+
+  private static void discardFront(ActorCell<?> cell, DeadLetter.Reason fate, AskFailure failure) {
+    for (Envelope first = cell.front; first != null; first = cell.front) {
+      cell.front = first.next;
+      first.next = null;
+      MessageRejections.discardOne(cell, first, fate, failure);
+    }
+  }
+
+  /// Called after a crash or a kill: fails the asks whose reply the actor has deferred.
+  static void releaseDeferred(ActorRuntime<?> cell, ExitReason reason) {
+    ActorResources had = cell.resourcesIfAny();
+    if (had != null) {
+      had.releaseDeferred(new AskFailure.Stopped(cell, reason));
+    }
+  }
+
+  private static void moveOut(ActorCell<?> cell, Handoff move) {
+    ActorResources had = cell.resourcesIfAny();
+    Object state = had == null ? null : had.stateToLeave();
+    putBackHeld(cell);
+    Envelope first = cell.front;
+    cell.front = null;
+    move.leave(state, first, cell.inbox.close());
+  }
+
+  /// Moves all held messages back to the front of the mailbox, in their order.
+  static void putBackHeld(ActorCell<?> cell) {
+    ActorResources had = cell.resourcesIfAny();
+    while (had != null && !had.held.isEmpty()) {
+      cell.putBack(had.held.removeLast().envelope);
+    }
+  }
+
+  private static void tellRelations(ActorCell<?> cell, ExitReason reason) {
+    DeathWatchSubscribers told = cell.relationsAtEnd();
+    if (told == null) {
+      return;
+    }
+    Handoff move = cell.move();
+    if (move == null) {
+      told.end(cell, reason);
+    } else {
+      told.follow(cell, move.monitorTarget());
+    }
+    DeathWatchSubscribers _ =
+        cell.exchangeRelations(DeathWatchSubscribers.CLOSED); // frees the memory
+  }
+}

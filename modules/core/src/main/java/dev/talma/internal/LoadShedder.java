@@ -1,0 +1,238 @@
+package dev.talma.internal;
+
+import dev.talma.internal.stored.SystemStorage;
+import dev.talma.internal.support.BackgroundWorkClock;
+import dev.talma.internal.support.Ticker;
+import dev.talma.internal.support.TimeoutCauses;
+import dev.talma.observation.DeadLetter;
+import dev.talma.remote.AskFailure;
+import dev.talma.spi.Poll;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/// Lets an actor above its capacity serve the askers that can still get their replies. Refuses the
+/// other requests at their turn, and takes abandoned requests out of the mailboxes of blocked actors.
+///
+/// *Threading*: any thread.
+final class LoadShedder {
+  private static final int MOST_LOOKS = 1_000;
+
+  /// The real time before a removal. The clock of a test also drives the ticker, which must not race
+  /// with an actor that the test releases just after a timeout.
+  private static final long SWEEP_NANOS = 900_000_000;
+
+  /// A handled request that times out is a sign of overload if it has waited this long for its turn.
+  private static final long LONG_WAIT_NANOS = 1_000_000_000;
+
+  private final LocalSystem system;
+  private final Map<Key, Meter> meters = new ConcurrentHashMap<>();
+
+  /// The actors that have got an abandoned request since the last tick.
+  private final Set<ActorCell<?>> littered = ConcurrentHashMap.newKeySet();
+
+  /// The actors that have handled a request too late since the last tick.
+  private final Set<ActorCell<?>> tooLate = ConcurrentHashMap.newKeySet();
+
+  /// When each actor has got an abandoned request that is not removed yet, in real time.
+  private final Map<ActorCell<?>, Long> unswept = new ConcurrentHashMap<>();
+
+  private final Ticker ticker;
+
+  /// @param actor the name, which outlives a crash; or the type, for the first request of a named
+  ///   actor, which has waited for the start; or the number of any other actor
+  private record Key(Object actor, Class<?> request) {}
+
+  /// Keeps a [LoadSheddingPolicy]. A lost update only loses one measurement.
+  private static final class Meter {
+    volatile LoadSheddingPolicy sheddingPolicy = LoadSheddingPolicy.UNKNOWN;
+    volatile long lastLate;
+  }
+
+  /// The measurement of one request, from its turn.
+  final class Sample {
+    private final ActorCell<?> cell;
+    private final Meter meter;
+    private final long left;
+
+    private Sample(ActorCell<?> cell, Meter meter, long left) {
+      this.cell = cell;
+      this.meter = meter;
+      this.left = left;
+    }
+
+    void end(PendingAsk ask, Object outcome) {
+      long rest = ask.nanosLeft();
+      boolean isMissed = ask.isLate && (rest == 0 || outcome instanceof AskFailure.TimedOut);
+      LoadSheddingPolicy before = meter.sheddingPolicy;
+      meter.sheddingPolicy = before.after(left - rest, isMissed, ask.system.time().nanoTime());
+      // This can be the only sign: if the timeout ends the actor, no request stays in its mailbox.
+      if (isMissed
+          && ask.timeoutNanos - left >= LONG_WAIT_NANOS
+          && !(ask.request instanceof Poll)) {
+        tooLate.add(cell);
+        ticker.start();
+      }
+    }
+  }
+
+  LoadShedder(LocalSystem system) {
+    this.system = system;
+    this.ticker =
+        new Ticker(Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::tidy);
+  }
+
+  /// Called by an actor that has reached a request. {@return whether it may handle the request}
+  ///
+  /// @param isNext false if a selective receive may still skip the request
+  boolean admits(ActorRuntime<?> cell, AskEnvelope request, boolean isNext) {
+    PendingAsk ask = request.pending;
+    boolean wasReached = ask.isReached;
+    ask.isReached = true; // before the clock is read, see PendingAsk.isReached
+    long left = ask.nanosGranted();
+    boolean isLate = isNext && LoadSheddingPolicy.isLate(ask.timeoutNanos, left);
+    boolean admits = left > 0;
+    if (isLate || (isNext && !meters.isEmpty())) {
+      java.lang.invoke.VarHandle.fullFence();
+      ask.isLate |= isLate;
+      admits = measure(cell, request, left, isLate) && !ask.isGivenUp();
+    }
+    ask.isReached = admits || wasReached;
+    return admits;
+  }
+
+  private boolean measure(ActorRuntime<?> cell, AskEnvelope request, long left, boolean isLate) {
+    PendingAsk ask = request.pending;
+    if (ask.timeoutNanos >= PendingAsk.LONGEST_NANOS
+        || (ask.outcome() != null && ask.nanosLeft() > 0)) {
+      return true; // its deadline plays no part
+    }
+    Object actor =
+        !cell.isNamed
+            ? cell.id
+            : cell.hasServed() || cell.restarts() > 0
+                ? Objects.requireNonNull(cell.givenName)
+                : Telemetry.typeOf(cell);
+    Key key = new Key(actor, request.messageClass());
+    Meter meter =
+        isLate && left > 0 ? meters.computeIfAbsent(key, _ -> new Meter()) : meters.get(key);
+    if (meter == null) {
+      return true;
+    }
+    long now = system.time().nanoTime();
+    LoadSheddingPolicy sheddingPolicy = meter.sheddingPolicy;
+    if (isLate) {
+      meter.lastLate = now;
+      ticker.start();
+    } else {
+      meter.sheddingPolicy = sheddingPolicy.caughtUp();
+    }
+    boolean isOverloaded = sheddingPolicy.isOverloaded(now);
+    if (left <= 0
+        || ((isOverloaded || ask.needsMargin)
+            && sheddingPolicy.lacksMargin(ask.timeoutNanos, left)
+            && (ask.needsMargin || isRefusalOfUse(cell, ask)))) {
+      if (isOverloaded) {
+        meter.sheddingPolicy = sheddingPolicy.refused(now);
+      }
+      report(cell);
+      return false;
+    }
+    ask.sample = new Sample(cell, meter, left);
+    return true;
+  }
+
+  /// Whether a request with clearly more time waits. Otherwise, the late request may as well try.
+  private static boolean isRefusalOfUse(ActorRuntime<?> cell, PendingAsk late) {
+    Predicate<Envelope> gains =
+        each ->
+            each instanceof AskEnvelope later
+                && later.pending.deadline - late.deadline > late.timeoutNanos / 8;
+    int looks = 0;
+    for (Envelope each = cell.front; each != null; each = each.next) {
+      if (++looks > MOST_LOOKS || gains.test(each)) {
+        return true;
+      }
+    }
+    return cell.inbox.count(MOST_LOOKS) == MOST_LOOKS || cell.inbox.has(gains);
+  }
+
+  private void report(ActorCell<?> cell) {
+    system.overload.behind(
+        Telemetry.typeOf(cell), () -> "requests to " + cell + " run out of time in its mailbox");
+  }
+
+  /// Called when an asker has stopped waiting for a request that no actor has reached.
+  void abandoned(ActorCell<?> cell) {
+    littered.add(cell);
+    unswept.putIfAbsent(cell, System.nanoTime());
+    ticker.start();
+  }
+
+  /// An outage of the store is a problem of its own.
+  private boolean isStoreDown() {
+    SystemStorage storage = system.storageIfAny();
+    return storage != null && storage.fails();
+  }
+
+  private boolean tidy() {
+    for (ActorCell<?> cell : List.copyOf(tooLate)) {
+      tooLate.remove(cell);
+      if (!isStoreDown() && !system.isClosing()) {
+        report(cell);
+      }
+    }
+    for (ActorCell<?> cell : List.copyOf(littered)) {
+      littered.remove(cell);
+      if (cell.inbox.canRemove() && cell.inbox.has(LoadShedder::isAbandoned) && !isStoreDown()) {
+        report(cell);
+      }
+    }
+    unswept.forEach(
+        (cell, since) -> {
+          if (System.nanoTime() - since >= SWEEP_NANOS && unswept.remove(cell, since)) {
+            removeAbandoned(cell);
+          }
+        });
+    long now = system.time().nanoTime();
+    meters.values().removeIf(meter -> now - meter.lastLate > LoadSheddingPolicy.EVIDENCE_NANOS);
+    return !(meters.isEmpty() && unswept.isEmpty()) && !system.isClosing();
+  }
+
+  private static boolean isAbandoned(Envelope waiting) {
+    return waiting instanceof AskEnvelope ask && ask.isCounted() && ask.pending.isAbandoned();
+  }
+
+  private static void removeAbandoned(ActorCell<?> cell) {
+    Envelope removed = cell.inbox.removeIf(LoadShedder::isAbandoned);
+    if (removed != null) {
+      for (Envelope each = removed; each != null; each = each.next) {
+        NamedActorPassivation.expired(cell, (AskEnvelope) each);
+      }
+      MessageRejections.discard(
+          cell, removed, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
+      NamedActorPassivation.withdrawIfUnused(cell);
+    }
+  }
+
+  /// Whether a crash only shows that the present request has come too late: an ask of the actor has
+  /// inherited the little time that was left.
+  static boolean explainCrash(ActorRuntime<?> cell, Throwable thrown) {
+    return cell.latest() instanceof AskEnvelope request
+        && request.pending.isLate
+        && !cell.blueprint().ownAskTimeouts()
+        && request.nanosLeft() == 0
+        && TimeoutCauses.ofAsk(thrown).isPresent();
+  }
+
+  /// Gives the asker of such a request its timeout, before it can learn of the crash.
+  static void timeOutIfLate(ActorRuntime<?> cell, Throwable thrown) {
+    if (explainCrash(cell, thrown) && cell.latest() instanceof AskEnvelope request) {
+      boolean _ = request.pending.complete(new AskFailure.TimedOut());
+    }
+  }
+}

@@ -1,0 +1,294 @@
+package dev.talma.internal;
+
+import dev.talma.Cancellable;
+import dev.talma.ExitReason;
+import dev.talma.Mailbox;
+import dev.talma.Supervision;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Nanos;
+import dev.talma.remote.Extension;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/// Ends a named actor after its idle timeout. An alarm in the system's time source puts a
+/// [SignalEnvelope.IdleQuestion] into the mailbox. The actor then checks whether it is idle.
+///
+/// *Threading*: only the actor uses this object, except for [#cancel()] and [#expired].
+public final class NamedActorPassivation {
+  /// The shortest time between two checks, if the actor is not idle. Without this limit, a very
+  /// short idle timeout would keep the actor busy.
+  private static final long SHORTEST_WAIT = Duration.ofMillis(10).toNanos();
+
+  private static final ExitReason REASON = ExitReason.shutdown("it was idle");
+
+  private final ActorCell<?> cell;
+
+  /// The idle timeout in nanoseconds.
+  private final long limit;
+
+  /// The time since which the actor has had no work.
+  private long since;
+
+  /// Whether the actor has woken only for a [SignalEnvelope.IdleQuestion]. This signal does not count
+  /// as work.
+  private boolean questioned;
+
+  /// Whether the actor ends because it was idle.
+  private boolean ended;
+
+  /// Null if the actor has started once, has moved here, or never restarts.
+  private volatile @Nullable NamedStartFailures namedStartFailures;
+
+  @GuardedBy("this")
+  private boolean cancelled;
+
+  @GuardedBy("this")
+  private @Nullable Cancellable alarm;
+
+  private NamedActorPassivation(ActorCell<?> cell, long limit) {
+    this.cell = cell;
+    this.limit = limit;
+    this.since = cell.system.time().nanoTime();
+  }
+
+  /// Called before the actor starts: sets the first alarm.
+  static void begin(ActorCell<?> cell, Duration limit, boolean hasMoved) {
+    NamedActorPassivation made = new NamedActorPassivation(cell, Nanos.of(limit));
+    if (!hasMoved && !(cell.supervision() instanceof Supervision.Plain)) {
+      made.namedStartFailures = new NamedStartFailures();
+    }
+    cell.resources().passivation = made;
+    made.lookAtLimit();
+  }
+
+  /// {@return the [NamedActorPassivation] of an actor; null if the type of the actor has no idle timeout}
+  private static @Nullable NamedActorPassivation of(ActorCell<?> cell) {
+    ActorResources has = cell.resourcesIfAny();
+    return has == null ? null : has.passivation;
+  }
+
+  private synchronized void lookAtLimit() {
+    if (!cancelled) {
+      alarm = cell.system.time().scheduleAt(since + limit, this::ask);
+    }
+  }
+
+  /// Sets the next check of an actor whose idle timeout is over already.
+  private synchronized void poll(long nanos, boolean isAtRest) {
+    if (!cancelled) {
+      Duration period = Duration.ofNanos(nanos);
+      TimeSource time = cell.system.time();
+      // a durable actor can come to rest by the work of its store alone, which no counter shows
+      alarm = !isAtRest ? time.schedule(period, this::ask) : time.schedulePoll(period, this::ask);
+    }
+  }
+
+  private void ask() {
+    cell.deliver(new SignalEnvelope.IdleQuestion());
+  }
+
+  /// Any thread may call this when the actor has ended.
+  synchronized void cancel() {
+    cancelled = true;
+    if (alarm != null) {
+      alarm.cancel();
+    }
+  }
+
+  /// Remembers an ask by `askAsync`. The asker is not idle while the ask has no outcome.
+  static void asked(@Nullable ActorCell<?> asker, PendingAsk ask) {
+    if (asker != null && (of(asker) != null || asker.commitHooks().lastUse().isPresent())) {
+      asker.resources().askedAsync(ask);
+    }
+  }
+
+  /// Called when the actor is about to wait for messages.
+  ///
+  /// @param handled whether the actor has handled a message since its last wait
+  static void pauses(ActorCell<?> cell, boolean handled) {
+    if (handled && cell.gate != null) {
+      cell.commitHooks().used();
+    }
+    NamedActorPassivation kept = of(cell);
+    if (kept != null) {
+      if (handled || !kept.questioned) {
+        kept.since = cell.system.time().nanoTime();
+      }
+      kept.questioned = false;
+    }
+  }
+
+  /// Called when the actor has taken the [SignalEnvelope.IdleQuestion] out of its mailbox. Ends the
+  /// actor if it is idle, or checks again later.
+  static void look(ActorRuntime<?> cell) {
+    NamedActorPassivation kept = of(cell);
+    if (kept != null) {
+      kept.questioned = true;
+      kept.lookNow(cell);
+    }
+  }
+
+  private void lookNow(ActorRuntime<?> self) {
+    if (self.system.time().nanoTime() - since < limit) {
+      lookAtLimit();
+      return;
+    }
+    poll(Math.max(limit, SHORTEST_WAIT), self.commitHooks().isAtRest());
+    if (isIdle(self)) {
+      end(self);
+    }
+  }
+
+  /// Called when the start code has succeeded.
+  static void started(ActorCell<?> cell) {
+    NamedActorPassivation kept = of(cell);
+    if (kept != null) {
+      kept.namedStartFailures = null;
+    }
+  }
+
+  /// Called by any thread that removes an abandoned ask from the mailbox.
+  static void expired(ActorCell<?> cell, AskEnvelope ask) {
+    NamedActorPassivation kept = of(cell);
+    NamedStartFailures starts = kept == null ? null : kept.namedStartFailures;
+    if (starts != null) {
+      starts.expired(ask);
+    }
+  }
+
+  /// Replaces a [SignalEnvelope.IdleQuestion] that has come between two runs.
+  static void askAgain(ActorRuntime<?> cell) {
+    NamedActorPassivation kept = ofOrNew(cell);
+    kept.poll(Math.max(kept.limit, SHORTEST_WAIT), false);
+  }
+
+  /// {@return why an actor ends instead of its restart; null if it restarts} See [NamedStartFailures].
+  static @Nullable ExitReason endBeforeRestart(ActorRuntime<?> cell) {
+    NamedActorPassivation kept = of(cell);
+    NamedStartFailures starts = kept == null ? null : kept.namedStartFailures;
+    if (kept == null || starts == null || !starts.isIdle(cell, kept.limit)) {
+      return null;
+    }
+    RuntimeLog.neverStarted(cell);
+    endUnused(cell);
+    return REASON;
+  }
+
+  /// Called for a [SignalEnvelope.MemoryQuestion]. {@return whether the actor ends}
+  ///
+  /// An idle timeout is the program's choice, but this end is not. So the actor also stays for all
+  /// that the next actor would lack, and if its end would be a signal for others. In a selective
+  /// receive, the question is still in the list, and the actor is in the middle of its protocol.
+  ///
+  /// @param lastUse the actor stays if it was used after this time
+  static boolean leave(ActorRuntime<?> self, long lastUse) {
+    NamedActorPassivation kept = of(self);
+    if (kept != null) {
+      kept.questioned = true;
+    }
+    boolean leaves =
+        self.commitHooks().lastUse().equals(OptionalLong.of(lastUse))
+            && !wouldLose(self)
+            && !hasRelatives(self)
+            && !self.commitHooks().isBusy()
+            && self.front == null
+            && isIdle(self);
+    if (leaves) {
+      ofOrNew(self).end(self);
+    }
+    return leaves;
+  }
+
+  /// Called by any thread when the askers of an actor have gone. If the actor still waits for its
+  /// load, and has no other purpose, it ends.
+  static void withdrawIfUnused(ActorCell<?> cell) {
+    if (cell.front == null && !cell.inbox.has(Envelope::isCounted) && !hasRelatives(cell)) {
+      cell.commitHooks().withdrawLoad();
+    }
+  }
+
+  /// Ends the run of an actor whose load was withdrawn. The next actor gets the later messages.
+  static void endUnused(ActorRuntime<?> self) {
+    ofOrNew(self).ended = true;
+    self.runEndReason = REASON;
+  }
+
+  private static NamedActorPassivation ofOrNew(ActorRuntime<?> self) {
+    NamedActorPassivation kept = of(self);
+    if (kept == null) {
+      kept = new NamedActorPassivation(self, Long.MAX_VALUE);
+      self.resources().passivation = kept;
+    }
+    return kept;
+  }
+
+  /// Called before a loop waits for messages.
+  static void waits(ActorRuntime<?> self, boolean isSelective) {
+    if (self.gate != null) {
+      self.commitHooks().stays(isSelective || wouldLose(self));
+    }
+  }
+
+  /// Whether a [SignalEnvelope.MemoryQuestion] can end an actor. Any thread may call this. A question
+  /// in vain costs memory: a loop that wakes gets a second stack of about 1 kB.
+  public static boolean mayLeave(ActorCell<?> cell) {
+    return !cell.commitHooks().stays() && !hasRelatives(cell);
+  }
+
+  private static boolean wouldLose(ActorRuntime<?> self) {
+    ActorResources has = self.resourcesIfAny();
+    return !self.commitHooks().isReplaceable()
+        || (has != null && (has.hasTies() || !has.isAtRest()));
+  }
+
+  private static boolean hasRelatives(ActorCell<?> cell) {
+    int callbacksOfNode = cell.system.extension().isPresent() ? 1 : 0;
+    return cell.hasRelations(callbacksOfNode) || cell.hasChildren();
+  }
+
+  private void end(ActorRuntime<?> self) {
+    Extension node = self.system.extension().orElse(null);
+    if (node != null) {
+      node.idle(self); // the cluster node decides whether the actor ends
+    } else if (self.runEndReason == null) {
+      ended = true;
+      self.runEndReason = REASON;
+    }
+  }
+
+  /// Whether an actor ends because it was idle.
+  public static boolean hasEnded(ActorCell<?> cell) {
+    NamedActorPassivation kept = of(cell);
+    return kept != null && kept.ended;
+  }
+
+  /// Whether the actor is idle. An idle actor has no messages, no messages on hold, no pending
+  /// replies, no asks, no timers and no children.
+  private static boolean isIdle(ActorRuntime<?> self) {
+    ActorResources has = self.resourcesIfAny();
+    return !self.hasHandled()
+        && self.latest() == null
+        && !self.hasChildren() // before the mailbox: a child escalates its crash, and then goes
+        && !self.awaitsEndOfChild()
+        && !hasMessage(self.front)
+        && self.inbox.count(1) == 0
+        && (has == null || (has.isAtRest() && !has.awaitsAsyncAsk()))
+        && self.commitHooks().isAtRest();
+  }
+
+  /// Whether the list contains a message. Marks and idle questions do not count as messages. A
+  /// selective receive handles the idle question while the question is still in the list.
+  private static boolean hasMessage(@Nullable Envelope list) {
+    for (Envelope e = list; e != null; e = e.next) {
+      if (!(e instanceof SignalEnvelope.IdleQuestion
+          || e instanceof SignalEnvelope.MemoryQuestion
+          || e instanceof Mailbox.Mark)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

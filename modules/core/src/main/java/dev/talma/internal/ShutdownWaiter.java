@@ -1,0 +1,61 @@
+package dev.talma.internal;
+
+import dev.talma.internal.observe.RuntimeLog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Waits for the end of a system or scope.
+final class ShutdownWaiter {
+  /// The longest wait for the next actor of a killed system to end. If no actor ends within this
+  /// time, the JVM most likely runs no virtual threads any more, and the wait stops. The end of all
+  /// actors together may take longer.
+  private static final Duration STANDSTILL = Duration.ofSeconds(10);
+
+  private ShutdownWaiter() {}
+
+  /// Waits until an actor has ended. Kills the actor after the given time, or when the caller is
+  /// interrupted.
+  static void await(ActorCell<?> cell, long nanos) {
+    boolean interrupted = false;
+    try {
+      if (cell.awaitTermination(Duration.ofNanos(nanos))) {
+        return;
+      }
+      ShutdownGracePeriod.give(cell.system);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    List<ActorCell<?>> late = interrupted ? List.of() : living(cell);
+    cell.killHere();
+    if (!late.isEmpty()) {
+      RuntimeLog.killingAll(late, "the shutdown timeout");
+    }
+    long ended;
+    boolean over = false;
+    do {
+      ended = cell.system.systemCounters().ended();
+      try {
+        over = cell.awaitTermination(STANDSTILL);
+      } catch (InterruptedException e) {
+        interrupted = true;
+        ended = -1; // the wait was shorter than STANDSTILL, so wait again
+      }
+    } while (!over && cell.system.systemCounters().ended() != ended);
+    if (!over) {
+      RuntimeLog.notClosed(cell, STANDSTILL);
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static List<ActorCell<?>> living(ActorCell<?> root) {
+    List<ActorCell<?>> all = new ArrayList<>(root.childList());
+    for (int i = 0; i < all.size(); i++) {
+      all.addAll(all.get(i).childList());
+    }
+    all.removeIf(cell -> cell.isScope() || cell instanceof Adapter || cell.isKilled());
+    return all;
+  }
+}

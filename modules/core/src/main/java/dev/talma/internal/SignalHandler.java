@@ -1,0 +1,155 @@
+package dev.talma.internal;
+
+import dev.talma.AskException;
+import dev.talma.Down;
+import dev.talma.Exit;
+import dev.talma.ExitReason;
+import dev.talma.Supervision;
+import dev.talma.internal.observe.CrashLog;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.spi.Tracing.Trace;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Applies a signal when the receiver has taken it out of the mailbox. Only the receiver calls
+/// this.
+final class SignalHandler {
+  private SignalHandler() {}
+
+  /// {@return the message that the user's code gets for this signal; null if the user's code gets
+  /// no message}
+  static @Nullable Envelope apply(ActorRuntime<?> cell, SignalEnvelope signal) {
+    return switch (signal) {
+      case SignalEnvelope.StopCall stop -> {
+        // the first reason counts; another thread may have set it while this signal was on its way
+        LifecycleState.Order order = cell.lifecycle.order();
+        cell.runEndReason = order == null ? stop.reason : order.reason();
+        if (order instanceof LifecycleState.Order.Leave(Handoff move) && !cell.system.isClosing()) {
+          if (HandoffDelay.of(cell) == null) {
+            move.stop = stop.reason;
+          } else {
+            cell.runEndReason = stop.reason; // calls the move off
+          }
+        }
+        yield null;
+      }
+      case SignalEnvelope.LinkExit exit ->
+          cell.relations().unlink(exit.from) ? linkExit(cell, exit) : null;
+      case SignalEnvelope.WatchDown down -> down.watch.over ? null : watchDown(cell, down);
+      case SignalEnvelope.AskEnded ended ->
+          cell.resources().settled(ended.ask) && !ended.ask.isLastPoll
+              ? askEnded(cell, ended.ask)
+              : null;
+      case SignalEnvelope.Streamed streamed -> streamed.toMessage.get();
+      case SignalEnvelope.Escalation escalation -> {
+        cell.escalated(escalation.child, escalation.cause);
+        yield null;
+      }
+      case SignalEnvelope.IdleQuestion question -> {
+        NamedActorPassivation.look(cell);
+        yield null;
+      }
+      case SignalEnvelope.MemoryQuestion question -> {
+        question.answers.add(NamedActorPassivation.leave(cell, question.lastUse));
+        yield null;
+      }
+      case SignalEnvelope.Call call -> throw new AssertionError(call.kind());
+      case SignalEnvelope.Received received -> throw new AssertionError(received.kind());
+      case SignalEnvelope.KillCall kill -> throw new AssertionError(kill);
+      case SignalEnvelope.LateReply late -> {
+        late.pending.answerFrom(cell, late.value);
+        cell.endStep();
+        yield null;
+      }
+      case SignalEnvelope.Relayed relayed -> {
+        DurableWorkDispatcher.relayed(cell, relayed);
+        yield null;
+      }
+      case SignalEnvelope.Due due -> {
+        DurableWorkDispatcher.woken(cell);
+        yield null;
+      }
+      case SignalEnvelope.Nudge nudge -> {
+        boolean _ = cell.commitHooks().requireStored();
+        yield null;
+      }
+    };
+  }
+
+  private static @Nullable Envelope linkExit(ActorRuntime<?> cell, SignalEnvelope.LinkExit exit) {
+    if (cell.crashes != null
+        && exit.from instanceof ActorCell<?> child
+        && cell.crashes.isFromFormerRun(child)
+        && isTask(child)) {
+      return null; // only the crashed run has needed the result of this task
+    }
+    ActorResources has = cell.resourcesIfAny();
+    if (has != null && has.trapsExits) {
+      Exit notice = new Exit(AbstractActorRef.shown(exit.from), exit.reason);
+      if (has.exitMapping != null) {
+        Object message = made(has.exitMapping.apply(notice));
+        return cell.owns(exit.from) // links to other actors survive a restart
+            ? new MessageFromRuntime.OfRun(cell, message, exit.from, Trace.NONE)
+            : new MessageFromRuntime(message, exit.from, Trace.NONE);
+      }
+      if (has.signalHandler != null) {
+        has.signalHandler.accept(notice);
+      }
+      return null;
+    }
+    if (exit.reason instanceof ExitReason.Crashed && cell.supervision() != Supervision.stop()) {
+      CrashLog.endsByLink(cell, AbstractActorRef.shown(exit.from));
+    }
+    if (!(exit.reason instanceof ExitReason.Normal)) {
+      cell.runEndReason = exit.reason;
+    }
+    return null;
+  }
+
+  private static boolean isTask(ActorCell<?> child) {
+    ActorResources has = child.resourcesIfAny();
+    return has != null && has.isTask;
+  }
+
+  private static @Nullable Envelope watchDown(
+      ActorRuntime<?> cell, SignalEnvelope.WatchDown signal) {
+    DeathWatchMonitor watch = signal.watch;
+    watch.over = true;
+    cell.resources().watches.remove(watch);
+    Down notice = new Down(AbstractActorRef.shown(watch.watched), signal.reason);
+    if (watch.mapping != null) {
+      return new MessageFromRuntime.OfRun(
+          cell, made(watch.mapping.apply(notice)), watch.watched, watch.trace);
+    }
+    var handler = cell.resources().signalHandler;
+    if (handler != null) {
+      handler.accept(notice);
+    }
+    return null;
+  }
+
+  private static @Nullable MessageFromRuntime askEnded(ActorRuntime<?> cell, ContextAsk<?> ask) {
+    try {
+      Object message = made(ask.message());
+      if (message == AskAll.NO_MESSAGE) {
+        return null;
+      }
+      var sender = ask.isPartOfAll() ? null : (AbstractActorRef<?>) ask.asked;
+      ContextAsk.StartAsk root = ask.root;
+      return root == null
+          ? new MessageFromRuntime.OfRun(cell, message, sender, ask.origin)
+          : new MessageFromRuntime.OfStartCode(cell, message, sender, ask.origin, root);
+    } catch (AskException unhandled) {
+      if (!ask.isCutOff) {
+        throw unhandled;
+      }
+      // A crash would cost the actor its state, although the ask had time left.
+      RuntimeLog.abandoned(cell, 1, Objects.requireNonNull(cell.move()).reason());
+      return null;
+    }
+  }
+
+  static Object made(@Nullable Object message) {
+    return Objects.requireNonNull(message, "the message that a function of the actor makes");
+  }
+}

@@ -1,0 +1,73 @@
+package dev.talma.internal;
+
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.remote.LogThrottle;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+
+/// Reports the messages whose handling has taken long. Only a system with metrics has this object.
+///
+/// *Threading*: any thread. An actor reports its own messages.
+final class TelemetrySlowMessages {
+  private static final long METRIC_NANOS = 10_000_000;
+  private static final long LOG_NANOS = 1_000_000_000;
+
+  private final TimeSource time;
+  private final Telemetry telemetry;
+  private final LogThrottle throttle;
+
+  TelemetrySlowMessages(TimeSource time, Telemetry telemetry) {
+    this.time = time;
+    this.telemetry = telemetry;
+    this.throttle = new LogThrottle(time, Duration.ofMinutes(1));
+  }
+
+  /// {@return the time that [#onHandled] needs}
+  long now() {
+    return time.nanoTime();
+  }
+
+  /// Called when the code of an actor has returned from a message, or has thrown an exception.
+  ///
+  /// @param since when that code got the message
+  void onHandled(ActorCell<?> cell, Class<?> message, long since) {
+    long nanos = time.nanoTime() - since;
+    if (nanos > METRIC_NANOS) {
+      report(cell, message, nanos);
+    }
+  }
+
+  private void report(ActorCell<?> cell, Class<?> message, long nanos) {
+    telemetry.run(
+        () -> {
+          String type = Telemetry.typeOf(cell);
+          if (isTalmasOwn(type, message)) {
+            return;
+          }
+          String name = nameOf(message);
+          Duration took = Duration.ofNanos(nanos);
+          telemetry.report(recorder -> recorder.slowMessage(type, name, took));
+          long omitted = nanos > LOG_NANOS ? throttle.admit(type) : -1;
+          if (omitted >= 0) {
+            RuntimeLog.slowMessage(cell, name, took, omitted);
+          }
+        });
+  }
+
+  /// Some internal actors wait by design, such as the one that runs the steps of a workflow. Wake-ups
+  /// and the observer's messages run no code of the program.
+  private static boolean isTalmasOwn(String type, Class<?> message) {
+    return (type.startsWith("dev.talma.") && type.contains(".internal."))
+        || type.startsWith("dev.talma.observer.")
+        || message == WakeUp.class;
+  }
+
+  /// A lambda, or an enum constant with a body, has no name of its own that lasts across processes.
+  private static String nameOf(Class<?> message) {
+    Class<?> named = message.isHidden() ? message.getNestHost() : message;
+    while (named.isAnonymousClass()) {
+      named = named.getEnclosingClass();
+    }
+    return named.getSimpleName();
+  }
+}

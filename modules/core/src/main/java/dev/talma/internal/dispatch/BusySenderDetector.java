@@ -1,0 +1,60 @@
+package dev.talma.internal.dispatch;
+
+import org.jspecify.annotations.Nullable;
+
+/// Finds the handlers that *linger*: they wake another handler, and then continue to work. The
+/// receiver would wait for them in [CpuSlot#runNext], although a core may be idle. So the receivers of
+/// such a sender go to a queue that all workers read.
+///
+/// Each actor has a [score][SchedulableActor#lingerScore()]. Above 0, it is the number of further messages for
+/// which the actor counts as lingering. Below 0, it counts the wake-ups until the next timed one.
+///
+/// *Threading*: only the thread of one worker.
+class BusySenderDetector {
+  /// A message lingers if it continues for longer than this after a wake-up. That is about the time
+  /// in which a worker wakes on another core.
+  static final long LONG_NANOS = 30_000;
+
+  static final int REMEMBERED_MESSAGES = 8;
+
+  /// Reading the clock costs as much as a short message, so most wake-ups are not timed.
+  static final int UNTIMED_WAKE_UPS = 30;
+
+  /// The running actor, if its message is being timed.
+  private @Nullable SchedulableActor timed;
+
+  private long wokeAt;
+
+  static boolean hasLingered(SchedulableActor sender) {
+    return sender.lingerScore() > 0;
+  }
+
+  /// Called when the running actor wakes another one.
+  final void onWakeUp(SchedulableActor sender) {
+    int score = sender.lingerScore();
+    if (score < 0) {
+      sender.lingerScore(score + 1);
+    } else if (timed == null) {
+      wokeAt = now();
+      timed = sender;
+    }
+  }
+
+  /// Called at the end of a message, and when the running actor gives its lane away.
+  final void endTiming() {
+    SchedulableActor sender = timed;
+    if (sender != null) {
+      timed = null;
+      int score = sender.lingerScore();
+      if (now() - wokeAt > LONG_NANOS) {
+        sender.lingerScore(REMEMBERED_MESSAGES);
+      } else {
+        sender.lingerScore(score > 0 ? score - 1 : -UNTIMED_WAKE_UPS);
+      }
+    }
+  }
+
+  long now() {
+    return System.nanoTime();
+  }
+}

@@ -1,0 +1,330 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.RepeatedFailure;
+import dev.talma.durable.RequestNote;
+import dev.talma.durable.ReusedIdException;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.UnitOfWork;
+import dev.talma.internal.durable.delivery.HandledIds;
+import dev.talma.internal.durable.io.DurabilityLogging;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.StoredExceptionFormat;
+import dev.talma.internal.support.LazyCollections;
+import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.ForwardedRequest;
+import dev.talma.internal.work.OutputAwaitingCommit;
+import dev.talma.jdbc.Pinned;
+import dev.talma.remote.AskFailure;
+import dev.talma.spi.PlainText;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Gives each id of a request one outcome.
+///
+/// A request is stored with its reply, in the step that replies. If an earlier step stores effects
+/// that may belong to the request, that step stores the id without a reply. A request that ends
+/// without a reply and without effects leaves no trace, so its asker can repeat it.
+///
+/// *Threading*: only the actor.
+public final class IdempotentRequests implements UnitOfWorkParticipant {
+  private static final int PURGE_AT = 16;
+
+  private final LoadedActorInfo actor;
+  private final Consumer<UnitOfWork> internalSteps;
+  private final ForwardedRequestFormat forwards;
+  private final DurabilityLogging log;
+  private final HandledIds handled;
+
+  /// The requests whose reply the actor has deferred or left to another actor, by id.
+  private Map<String, DurableWork.Request> pending = Collections.emptyMap();
+
+  /// The deferred requests that the store does not know yet.
+  private Set<DurableWork.Request> unrecorded = Collections.emptySet();
+
+  private int purgeAt = PURGE_AT;
+
+  /// The first reply to each request in the present step.
+  private Map<DurableWork.Request, Object> replies = Collections.emptyMap();
+
+  /// The requests that the present step has deferred or forwarded.
+  private List<DurableWork.Request> postponed = Collections.emptyList();
+
+  public IdempotentRequests(
+      LoadedActorInfo actor,
+      Consumer<UnitOfWork> internalSteps,
+      ForwardedRequestFormat forwards,
+      DurabilityLogging log,
+      HandledIds handled) {
+    this.actor = actor;
+    this.internalSteps = internalSteps;
+    this.forwards = forwards;
+    this.log = log;
+    this.handled = handled;
+  }
+
+  /// {@return whether the actor may handle a request now} If not, its asker gets an answer, or the
+  /// caller has to repeat its [forward][DurableWork.Request#forward].
+  boolean admit(DurableWork.Request request) {
+    request.forward = null;
+    if (isBeingHandled(request)) {
+      request.asker.fail(new AskFailure.HandledBefore(actor.host())); // the asker tries again
+      return false;
+    }
+    Optional<StoreWriter.Found> found = handled.request(request);
+    if (found.isPresent()) {
+      Object outcome = outcome(request, found.get());
+      if (!(outcome instanceof AskFailure.HandledBefore) || !resumeForward(request, found.get())) {
+        internalSteps.accept(UnitOfWork.of(new DurableWork.Answer(request.asker, outcome)));
+      }
+      return false;
+    }
+    // Workflows and limits have internal requests, for which the warning has no remedy.
+    if (request.isNested
+        && !actor.type().comparesRequests()
+        && !(request.request instanceof Pinned)) {
+      request.hash = RequestHash.of(request.request, actor.translator());
+    }
+    request.wasAdmitted = true;
+    request.isBegun = false;
+    request.begin();
+    return true;
+  }
+
+  /// {@return whether the store has a forward of this request that may be repeated}
+  private boolean resumeForward(DurableWork.Request request, StoreWriter.Found first) {
+    Optional<ForwardedRequest> forward =
+        first.note().flatMap(RequestNote::request).flatMap(forwards::read);
+    if (forward.isEmpty()) {
+      return false;
+    }
+    request.forward = forward.get();
+    request.isBegun = true;
+    postpone(request, true);
+    if (!forwards.isRepeatable(forward.get())) { // from now on, the target may have got it
+      UnitOfWork internal = new UnitOfWork();
+      record(request, "", Optional.empty(), internal);
+      internalSteps.accept(internal);
+    }
+    return true;
+  }
+
+  /// A forwarded request without effects is handled again, because its first target may be lost.
+  private boolean isBeingHandled(DurableWork.Request request) {
+    DurableWork.Request first = pending.get(request.id());
+    if (first != null && !first.isForwarded) {
+      return true;
+    }
+    for (DurableWork work : actor.host().inHand()) {
+      if (work instanceof DurableWork.Request other
+          && !other.isClosed
+          && other.id().equals(request.id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Object outcome(DurableWork.Request again, StoreWriter.Found first) {
+    Translator reads = actor.translator();
+    try {
+      if (first.note().isPresent()) {
+        RequestNote note = first.note().get();
+        if (!reads.namesOf(again.request).contains(note.kind())) {
+          return refusal(again, "it was a " + note.kind(), null);
+        }
+        Optional<String> stored = note.request().flatMap(ForwardedRequestFormat::requestIn);
+        if (stored.filter(RequestHash::isHash).isPresent()) {
+          Optional<String> hash = RequestHash.of(again.request, reads);
+          if (hash.isPresent() && !hash.equals(stored)) {
+            log.replyOfAnotherRequest(actor.id(), again.request.getClass());
+          }
+        } else if (actor.type().comparesRequests()
+            && stored.filter(text -> !isSame(again.request, text, reads)).isPresent()) {
+          return refusal(again, "it had other values", null);
+        }
+        if (note.failure().isPresent()) {
+          return new AskFailure.Failed(new RepeatedFailure(note.failure().get()));
+        }
+      }
+      String reply = first.reply().reply();
+      return reply.isEmpty()
+          ? new AskFailure.HandledBefore(actor.host())
+          : reads.readReply(again.request, reply);
+    } catch (RuntimeException unreadable) {
+      return refusal(again, "its stored reply has another type", unreadable);
+    }
+  }
+
+  /// Equal sets can have different texts, and arrays with the same text are not equal.
+  private static boolean isSame(Object request, String stored, Translator translator) {
+    return translator.writeMessage(request).equals(stored)
+        || translator.readMessage(stored).equals(request);
+  }
+
+  private AskFailure refusal(DurableWork.Request again, String why, @Nullable Throwable cause) {
+    String text =
+        "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id only for a new request. A repetition must equal the earlier request, which may have succeeded"
+            .formatted(actor.host(), again.id(), why, again.request.getClass().getName())
+            .transform(PlainText::of);
+    return new AskFailure.Failed(
+        cause == null ? new ReusedIdException(text) : new IllegalArgumentException(text, cause));
+  }
+
+  // --- the present step
+
+  /// Called when the actor replies to a request, or fails it. Ignores the request of another actor,
+  /// or of an earlier run.
+  public void reply(DurableWork.Request request, Object value) {
+    boolean isOwn =
+        actor.host().inHand().contains(request)
+            || postponed.contains(request)
+            || pending.get(request.id()) == request;
+    if (isOwn && !request.isClosed) {
+      replies = LazyCollections.writable(replies);
+      replies.putIfAbsent(request, value);
+    }
+  }
+
+  public void postpone(DurableWork.Request request, boolean isForwarded) {
+    request.isForwarded = isForwarded;
+    postponed = LazyCollections.writable(postponed);
+    postponed.add(request);
+  }
+
+  @Override
+  public void endStep(End end) {
+    UnitOfWork unit = end.unit();
+    List<DurableWork> own = end.own();
+    boolean changes = end.hasEffects();
+    // whether the step has other outputs that must not be repeated
+    boolean tells =
+        !own.isEmpty() && !unit.outputs.stream().allMatch(OutputAwaitingCommit::isRepeatable);
+    for (DurableWork.Request request : postponed) {
+      pending = LazyCollections.writable(pending);
+      pending.put(request.id(), request);
+      if (!request.isForwarded && !request.isBegun) {
+        unrecorded = LazyCollections.writable(unrecorded);
+        unrecorded.add(request);
+      } else if (request.isBegun && request.forward != null && own.contains(request)) {
+        record(
+            request,
+            "",
+            Optional.empty(),
+            unit); // an earlier step has stored it without its forward
+      }
+    }
+    postponed.clear();
+    replies.forEach(
+        (request, value) ->
+            close(request, value, changes || (tells && own.contains(request)), unit));
+    replies.clear();
+    if (changes || tells) {
+      for (DurableWork work : own) {
+        if (work instanceof DurableWork.Request request) {
+          begin(request, unit);
+        }
+      }
+    }
+    if (changes && !unrecorded.isEmpty()) {
+      List.copyOf(unrecorded).forEach(request -> begin(request, unit));
+    }
+    if (pending.size() >= purgeAt) { // another node need not answer a request that has timed out
+      pending.values().removeIf(request -> request.isForwarded && !request.asker.isOpen());
+      purgeAt = Math.max(PURGE_AT, 2 * pending.size());
+    }
+  }
+
+  private void begin(DurableWork.Request request, UnitOfWork unit) {
+    if (!request.isBegun && !request.isClosed) {
+      record(request, "", Optional.empty(), unit);
+    }
+  }
+
+  /// The failure of a nested ask without effects is not stored, because the retry of its asker
+  /// could never succeed.
+  private void close(
+      DurableWork.Request request, Object value, boolean hasEffects, UnitOfWork unit) {
+    boolean mustRecord = hasEffects || request.isBegun;
+    Optional<String> reply = value instanceof AskFailure ? Optional.empty() : write(request, value);
+    if (reply.isPresent()) {
+      record(request, reply.get(), Optional.empty(), unit);
+    } else if (value instanceof AskFailure.Failed(Throwable cause)
+        && (mustRecord || !request.isNested)) {
+      record(request, "", Optional.of(StoredExceptionFormat.text(cause)), unit);
+    } else if (mustRecord && request.forward != null && isNotTaken(value)) {
+      request.isReturned = true;
+      record(request, "", Optional.empty(), unit);
+    } else if (mustRecord) {
+      begin(request, unit);
+    }
+    forget(request);
+  }
+
+  private static boolean isNotTaken(Object outcome) {
+    return outcome instanceof AskFailure.NoProcess
+        || outcome instanceof AskFailure.NotSent
+        || outcome instanceof AskFailure.Full;
+  }
+
+  private Optional<String> write(DurableWork.Request request, Object reply) {
+    try {
+      return Optional.of(actor.translator().writeReply(request.request, reply));
+    } catch (RuntimeException unwritable) {
+      log.replyNotStored(actor.id(), unwritable);
+      return Optional.empty();
+    }
+  }
+
+  private void record(
+      DurableWork.Request request, String reply, Optional<String> failure, UnitOfWork unit) {
+    Translator writes = actor.translator();
+    Optional<String> text = text(request, writes);
+    ForwardedRequest forward = reply.isEmpty() && failure.isEmpty() ? request.forward : null;
+    if (forward != null && (request.isReturned || forwards.isRepeatable(forward))) {
+      text = forwards.addTo(text, forward);
+    }
+    var note = new RequestNote(writes.namesOf(request.request).getFirst(), text, failure);
+    var stored = new StoredReply(request.key(), reply, actor.time().now());
+    unit.add(new UnitOfWork.Receipt(stored, Optional.of(note), !request.isBegun));
+    request.isBegun = true;
+    unrecorded.remove(request);
+    handled.add(request.key(), "");
+  }
+
+  private Optional<String> text(DurableWork.Request request, Translator writes) {
+    try {
+      return actor.type().comparesRequests()
+          ? Optional.of(writes.writeMessage(request.request))
+          : request.hash;
+    } catch (IllegalArgumentException unwritable) { // only its class can be compared
+      return Optional.empty();
+    }
+  }
+
+  private void forget(DurableWork.Request request) {
+    request.isClosed = true;
+    pending = LazyCollections.writable(pending);
+    pending.remove(request.id(), request);
+    unrecorded.remove(request);
+  }
+
+  /// Called when a step has crashed. The asks that it has replied to fail.
+  @Override
+  public void discardStep() {
+    replies.keySet().forEach(this::forget);
+    replies.clear();
+    postponed.forEach(this::forget);
+    postponed.clear();
+  }
+
+  /// Called when a run has ended. Its deferred asks have failed.
+  public void endRun() {
+    List.copyOf(pending.values()).forEach(this::forget);
+  }
+}

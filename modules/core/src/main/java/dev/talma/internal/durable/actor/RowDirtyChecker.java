@@ -1,0 +1,208 @@
+package dev.talma.internal.durable.actor;
+
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the values of one stored map that the program has changed in place.
+///
+/// A value that reports its changes is held weakly, and costs nothing until it changes. Any other
+/// changeable value is held strongly, and each step compares it with its copy. These values are
+/// [released][#releaseAll()] at the end of their message. With change tracking, [some][#shrink()]
+/// outlast it: the newest ones, and those that the program seems to keep.
+///
+/// *Threading*: only the actor.
+final class RowDirtyChecker {
+  private static final int MOST = 1_024;
+  private static final long KEPT_BYTES = 8 << 20;
+  private static final long NEW_BYTES = 1 << 20;
+
+  /// After so many comparisons that have found no kept value, only the [#FEW] newest values stay. An
+  /// actor that keeps none should not pay at each step.
+  private static final int PATIENCE = 1_000_000;
+
+  private static final int FEW = 16;
+
+  private static final class Weak extends WeakReference<TrackedRowValue.Row> {
+    final String key;
+
+    Weak(TrackedRowValue held, ReferenceQueue<TrackedRowValue.Row> queue) {
+      super(held.row, queue);
+      this.key = held.key;
+    }
+  }
+
+  private final Queue<TrackedRowValue> reports = new ConcurrentLinkedQueue<>();
+  private final ReferenceQueue<TrackedRowValue.Row> unused = new ReferenceQueue<>();
+  private Map<String, Weak> rows = new HashMap<>();
+
+  /// The newest value is the last.
+  private SequencedSet<TrackedRowValue> strong = new LinkedHashSet<>();
+
+  private long weight;
+  private long comparisons;
+
+  private TrackedRowValue.@Nullable Row row(String key) {
+    Weak reference = rows.get(key);
+    return reference == null ? null : reference.get();
+  }
+
+  @Nullable TrackedRowValue latest(String key) {
+    TrackedRowValue.Row row = row(key);
+    return row == null ? null : row.latest;
+  }
+
+  /// Whether the row of a value was neither replaced nor removed.
+  boolean isLive(TrackedRowValue held) {
+    return row(held.key) == held.row;
+  }
+
+  /// {@return an object for [#hold]}
+  TrackedRowValue create(String key) {
+    return new TrackedRowValue(
+        key, Objects.requireNonNullElseGet(row(key), TrackedRowValue.Row::new), reports);
+  }
+
+  /// Holds a value as firmly as it needs.
+  void hold(TrackedRowValue held, String json) {
+    release(held);
+    held.row.latest = held;
+    if (held.row.origin == null) {
+      held.row.origin = held;
+    }
+    held.version = held.row.version;
+    held.characters = json.length();
+    if ((held.snapshot != null || held.writer != null) && !isLive(held)) {
+      rows.put(held.key, new Weak(held, unused));
+      dropUnused();
+    }
+    if (held.needsComparing() || held.writer != null) {
+      held.weight = held.needsComparing() ? 500 + 2L * json.length() : 0;
+      strong.add(held);
+      weight += held.weight;
+    }
+  }
+
+  void release(TrackedRowValue held) {
+    weight -= !strong.isEmpty() && strong.remove(held) ? held.weight : 0;
+  }
+
+  private void dropUnused() {
+    while (unused.poll() instanceof Weak gone) {
+      rows.remove(gone.key, gone);
+    }
+  }
+
+  /// Whether the values that need comparing take about half of the heap.
+  boolean isFull() {
+    return weight > KEPT_BYTES && weight > Runtime.getRuntime().maxMemory() / 2;
+  }
+
+  /// Makes all values of a key mere copies.
+  void forget(String key) {
+    TrackedRowValue latest = latest(key);
+    if (latest != null) {
+      release(latest);
+    }
+    rows.remove(key);
+  }
+
+  void forgetAll() {
+    rows = new HashMap<>(); // a cleared table would keep its size
+    strong = new LinkedHashSet<>();
+    weight = 0;
+  }
+
+  /// Called when the program has used a value of an earlier message.
+  void keep(TrackedRowValue held) {
+    held.isKept = true;
+    comparisons = 0;
+  }
+
+  void keepAll() {
+    strong.forEach(this::keep);
+  }
+
+  /// {@return the values that the program has changed}
+  List<TrackedRowValue> changed() {
+    List<TrackedRowValue> changed = new ArrayList<>(0);
+    for (TrackedRowValue each = reports.poll(); each != null; each = reports.poll()) {
+      each.isReported = false;
+      if (isLive(each) && !strong.contains(each) && each.hasChanged()) {
+        changed.add(each);
+      }
+    }
+    comparisons += strong.size();
+    for (TrackedRowValue each : strong) {
+      if (each.hasChanged() && isLive(each)) {
+        changed.add(each);
+      }
+    }
+    return changed;
+  }
+
+  /// Called between two messages. {@return the values that were held strongly, the oldest first}
+  Set<TrackedRowValue> releaseAll() {
+    dropUnused();
+    if (strong.isEmpty()) {
+      return Set.of();
+    }
+    Set<TrackedRowValue> released = strong;
+    strong = new LinkedHashSet<>();
+    weight = 0;
+    return released;
+  }
+
+  /// Called between two messages, with change tracking. {@return whether each change will still be
+  /// found}
+  boolean shrink() {
+    dropUnused();
+    if (strong.isEmpty()) {
+      return true;
+    }
+    int size = strong.size();
+    var forKept = new Room(MOST, KEPT_BYTES);
+    var forNew = new Room(comparisons > PATIENCE ? FEW : MOST, NEW_BYTES);
+    boolean isComplete = true;
+    for (var values = strong.reversed().iterator(); values.hasNext(); ) {
+      TrackedRowValue each = values.next();
+      boolean isNeeded = each.needsComparing() && isLive(each);
+      if (!isNeeded || !(each.isKept ? forKept : forNew).takes(each)) {
+        values.remove();
+        weight -= each.weight;
+        isComplete &= !isNeeded;
+      }
+    }
+    if (size > 4 * MOST) {
+      strong = new LinkedHashSet<>(strong);
+    }
+    return isComplete;
+  }
+
+  private static final class Room {
+    private int values;
+    private long bytes;
+
+    Room(int values, long bytes) {
+      this.values = values;
+      this.bytes = bytes;
+    }
+
+    boolean takes(TrackedRowValue value) {
+      boolean fits = values > 0 && bytes > 0;
+      values--;
+      bytes -= value.weight;
+      return fits;
+    }
+  }
+}

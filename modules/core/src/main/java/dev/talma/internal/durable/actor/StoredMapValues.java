@@ -1,0 +1,343 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.Rows;
+import dev.talma.durable.StateNotStoredException;
+import dev.talma.durable.StoredMap;
+import dev.talma.durable.Translator;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.spi.PlainText;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One stored map of an actor. This class converts between values and their JSON.
+///
+/// A value belongs to its row until its message ends. For so long, a step stores its changes in
+/// place: see [RowDirtyChecker]. A later change only causes a warning: see [LateMutationCheck]. With the
+/// deprecated change tracking, the value belongs to its row until the row is replaced or removed.
+///
+/// *Threading*: only the actor.
+final class StoredMapValues<V> implements StoredMap<V> {
+  private static final int LONGEST_JSON = 1024 * 1024;
+
+  private final StoredRows texts;
+  final Rows<V> rows;
+  private final boolean hasChangeTracking;
+  private final Consumer<Object> onPut;
+  private Translator translator;
+  private final RowDirtyChecker held = new RowDirtyChecker();
+
+  /// The changeable values that the present step has written.
+  private Set<TrackedRowValue> written = new HashSet<>();
+
+  /// The result of [#findChanges()].
+  private List<TrackedRowValue> changed = List.of();
+
+  StoredMapValues(
+      StoredRows texts, Rows<V> rows, boolean hasChangeTracking, Translator translator) {
+    this.texts = texts;
+    this.rows = rows;
+    this.hasChangeTracking = hasChangeTracking;
+    this.translator = translator;
+    this.onPut = texts.checks.apply(rows);
+  }
+
+  @Override
+  public Optional<V> get(String key) {
+    RowKeys.check(key, 1, this);
+    TrackedRowValue known = held.latest(key);
+    return known != null && isCurrent(known) && !hasOlderChange(known.row.origin)
+        ? Optional.of(cast(known.value))
+        : texts.get(rows.name(), key).map(json -> read(key, json));
+  }
+
+  @Override
+  public void put(String key, V value) {
+    RowKeys.check(key, 1, this);
+    Objects.requireNonNull(value, () -> "A value of " + this + " is null. Call remove instead");
+    texts.requireState();
+    TrackedRowValue known = held.latest(key);
+    boolean isKnown = known != null && (known.value == value || isCurrent(known));
+    TrackedRowValue into = known != null && isKnown ? known : held.create(key);
+    into.isKept &= into.value == value;
+    if (isKnown && !isCurrent(into)) {
+      held.keep(into);
+    }
+    write(into, value, into.writer, true);
+    into.isPutImplied = false;
+  }
+
+  /// Whether the present message has read or written a value.
+  boolean isCurrent(TrackedRowValue known) {
+    return known.message == texts.message();
+  }
+
+  /// Whether the row of a value was neither replaced nor removed.
+  boolean hasRow(TrackedRowValue value) {
+    return held.isLive(value);
+  }
+
+  @Override
+  public void remove(String key) {
+    RowKeys.check(key, 1, this);
+    held.forget(key);
+    texts.remove(rows.name(), key);
+  }
+
+  @Override
+  public void clear() {
+    texts.clear(rows.name());
+    release();
+  }
+
+  @Override
+  public SequencedMap<String, V> after(String key, int limit) {
+    return startingWith("", key, limit);
+  }
+
+  @Override
+  public SequencedMap<String, V> startingWith(String prefix, String after, int limit) {
+    RowKeys.check(prefix, 0, this);
+    RowKeys.check(after, 0, this);
+    if (limit < 1) {
+      throw new IllegalArgumentException(
+          "A page of %s has at least 1 entry, not %d".formatted(this, limit));
+    }
+    SequencedMap<String, V> page = new LinkedHashMap<>();
+    texts
+        .page(rows.name(), RowKeys.first(prefix, after), RowKeys.end(prefix), limit)
+        .forEach((key, json) -> page.put(key, read(key, json)));
+    return Collections.unmodifiableSequencedMap(page);
+  }
+
+  private V read(String key, String json) {
+    if (held.isFull()) {
+      throw new IllegalStateException(
+          "One message has read more mutable values of %s than Talma can watch in this heap. Read fewer in one message, or make %s immutable, as with List.copyOf"
+              .formatted(this, rows.values()));
+    }
+    TrackedRowValue known = held.latest(key);
+    if (known != null
+        && (hasOlderChange(known)
+            || hasOlderChange(known.row.reported)
+            || hasOlderChange(known.row.origin))) {
+      texts.putChangesForRead();
+      known = held.latest(key);
+    }
+    return known != null && isCurrent(known) ? cast(known.value) : read(held.create(key), json);
+  }
+
+  private boolean hasOlderChange(@Nullable TrackedRowValue value) {
+    return hasChangeTracking && value != null && !isCurrent(value) && value.hasChanged();
+  }
+
+  private V read(TrackedRowValue into, String json) {
+    Translator.LoadedState loaded = load(into.key, json);
+    Object stored = loaded.state();
+    Translator.Snapshot snapshot = translator.snapshot(stored, true, into).orElse(null);
+    Object value = snapshot == null ? stored : snapshot.state();
+    String plain = translator.writeState(stored);
+    boolean hasUnknown = !plain.equals(json) && !plain.equals(loaded.writer().write(stored).text());
+    Translator.StateWriter writer = hasUnknown ? loaded.writer() : null;
+    if (loaded.writer().hasUnstoredDefaults()) { // another read may give other defaults
+      write(into, value, writer, false);
+    } else {
+      hold(into, value, snapshot, writer, json);
+    }
+    return cast(value);
+  }
+
+  private Translator.LoadedState load(String key, String json) {
+    try {
+      return translator.loadState(json);
+    } catch (UnreadableStateException _) {
+      try {
+        translator = texts.newTranslator(rows);
+        return translator.loadState(json);
+      } catch (UnreadableStateException unreadable) {
+        throw new UnreadableStateException(
+            "The key \"%s\" of %s cannot be read. Correct the classes, or replace or remove this key. %s"
+                .formatted(PlainText.of(key), this, unreadable.getMessage()),
+            unreadable);
+      }
+    }
+  }
+
+  /// @param replaces whether the other values of the row become copies
+  private void write(
+      TrackedRowValue into,
+      Object value,
+      Translator.@Nullable StateWriter writer,
+      boolean replaces) {
+    String key = into.key;
+    Translator.WrittenState written;
+    Translator.Snapshot snapshot;
+    try {
+      written = (writer == null ? translator.stateWriter() : writer).write(value);
+      snapshot = translator.snapshot(value, false, into).orElse(null);
+    } catch (IllegalArgumentException unwritable) {
+      throw new IllegalArgumentException(refusal(key) + unwritable.getMessage(), unwritable);
+    }
+    if (written.text().length() > LONGEST_JSON) {
+      throw new IllegalArgumentException(
+          refusal(key)
+              + "Its value has %d characters of JSON, and a row takes up to %d. Split it among more keys"
+                  .formatted(written.text().length(), LONGEST_JSON));
+    }
+    texts.put(rows.name(), key, written.text());
+    if (replaces) {
+      held.forget(key);
+      into.row = new TrackedRowValue.Row();
+    }
+    into.row.version++;
+    into.row.origin = into;
+    hold(into, value, snapshot, writer == null ? null : written.next(), written.text());
+    if (into.snapshot != null) {
+      this.written.add(into);
+      onPut.accept(value);
+    }
+    if (into.snapshot != null && hasChangeTracking) {
+      into.isBorrowed = into.needsComparing() && texts.isBorrowed(into.snapshot);
+      into.elementsAtPut = replaces && into.needsComparing() ? into.elements() : 0;
+    }
+  }
+
+  private String refusal(String key) {
+    return "The key \"%s\" of %s cannot be stored. ".formatted(PlainText.of(key), this);
+  }
+
+  private void hold(
+      TrackedRowValue into,
+      Object value,
+      Translator.@Nullable Snapshot snapshot,
+      Translator.@Nullable StateWriter writer,
+      String json) {
+    into.value = value;
+    into.snapshot = snapshot != null && snapshot.copy() != value ? snapshot : null;
+    into.writer = writer;
+    into.message = texts.message();
+
+    held.hold(into, json);
+  }
+
+  /// {@return whether the change of an earlier message's value has to be stored}
+  boolean findChanges() {
+    changed = held.changed();
+    if (!hasChangeTracking && !changed.isEmpty()) {
+      changed.stream().filter(it -> !isCurrent(it)).forEach(it -> texts.late.report(this, it));
+      changed = changed.stream().filter(this::isCurrent).toList();
+    }
+    return !changed.isEmpty() && !changed.stream().allMatch(this::isCurrent);
+  }
+
+  /// {@return the values that the present step has changed or written}
+  Stream<TrackedRowValue> touched() {
+    return Stream.concat(changed.stream(), written.stream()).distinct().filter(held::isLive);
+  }
+
+  /// Puts the values that [#findChanges()] has found.
+  ///
+  /// @param isShared whether the change of an earlier message's value is meant for another owner
+  void putChanges(Predicate<TrackedRowValue> isShared) {
+    for (TrackedRowValue each : changed) {
+      if (!isCurrent(each) && isShared.test(each)) {
+        each.snapshot = null;
+        texts.log.rowShared(texts.id, rows);
+        continue;
+      }
+      if (each.version != each.row.version) {
+        throw refused(
+            each,
+            "differs from its row, after a crash or a change through another read. Read the key again");
+      }
+      if (!isCurrent(each) && each.elementsAtPut > 0 && each.elements() < each.elementsAtPut) {
+        throw refused(
+            each,
+            "it had put, and has removed elements. To change the row, put the value again. To use a buffer again, put a copy");
+      }
+      if (!isCurrent(each)) {
+        held.keep(each);
+        each.isPutImplied = true;
+      }
+      try {
+        write(each, Objects.requireNonNull(each.value), each.writer, false);
+      } catch (IllegalArgumentException refused) {
+        throw new StateNotStoredException(String.valueOf(refused.getMessage()), refused);
+      }
+    }
+  }
+
+  private StateNotStoredException refused(TrackedRowValue value, String why) {
+    var cause =
+        new IllegalStateException("The actor has changed a " + rows.values() + " that " + why);
+    return new StateNotStoredException(refusal(value.key) + cause.getMessage(), cause);
+  }
+
+  /// Called before the first message. What an actor reads at its start, it reads to keep.
+  void started() {
+    held.keepAll();
+  }
+
+  /// Called between two messages.
+  void endMessage() {
+    if (!hasChangeTracking) {
+      for (TrackedRowValue each : held.releaseAll()) {
+        if (each.needsComparing()) {
+          texts.late.sample(this, each);
+        }
+      }
+    } else if (!held.shrink()) {
+      texts.log.rowNotWatched(texts.id, rows);
+    }
+  }
+
+  /// The changes of a discarded step stay in its values, so a further change of these is refused.
+  void discardStep() {
+    written.addAll(changed);
+    written.addAll(held.changed());
+    for (TrackedRowValue each : written) {
+      each.version = -1;
+      try {
+        each.snapshot =
+            each.snapshot == null
+                ? null
+                : translator.snapshot(each.snapshot.state(), false, each).orElse(null);
+      } catch (IllegalArgumentException unstorable) {
+        each.snapshot = null;
+      }
+    }
+    endStep();
+  }
+
+  void endStep() {
+    changed = List.of();
+    if (!written.isEmpty()) {
+      written.forEach(it -> it.isPutImplied = false);
+      written = new HashSet<>();
+    }
+  }
+
+  /// Makes all values mere copies.
+  void release() {
+    held.forgetAll();
+  }
+
+  @SuppressWarnings("unchecked") // the translator is that of the declared type
+  private V cast(@Nullable Object value) {
+    return (V) Objects.requireNonNull(value);
+  }
+
+  @Override
+  public String toString() {
+    return "the " + rows + " of " + PlainText.of(texts.id.toString());
+  }
+}

@@ -1,0 +1,103 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.Translator;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/// A value of one row, while the program may have it. The value runs this object to report a
+/// change in place.
+///
+/// *Threading*: only the actor, but any thread may call [#run()].
+final class TrackedRowValue implements Runnable {
+  /// A row from one `put` to the next. Each message that reads it gets a value of its own.
+  static final class Row {
+    /// The value that was last read or written.
+    @Nullable TrackedRowValue latest;
+
+    /// The value that was last written, or else first read.
+    @Nullable TrackedRowValue origin;
+
+    /// The value that has last reported a change.
+    volatile @Nullable TrackedRowValue reported;
+
+    /// Counts the changes in place.
+    long version;
+  }
+
+  final String key;
+  Row row;
+
+  /// The version of the row that the value has; -1 if it has changes of a step that has crashed.
+  long version;
+
+  private final Queue<TrackedRowValue> reports;
+  volatile boolean isReported;
+
+  @Nullable Object value;
+
+  /// Null if the value cannot change.
+  Translator.@Nullable Snapshot snapshot;
+
+  /// Keeps the unknown fields of the row; null if it has none.
+  Translator.@Nullable StateWriter writer;
+
+  /// About how many bytes the value and its copy take; 0 unless each step has to compare the two.
+  long weight;
+
+  /// The length of the value's JSON.
+  int characters;
+
+  /// The number of the last message that has read or written the row.
+  long message = -1;
+
+  /// Whether the program seems to keep the value in a variable.
+  boolean isKept;
+
+  /// Whether the value has a part of a message, or a view of another collection.
+  boolean isBorrowed;
+
+  /// Whether the present step has written this value of an earlier message without a `put`.
+  boolean isPutImplied;
+
+  /// How many elements the program's own collections had at the last write, if that was a `put`.
+  int elementsAtPut;
+
+  TrackedRowValue(String key, Row row, Queue<TrackedRowValue> reports) {
+    this.row = row;
+    this.key = key;
+    this.reports = reports;
+  }
+
+  @Override
+  public void run() {
+    if (!isReported) {
+      isReported = true;
+      row.reported = this;
+      reports.add(this);
+    }
+  }
+
+  boolean hasChanged() {
+    return snapshot != null && snapshot.hasChanged();
+  }
+
+  boolean needsComparing() {
+    return snapshot != null && !snapshot.reportsChanges();
+  }
+
+  int elements() {
+    int count = 0;
+    for (Object part : Objects.requireNonNull(snapshot).changeableParts()) {
+      count +=
+          switch (part) {
+            case Collection<?> all -> all.size();
+            case Map<?, ?> map -> map.size();
+            default -> 0;
+          };
+    }
+    return count;
+  }
+}

@@ -1,0 +1,101 @@
+package dev.talma.internal.durable.delivery;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
+import dev.talma.internal.work.DurableWork;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Makes the entries for failed work.
+public final class StoredFailureFactory {
+  /// Nothing but the store has told what has interrupted partly done work.
+  public static final String INTERRUPTED =
+      "It was interrupted after a part of its effects was stored";
+
+  private StoredFailureFactory() {}
+
+  /// {@return the entry of a message that has not failed yet}
+  static StoredFailure of(ActorId sender, StoredMessage message) {
+    return first(
+        DurableWork.hash("message/" + message.number() + "/" + sender),
+        sender,
+        message.target(),
+        Optional.empty(),
+        message.number(),
+        message.sent(),
+        message.message());
+  }
+
+  public static StoredFailure first(
+      String id,
+      ActorId owner,
+      ActorId receiver,
+      Optional<String> reminder,
+      long number,
+      Instant origin,
+      String message) {
+    return new StoredFailure(
+        id,
+        owner,
+        receiver,
+        reminder,
+        number,
+        origin,
+        message,
+        StoredFailure.Status.FAILING,
+        0,
+        0,
+        origin,
+        "");
+  }
+
+  /// {@return an entry after a failed attempt}
+  public static StoredFailure after(
+      StoredFailure before, RetryDecision decision, Instant now, String error) {
+    return switch (decision) {
+      case RetryDecision.Again(Duration pause, int attempts) ->
+          changed(before, before.status(), attempts, before.retries(), now.plus(pause), error);
+      case RetryDecision.Parked(StoredFailure.Status status, int attempts) ->
+          changed(before, status, attempts, before.retries(), now, error);
+    };
+  }
+
+  /// {@return the entry of a reminder that has stored a first part of its effects}
+  public static StoredFailure begun(StoredFailure before, Instant now) {
+    return changed(
+        before, StoredFailure.Status.BEGUN, before.attempts(), before.retries(), now, INTERRUPTED);
+  }
+
+  /// {@return the entry of parked work that comes again}
+  public static StoredFailure retried(StoredFailure parked, Instant now) {
+    StoredFailure.Status status =
+        parked.reminder().isPresent()
+            ? StoredFailure.Status.RELEASED
+            : StoredFailure.Status.FAILING;
+    return changed(parked, status, 0, parked.retries() + 1, now, parked.error());
+  }
+
+  public static StoredFailure changed(
+      StoredFailure work,
+      StoredFailure.Status status,
+      int attempts,
+      int retries,
+      Instant time,
+      String error) {
+    return new StoredFailure(
+        work.id(),
+        work.owner(),
+        work.receiver(),
+        work.reminder(),
+        work.number(),
+        work.origin(),
+        work.message(),
+        status,
+        attempts,
+        retries,
+        time,
+        error);
+  }
+}

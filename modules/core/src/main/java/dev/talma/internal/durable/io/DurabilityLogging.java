@@ -1,0 +1,301 @@
+package dev.talma.internal.durable.io;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Index;
+import dev.talma.durable.Rows;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.ValueType;
+import dev.talma.remote.LogThrottle;
+import dev.talma.spi.PlainText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The log lines of this package.
+public final class DurabilityLogging {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final int MOST_NAMED = 10;
+
+  private final SystemHost host;
+  private final Set<String> untranslatable = ConcurrentHashMap.newKeySet();
+  private final Set<String> large = ConcurrentHashMap.newKeySet();
+
+  private final Set<List<String>> unwatched = ConcurrentHashMap.newKeySet();
+  private final Set<ValueType<?>> changedLate = ConcurrentHashMap.newKeySet();
+  private final Map<ValueType<?>, LongAdder> sampled = new ConcurrentHashMap<>();
+  private final LogThrottle otherRequests;
+
+  public DurabilityLogging(SystemHost host) {
+    this.host = host;
+    this.otherRequests = new LogThrottle(host.time(), Duration.ofMinutes(1));
+  }
+
+  /// Logs each type once.
+  void largeState(ActorId actor, int characters) {
+    if (large.add(actor.type())) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "The state of {} has grown to {} kB, and each change writes all of it. Split it: keep its collections in rows (ActorType.withRows), or use more actors. This is logged once for each type",
+                  plain(actor),
+                  characters / 1_000));
+    }
+  }
+
+  void storeTaskFailed(Store store, Throwable cause) {
+    host.log(() -> LOG.error("A call to the store {} failed", store, cause));
+  }
+
+  void storeFailsActor(Store store, ActorId actor, Throwable cause) {
+    host.log(() -> LOG.error("A call to the store {} failed for {}", store, plain(actor), cause));
+  }
+
+  void storeWasSlow(Store store, Duration time, List<ActorId> actors) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store {} has taken {} ms for one call{}",
+                store,
+                time.toMillis(),
+                actors.isEmpty() ? "" : ", for " + named(actors)));
+  }
+
+  void actorsBlocked(List<ActorId> actors, Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store cannot serve {} now. Other actors go on. {}",
+                named(actors),
+                plain(cause.getMessage())));
+  }
+
+  void actorsGoOn(List<ActorId> actors) {
+    host.log(() -> LOG.info("The store serves {} again", named(actors)));
+  }
+
+  /// The names of actors, and the texts of exceptions, may have line breaks and escape codes.
+  private static String plain(@Nullable Object text) {
+    return PlainText.of(String.valueOf(text));
+  }
+
+  private static String named(List<ActorId> actors) {
+    String first =
+        actors.stream().limit(MOST_NAMED).map(DurabilityLogging::plain).collect(joining(", "));
+    int more = actors.size() - MOST_NAMED;
+    return more > 0 ? first + " and " + more + " more actors" : first;
+  }
+
+  public void typeRefused(ActorType<?> type, @Nullable Throwable cause) {
+    host.log(() -> LOG.error("No actor of the type {} can start", type.name(), cause));
+  }
+
+  public void callsNotPublished(ActorType<?> type, @Nullable Throwable cause) {
+    host.log(
+        () ->
+            LOG.error(
+                "The SQL functions keep their former calls for the type {}", type.name(), cause));
+  }
+
+  /// Warns once for each class of values.
+  public void lateChange(ActorId actor, Rows<?> rows, String key) {
+    if (changedLate.add(rows.values())) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "A {} of the key \"{}\" in the {} of {} was changed in place after the message that has read or put it. The row keeps its former value. If the row has to change, call put after the change. If the program relies on release 5, which stored such changes, declare the map with Rows.withChangeTracking(), or start Java with -Dtalma.rows.change-tracking=true. If the row has to stay, nothing is lost; work on a copy to avoid this warning. This is logged once for each class",
+                  rows.values(),
+                  plain(key),
+                  rows,
+                  plain(actor)));
+    }
+  }
+
+  /// Whether [#lateChange] was called for the class of these values.
+  public boolean hasReportedLateChange(Rows<?> rows) {
+    return changedLate.contains(rows.values());
+  }
+
+  /// {@return how many characters of these values all actors keep for the warning [#lateChange]}
+  public LongAdder sampledCharacters(Rows<?> rows) {
+    return sampled.computeIfAbsent(rows.values(), _ -> new LongAdder());
+  }
+
+  /// Warns once for each map of a type.
+  public void rowNotWatched(ActorId actor, Rows<?> rows) {
+    if (unwatched.add(List.of(actor.type(), rows.name()))) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "Talma no longer watches older values of the {} of {}, so a later change in place of such a {} is lost. Read a value again before you change it, or put it afterwards. Immutable values, as with List.copyOf, need no watching. This is logged once for each type",
+                  rows,
+                  plain(actor),
+                  rows.values()));
+    }
+  }
+
+  /// Warns once for each map of a type.
+  public void rowShared(ActorId actor, Rows<?> rows) {
+    if (unwatched.add(List.of(actor.type(), rows.name(), "shared"))) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "A changed value of the {} of {} shares a part with a message, the state or another row, so its row stays as it was. Put the {} again if its row has to change, and otherwise put a copy. This is logged once for each type",
+                  rows,
+                  plain(actor),
+                  rows.values()));
+    }
+  }
+
+  public void notCleaned(@Nullable Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store could not delete old data, so its tables grow. It tries again every minute",
+                cause));
+  }
+
+  public void dueActorsUnknown(@Nullable Throwable cause) {
+    host.log(() -> LOG.error("The search for due reminders and stored messages failed", cause));
+  }
+
+  public void messagesNotRead(ActorId sender, Throwable cause) {
+    host.log(
+        () -> LOG.error("The next stored messages of {} cannot be read", plain(sender), cause));
+  }
+
+  public void storeNotClosed(Store store, Throwable cause) {
+    host.log(() -> LOG.error("The store {} could not be closed", store, cause));
+  }
+
+  /// Logs each type once.
+  public void notTranslated(ActorType<?> type, Throwable cause) {
+    if (untranslatable.add(type.name())) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "Messages to actors of the type {} cannot be stored. Durable actors send them without"
+                      + " storing them, so a crash can lose them",
+                  type.name(),
+                  cause));
+    }
+  }
+
+  /// Warns once a minute for each class of requests.
+  public void replyOfAnotherRequest(ActorId actor, Class<?> request) {
+    if (otherRequests.admit(request) >= 0) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "Retried work has asked {} with a {} that differs from the request of its earlier attempt. The new request was not handled, and gets the earlier reply. Use askOnce with a business id, such as the number of an invoice. Or call withRequestComparison() on the type of the receiver, which rejects such a request. This is logged once a minute for each class",
+                  plain(actor),
+                  request.getName()));
+    }
+  }
+
+  public void replyNotStored(ActorId actor, Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "A reply of {} cannot be stored. If the request comes again, its asker gets no reply",
+                plain(actor),
+                cause));
+  }
+
+  public void typeUnknown(ActorId sender, ActorId target) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} has a stored message to {}, whose type this system does not know yet. The message"
+                    + " is sent once it does. To register the type, {}",
+                plain(sender),
+                plain(target),
+                host.advice().type()));
+  }
+
+  public void notStored(ActorId actor, Throwable cause) {
+    host.log(() -> LOG.error("The last changes of {} are not stored", plain(actor), cause));
+  }
+
+  public void neverSaved(ActorId actor) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} is durable and has handled messages, but no actor of its type has called"
+                    + " ctx.save. Local variables and fields are not stored: begin with ctx.saved,"
+                    + " and call ctx.save after each change. If the type needs no state, declare"
+                    + " withConstantInitialState()",
+                plain(actor)));
+  }
+
+  public void neverRead(ActorId actor) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} replaces a stored state that it has not read. Begin with ctx.saved, or each"
+                    + " start of the actor loses its state",
+                plain(actor)));
+  }
+
+  /// Logs work that the store has parked.
+  ///
+  /// @param advice how the work can come again
+  public void parked(StoredFailure work, String advice) {
+    String what =
+        work.reminder()
+            .map(key -> "The reminder \"" + key + "\"")
+            .orElse("A message from " + work.owner());
+    host.log(
+        () ->
+            LOG.error(
+                "{} is parked with the id {}, because {} has not finished it: {}. {}",
+                plain(what),
+                work.id(),
+                plain(work.receiver()),
+                plain(work.summary()),
+                advice));
+  }
+
+  public void periodMissed(StoredFailure work, int parked) {
+    host.log(
+        () ->
+            LOG.error(
+                "The reminder {} of {} keeps failing, and misses its period of {}: {}. Its first {} failed periods were parked. Fix the cause, and retry these",
+                plain(work.reminder().orElseThrow()),
+                plain(work.receiver()),
+                work.origin(),
+                plain(work.summary()),
+                parked));
+  }
+
+  public void runsSkipped(String job, Instant retried, Instant first, Instant next) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The job {} skips its runs from {} until before {}, because the retries of its run of {} had not ended. If each run counts, do their work by hand, and give the job fewer attempts or a time limit",
+                plain(job),
+                first,
+                next,
+                retried));
+  }
+
+  public void notIndexed(ActorId actor, Index<?> index, Throwable failure) {
+    host.log(
+        () ->
+            LOG.error(
+                "The state of {} gets no keys in the {}, so find does not return it",
+                plain(actor),
+                index,
+                failure));
+  }
+}

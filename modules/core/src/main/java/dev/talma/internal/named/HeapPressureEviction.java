@@ -1,0 +1,160 @@
+package dev.talma.internal.named;
+
+import dev.talma.internal.ActorCell;
+import dev.talma.internal.NamedActorPassivation;
+import dev.talma.internal.SignalEnvelope;
+import dev.talma.internal.stored.DurableSystemHost;
+import dev.talma.internal.support.HeapPressure;
+import dev.talma.observation.Problem.Kind;
+import java.time.Duration;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Ends the longest unused durable actors when the heap is nearly full, and the [EvictionRule] says so.
+/// Each actor decides itself whether it would lose anything: see [NamedActorPassivation#leave].
+///
+/// A default idle timeout would also end the actors of programs that fit into their heap. A limit
+/// on the number of actors would not work, because states differ in size by a factor of thousands.
+/// A loop notes before each wait whether it has to stay, because waking it for that question would
+/// allocate a second stack.
+///
+/// *Threading*: any thread may call [#look()]; one background thread at a time does the rest.
+public final class HeapPressureEviction {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final long BETWEEN_LOOKS = Duration.ofMillis(20).toNanos();
+
+  /// One of so many actors leaves in a round.
+  private static final int SHARE = 3;
+
+  /// The end of an actor needs memory, too. So only so many actors are asked at a time.
+  private static final int ASKED = 200;
+
+  /// How long a round waits for answers. An actor that takes longer is busy.
+  private static final long ANSWER_MILLIS = 200;
+
+  /// After so many rounds without relief, the memory is not that of idle actors.
+  private static final int ROUNDS = 3;
+
+  private final DurableSystemHost host;
+  private final HeapPressure heap = new HeapPressure();
+  private final AtomicBoolean isRunning = new AtomicBoolean();
+  private volatile long looked = System.nanoTime();
+
+  /// Whether the last look has found the heap nearly full.
+  private volatile boolean isHigh;
+
+  private int rounds;
+  private boolean isLogged;
+
+  /// How many actors could have left after the last round.
+  private long staying = Integer.MAX_VALUE;
+
+  private record Candidate(ActorCell<?> cell, long lastUse) {}
+
+  /// Collects the answers of the actors that were asked together.
+  public static final class Answers {
+    private final Semaphore given = new Semaphore(0);
+    private final AtomicInteger leaving = new AtomicInteger();
+
+    public void add(boolean leaves) {
+      leaving.addAndGet(leaves ? 1 : 0);
+      given.release();
+    }
+  }
+
+  public HeapPressureEviction(DurableSystemHost host) {
+    this.host = host;
+  }
+
+  /// Called regularly, and whenever the durable actors may need more memory. Never waits.
+  public void look() {
+    long now = System.nanoTime();
+    if (now - looked >= BETWEEN_LOOKS) {
+      looked = now;
+      if ((isHigh || HeapPressure.mayBeTight()) && isRunning.compareAndSet(false, true)) {
+        host.inBackground("talma-memory", this::run);
+      }
+    }
+  }
+
+  private void run() {
+    try {
+      HeapPressure.State state = heap.look();
+      isHigh = state != HeapPressure.State.ROOMY;
+      if (!isHigh) {
+        rounds = 0;
+        host.problems().clear(Kind.LOW_MEMORY, "");
+      } else if (state == HeapPressure.State.TIGHT && !host.isClosing()) {
+        makeRoom();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      isRunning.set(false);
+    }
+  }
+
+  private void makeRoom() throws InterruptedException {
+    Queue<Candidate> oldest = candidates();
+    int all = oldest.size();
+    int wanted = Math.ceilDiv(all, SHARE);
+    oldest.removeIf(each -> !NamedActorPassivation.mayLeave(each.cell));
+    long size = oldest.stream().mapToLong(each -> each.cell.commitHooks().size()).sum();
+    var rule =
+        new EvictionRule(
+            Runtime.getRuntime().maxMemory(),
+            heap.used(),
+            oldest.size(),
+            size,
+            oldest.size() > staying + staying / 50);
+    long unused = rule.unusedFor().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+    long now = System.nanoTime();
+    oldest.removeIf(each -> now - each.lastUse < unused);
+    int left = 0;
+    while (left < wanted && !oldest.isEmpty() && !host.isClosing()) {
+      left += ask(oldest, Math.min(Math.min(ASKED, oldest.size()), wanted - left));
+    }
+    staying = (long) rule.actors() - left;
+    if (left > 0 && !isLogged) {
+      isLogged = true;
+      LOG.info(
+          "The heap is {} % full, so {} unused durable actors have left the memory. Their next messages load them again",
+          heap.percent(), left);
+    }
+    if (++rounds >= ROUNDS || left < Math.max(1, wanted)) {
+      String detail =
+          "The heap is %d %% full after a collection. Only %d of %d durable actors could leave the memory"
+              .formatted(heap.percent(), left, all);
+      host.problems().report(Kind.LOW_MEMORY, "", detail);
+    }
+  }
+
+  private Queue<Candidate> candidates() {
+    Queue<Candidate> oldest =
+        new PriorityQueue<>((one, other) -> Long.signum(one.lastUse - other.lastUse));
+    for (ActorCell<?> cell : host.system().registry().running()) {
+      cell.commitHooks().lastUse().ifPresent(time -> oldest.add(new Candidate(cell, time)));
+    }
+    return oldest;
+  }
+
+  /// {@return how many of the next actors leave}
+  private static int ask(Queue<Candidate> oldest, int count) throws InterruptedException {
+    Answers answers = new Answers();
+    for (int i = 0; i < count; i++) {
+      Candidate next = oldest.remove();
+      next.cell.deliver(new SignalEnvelope.MemoryQuestion(answers, next.lastUse));
+    }
+    int answered = 0;
+    while (answered < count && answers.given.tryAcquire(ANSWER_MILLIS, TimeUnit.MILLISECONDS)) {
+      answered++;
+    }
+    return answers.leaving.get();
+  }
+}

@@ -1,0 +1,50 @@
+package dev.talma.internal.named;
+
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.ActorRuntime;
+import dev.talma.internal.observe.RuntimeLog;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Warns of loops and handlers in memory that lose their state when they move. Each warning appears
+/// once for each type. Only the receiver of the actor may call the methods.
+public final class StateLossWarnings {
+  private final NamedActorRegistry actors;
+  private final Set<String> unsaved = ConcurrentHashMap.newKeySet();
+  private final Set<String> unread = ConcurrentHashMap.newKeySet();
+
+  StateLossWarnings(NamedActorRegistry actors) {
+    this.actors = actors;
+  }
+
+  /// Called when an actor leaves without a state. An actor that has crashed has lost its state for
+  /// another reason.
+  public void leaves(ActorRuntime<?> cell) {
+    if (cell.hasServedProgram() && !cell.hasCrashed()) {
+      typeOf(cell)
+          .filter(StateLossWarnings::mayHaveState)
+          .filter(type -> unsaved.add(type.name()))
+          .ifPresent(_ -> RuntimeLog.movesUnsaved(cell));
+    }
+  }
+
+  /// An actor that always runs, such as that of a projection, usually gets its state from elsewhere.
+  private static boolean mayHaveState(ActorType<?> type) {
+    return !type.isDurable()
+        && !type.hasConstantInitialState()
+        && (type.state().isPresent() || type.alwaysRunning().isEmpty());
+  }
+
+  /// Called when an actor saves a state, but has not read the state that has moved with it.
+  public void replaces(ActorRuntime<?> cell) {
+    typeOf(cell)
+        .filter(type -> unread.add(type.name()))
+        .ifPresent(_ -> RuntimeLog.movedUnread(cell));
+  }
+
+  private Optional<ActorType<?>> typeOf(ActorRuntime<?> cell) {
+    return actors.nameOf(cell).map(ActorId::type).map(actors::type);
+  }
+}

@@ -1,0 +1,257 @@
+package dev.talma.internal.work;
+
+import dev.talma.admission.RetryGate;
+import dev.talma.admission.WorkGate;
+import dev.talma.durable.ActorId;
+import dev.talma.remote.AskFailure;
+import dev.talma.remote.PendingReply;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A message in a mailbox that may come again: a stored message, a due reminder, or a request with
+/// an id.
+///
+/// *Threading*: only the actor that has the work in its mailbox, unless a comment says otherwise.
+public abstract sealed class DurableWork {
+  /// Whether a failure of Talma itself has hit this attempt.
+  private boolean isDisturbed;
+
+  private int asks;
+
+  /// Whether a step of this attempt has stored effects, and so has marked the work as begun.
+  public boolean isBegun;
+
+  /// Whether a step has completed the work, or its attempt has failed.
+  public boolean isFinished;
+
+  /// The right to run, while the actor handles a message or a reminder. Any thread may end it.
+  public WorkGate.@Nullable Turn turn;
+
+  /// The place of a retried reminder in its lane. It ends with the turn.
+  public RetryGate.Running lane = RetryGate.Running.NONE;
+
+  /// The position of the work among those that wait for a turn; 0 until it has had to wait.
+  public long position;
+
+  private DurableWork() {}
+
+  /// Ends the turn of work that has not succeeded.
+  public final void endTurn() {
+    WorkGate.Turn own = turn;
+    if (own != null) {
+      own.end();
+      lane.end(false);
+    }
+  }
+
+  /// {@return how often the work has come again after it was parked}
+  public int retries() {
+    return 0;
+  }
+
+  /// {@return a text that is the same if the work comes again}
+  public abstract String id();
+
+  /// Whether the actor may have handled this work before.
+  public abstract boolean isRepeated();
+
+  /// Called if Talma itself has failed a call of the handler. If the handler then throws an
+  /// exception, the attempt does not count.
+  public final void disturb() {
+    isDisturbed = true;
+  }
+
+  /// See [#disturb()].
+  public final boolean isDisturbed() {
+    return isDisturbed;
+  }
+
+  /// Called before the handler gets the work: for the first time, or after it was on hold.
+  public final void begin() {
+    asks = 0;
+    isDisturbed = false;
+  }
+
+  /// {@return the id for the next ask that an actor makes while it handles this work} If the work
+  /// comes again, its asks get the same ids, as long as their order is the same.
+  public final AskId nextAsk(ActorId asker) {
+    String sender = asker.toString();
+    // the length shows where `sender` ends, because `sender` and the id may contain slashes
+    String unique = sender.length() + "/" + sender + "/" + id() + "/" + asks++;
+    return new AskId(hash(unique), isRepeated());
+  }
+
+  public static String hash(String text) {
+    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  /// The id of an ask.
+  ///
+  /// @param text the id
+  /// @param isRepeated whether the asked actor may know the id
+  public record AskId(String text, boolean isRepeated) {}
+
+  /// A stored message. Its sender gets one answer:
+  ///
+  /// | answer | meaning |
+  /// |---|---|
+  /// | `Done` | the effects are stored |
+  /// | `Failed` | the program has thrown an exception |
+  /// | `HandledBefore` | the message is partly done; the target's text says what has happened |
+  /// | any other failure | the message has had no effect, through no fault of its own |
+  public static final class Message extends DurableWork {
+    private final StoredMessageTransport.Header header;
+    private final String id;
+    private final PendingReply sender;
+    private volatile boolean isOver;
+
+    /// Whether an actor has admitted this copy. The next actor of the name may get the same copy.
+    public boolean wasAdmitted;
+
+    /// Whether the store has, or is about to get, an entry for the id.
+    public boolean isRecorded;
+
+    /// @param sender gets the answer
+    public Message(StoredMessageTransport.Header header, PendingReply sender) {
+      this.header = header;
+      this.id = header.id().toString();
+      this.sender = sender;
+    }
+
+    @Override
+    public int retries() {
+      return header.retries();
+    }
+
+    public StoredMessageTransport.Header header() {
+      return header;
+    }
+
+    @Override
+    public String id() {
+      return id;
+    }
+
+    @Override
+    public boolean isRepeated() {
+      return header.repeated() || wasAdmitted;
+    }
+
+    /// Whether the answer is decided.
+    public boolean isOver() {
+      return isOver;
+    }
+
+    /// {@return an output that gives the answer} Later answers are ignored.
+    public OutputAwaitingCommit decide(Object answer) {
+      isOver = true;
+      return new Answer(sender, answer);
+    }
+
+    /// Tells the sender that the receiver cannot handle a message of this kind.
+    public void reject(RuntimeException why) {
+      decide(new AskFailure.Failed(why)).release();
+    }
+
+    /// Tells the sender that the message has had no effect. Any thread may call this.
+    ///
+    /// @param why the reason, in words
+    public void giveBack(Object receiver, String why) {
+      if (!isOver) {
+        decide(new AskFailure.NotSent(receiver, why)).release();
+      }
+    }
+  }
+
+  /// The answer to a stored message or a repeated request.
+  public record Answer(PendingReply to, Object value) implements OutputAwaitingCommit {
+    @Override
+    public void release() {
+      to.answer(value);
+    }
+
+    @Override
+    public void discard(AskFailure failure) {
+      to.fail(failure);
+    }
+  }
+
+  /// A request with an id.
+  public static final class Request extends DurableWork {
+    private final String id;
+    private final boolean isRepeated;
+    public final boolean isNested;
+    public final dev.talma.Request<?, ?> request;
+    public final PendingReply asker;
+
+    /// Whether an actor has admitted this copy. The next actor of the name may get the same copy.
+    public boolean wasAdmitted;
+
+    /// The hash to store with the id. It is taken before the handler can change the request.
+    public Optional<String> hash = Optional.empty();
+
+    /// Whether the actor has passed the request on to another actor.
+    public boolean isForwarded;
+
+    /// Null unless the request goes on to exactly one named actor.
+    public @Nullable ForwardedRequest forward;
+
+    /// Whether the target of `forward` has certainly not taken the request.
+    public boolean isReturned;
+
+    /// Whether the request needs no reply from this actor any more.
+    public volatile boolean isClosed;
+
+    /// @param isNested whether Talma has made the id, for an ask of a durable actor
+    public Request(
+        AskId id, boolean isNested, dev.talma.Request<?, ?> request, PendingReply asker) {
+      this.id = id.text();
+      this.isRepeated = id.isRepeated();
+      this.isNested = isNested;
+      this.request = request;
+      this.asker = asker;
+    }
+
+    @Override
+    public String id() {
+      return id;
+    }
+
+    /// {@return the id in the store} The ids of messages begin with a type and a colon.
+    public String key() {
+      return "ask/" + id;
+    }
+
+    @Override
+    public boolean isRepeated() {
+      return isRepeated || wasAdmitted;
+    }
+
+    /// Whether a reply would still be stored, even if the first asker has stopped waiting. Any
+    /// thread may call this.
+    public boolean wantsReply() {
+      return !isClosed;
+    }
+  }
+
+  /// The message of a due reminder.
+  public abstract static non-sealed class Reminder extends DurableWork {
+    public abstract Object message();
+
+    /// {@return why the stored message cannot be read} The program must not get such a reminder.
+    public abstract Optional<RuntimeException> whyUnreadable();
+
+    public abstract Instant due();
+
+    /// {@return how many attempts have failed}
+    public abstract int attempts();
+
+    @Override
+    public boolean isRepeated() {
+      return true;
+    }
+  }
+}

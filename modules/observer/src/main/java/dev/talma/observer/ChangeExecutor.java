@@ -1,0 +1,95 @@
+package dev.talma.observer;
+
+import dev.talma.ActorSystem;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.inspect.Preview;
+import dev.talma.workflow.inspect.Remedy;
+import dev.talma.workflow.inspect.StoredLimit;
+import dev.talma.workflow.inspect.WorkflowFilter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+
+/// Makes the changes that the page asks for.
+///
+/// @param by the operator, for the log
+record ChangeExecutor(ActorSystem system, StoreAdmin store, String by) {
+  /// So many changes run at once, and share their commits.
+  static final int BATCH = 50;
+
+  Reply make(Change change) {
+    return switch (change) {
+      case Change.OneWorkflow it -> one(it.remedy().of(it.workflow(), by));
+      case Change.Fork it -> one(Intervention.fork(it.workflow(), it.name(), it.step(), by));
+      case Change.Rerun it -> {
+        Intervention plain =
+            (it.step().isEmpty()
+                    ? Intervention.restart(it.workflow(), by)
+                    : Intervention.fork(it.workflow(), it.name(), it.step(), by))
+                .withSteps(it.undone(), it.standing());
+        Intervention rerun = it.isOverride() ? plain.withOverride() : plain;
+        yield it.isPreview() && it.takesFields()
+            ? new Reply.Previewed(Preview.of(rerun, system))
+            : one(it.isPreview() ? rerun.asPreview() : rerun);
+      }
+      case Change.NewStart it ->
+          one(Intervention.startOver(it.workflow(), it.name(), it.isConfirmed(), by));
+      case Change.SkipEvent it -> one(Intervention.skipEvent(it.projection(), it.position(), by));
+      case Change.PauseJob it -> one(Intervention.pauseJob(it.job(), by));
+      case Change.ResumeJob it -> one(Intervention.resumeJob(it.job(), by));
+      case Change.RunJob it -> one(Intervention.runJob(it.job(), by));
+      case Change.Bounds it ->
+          StoredLimit.read(store, it.limit())
+              .map(limit -> one(limit.change(it.bounds(), by)))
+              .orElseGet(() -> new Reply.Failed("The store has no limit " + it.limit()));
+      case Change.RetryParked it ->
+          all(
+              it.ids().stream()
+                  .map(id -> new Intervention(Intervention.Action.RETRY, it.actorType(), id, by))
+                  .toList(),
+              Optional.empty());
+      case Change.MatchesByCause it -> make(it.matches());
+      case Change.MatchesByKey it -> make(it.matches());
+      case Change.MatchesByPosition it -> make(it.matches());
+      case Change.Listed(List<ActorId> workflows, Remedy remedy) ->
+          all(workflows.stream().map(it -> remedy.of(it, by)).toList(), Optional.empty());
+      case Change.Signal it ->
+          one(Intervention.signal(it.workflow(), it.id(), it.messageClass(), it.json(), by));
+      case Change.Matches(WorkflowFilter filter, ActorId after, Remedy remedy) -> {
+        WorkflowFilter.Page page = filter.page(store, after, BATCH);
+        yield all(
+            page.rows().stream()
+                .filter(row -> remedy.includes(store, row))
+                .map(row -> remedy.of(row.actor(), by))
+                .toList(),
+            page.next());
+      }
+    };
+  }
+
+  Reply one(Intervention wanted) {
+    return attempt(wanted).<Reply>map(Reply.Failed::new).orElseGet(Reply.Done::new);
+  }
+
+  private Reply all(List<Intervention> wanted, Optional<ActorId> next) {
+    List<String> refusals =
+        wanted.stream()
+            .gather(Gatherers.mapConcurrent(BATCH, this::attempt))
+            .flatMap(Optional::stream)
+            .toList();
+    return Reply.Mended.of(wanted.size(), refusals, next);
+  }
+
+  private Optional<String> attempt(Intervention wanted) {
+    try {
+      return wanted.attempt(system);
+    } catch (IllegalArgumentException | IllegalStateException refused) {
+      return Optional.of(String.valueOf(refused.getMessage()));
+    } catch (RuntimeException failure) {
+      return Optional.of(
+          "The change is not confirmed, but may still happen: " + PageStrings.of(failure));
+    }
+  }
+}

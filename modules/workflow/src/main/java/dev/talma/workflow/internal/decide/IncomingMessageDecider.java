@@ -1,0 +1,163 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.NotDeliveredException;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.Remains;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Decides on what comes for the function: messages, the ends of other workflows, and the values
+/// of its running steps.
+record IncomingMessageDecider(
+    WorkflowState state, FunctionScheduler function, CompletionNotifier completionNotifier) {
+  Command.Answer deliver(Command.Deliver deliver) {
+    if (state.journalCache.hasMessage(deliver.id())) {
+      return new Command.Answer(Optional.empty());
+    }
+    Optional<String> why = whyNoMessage();
+    if (why.isPresent()) {
+      return new Command.Answer(
+          Optional.of(reason()),
+          Optional.of(
+              PlainText.of("The message \"" + deliver.id() + "\" was not delivered. " + why.get())),
+          Optional.empty(),
+          false);
+    }
+    function.arrive(
+        Entry.ofMessage(deliver.messageClass(), deliver.id(), deliver.message())
+            .at(timeOf(deliver)));
+    if (state.phase() == Phase.WAITING
+        && state.isAt(new Call(Kind.RECEIVE, deliver.messageClass()))) {
+      function.resume();
+    }
+    return new Command.Answer(Optional.empty());
+  }
+
+  /// A message from SQL may have waited through a downtime. If it does not say since when, it counts
+  /// as in time for a wait that is overdue.
+  private Instant timeOf(Command.Deliver deliver) {
+    return deliver
+        .sent()
+        .filter(state.now()::isAfter)
+        .or(
+            () ->
+                state
+                    .progress()
+                    .pending()
+                    .flatMap(Pending::until)
+                    .filter(_ -> deliver.message().isFromSql()))
+        .filter(state.now()::isAfter)
+        .orElse(state.now());
+  }
+
+  private NotDeliveredException.Reason reason() {
+    if (state.phase() == Phase.NOT_STARTED) {
+      return NotDeliveredException.Reason.NOT_STARTED;
+    }
+    return state.isOpen() && !state.journalCache.has(Encoded.CLOSED)
+        ? NotDeliveredException.Reason.JOURNAL_FULL
+        : NotDeliveredException.Reason.TOO_LATE;
+  }
+
+  private Optional<String> whyNoMessage() {
+    WorkflowTypeRules rules = state.rules;
+    if (!state.isOpen()) {
+      return Optional.of(state.explainEnd());
+    }
+    if (state.journalCache.has(Encoded.CLOSED)) {
+      return Optional.of("The workflow " + rules.name() + " has closed its inbox");
+    }
+    return state.journalCache.size() >= rules.maxEntries()
+        ? Optional.of(JournalCache.isFull(rules.name(), rules.maxEntries()))
+        : Optional.empty();
+  }
+
+  /// Called when a workflow has ended that this one has started, awaits, or has cancelled.
+  void ended(Command.Ended ended) {
+    if (Recipient.Parent.isOfPivot(ended.key())) {
+      function.childHasNews();
+      return;
+    }
+    Recipient.Parent.startedBy(state.progress().id(), ended.key())
+        .filter(
+            _ ->
+                ended.end().result().isPresent() && (state.isOpen() || state.phase() == Phase.DONE))
+        .ifPresent(completionNotifier::confirm);
+    Remains remains = ended.end().remains().orElse(Remains.NONE);
+    Optional<String> child =
+        Recipient.Parent.childBefore(ended.key())
+            .filter(it -> state.isOpen() && !state.journalCache.end(it).isEmpty());
+    if (child.isPresent() && remains.hasPivot()) {
+      function.arrive(Entry.note(Encoded.CHILD_PIVOT, child.get()));
+    }
+    Optional<String> started =
+        Recipient.Parent.startedBy(state.progress().id(), ended.key()).filter(_ -> state.isOpen());
+    // The retention may delete these before a cancellation asks them for their pivots.
+    child
+        .or(() -> started.map(_ -> ended.key()))
+        .ifPresent(
+            key ->
+                remains
+                    .running()
+                    .forEach(it -> completionNotifier.watch(it, Recipient.Parent.keyBehind(key))));
+    Optional<String> awaited =
+        state
+            .progress()
+            .pending()
+            .filter(it -> it.toCall().kind() == Kind.AWAIT)
+            .filter(
+                it ->
+                    ended.key().equals(it.key()) || started.equals(Optional.of(it.toCall().name())))
+            .map(it -> it.toCall().name());
+    Optional<String> other = awaited.or(() -> started);
+    if (other.isPresent()) {
+      entriesOf(ended, other.get()).forEach(function::arrive);
+      awaited.ifPresent(_ -> function.resume());
+    }
+  }
+
+  /// The news of a deletion can cross a restart, and must not replace the end that a run has got.
+  private List<Entry> entriesOf(Command.Ended ended, String workflow) {
+    if (ended.end().status().phase() == Phase.NOT_STARTED) {
+      if (!state.journalCache.end(ended.key()).isEmpty()) {
+        return List.of();
+      }
+      List<Entry> earlier = state.journalCache.end(Entry.nameOfEarlier(ended.key()));
+      if (!earlier.isEmpty()) {
+        return earlier.stream().map(it -> it.named(ended.key())).toList();
+      }
+    }
+    return ended.end().entries(ended.key(), workflow, state.rules.values()::write);
+  }
+
+  /// Replaces a checkpoint or the progress.
+  void store(Command.StoreValue value) {
+    if (state.isOpen() && value.step().isEmpty()) {
+      state.changeExtras(it -> it.withPublished(Optional.of(value.value())));
+    } else if (state.isOpen()) {
+      Map<String, Encoded> checkpoints = new HashMap<>(state.extras().checkpoints());
+      if (!value.value().equals(checkpoints.put(value.step().orElseThrow(), value.value()))) {
+        state.change(it -> it.with(Progress.Restarts.NONE)); // a new checkpoint is progress
+      }
+      state.changeExtras(it -> it.withCheckpoints(checkpoints));
+    }
+  }
+
+  Optional<Encoded> show(Command.ShowValue wanted) {
+    return wanted.step().isEmpty()
+        ? state.extras().published()
+        : wanted.step().map(state.extras().checkpoints()::get);
+  }
+}

@@ -1,0 +1,239 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.NotDeliveredException;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.ExecutionState;
+import dev.talma.workflow.internal.model.Extras;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.Remains;
+import dev.talma.workflow.internal.model.Ties;
+import dev.talma.workflow.internal.model.Uncompensated;
+import dev.talma.workflow.internal.model.WorkflowInbox;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// Decides on the start of a workflow, and on its end.
+final class LifecycleDecider {
+  private final WorkflowState state;
+  private final WorkflowTypeRules rules;
+  private final FunctionScheduler function;
+  private final ParallelScheduler parallel;
+  private final CompletionNotifier completionNotifier;
+
+  LifecycleDecider(
+      WorkflowState state,
+      FunctionScheduler function,
+      ParallelScheduler parallel,
+      CompletionNotifier completionNotifier) {
+    this.state = state;
+    this.rules = state.rules;
+    this.function = function;
+    this.parallel = parallel;
+    this.completionNotifier = completionNotifier;
+  }
+
+  // --- the start
+
+  Command.Answer start(Command.Start start, MachineEvent.MayBegin event) {
+    boolean isFreed = new RetentionDecider(state).makeWayFor(start);
+    if (!isFreed
+        && state.phase() == Phase.NOT_STARTED
+        && start.caller().filter(Command.Caller::isRepeat).isPresent()) {
+      return new Command.Answer(
+          Optional.of(NotDeliveredException.Reason.NOT_STARTED),
+          Optional.of(state.explainEnd()),
+          Optional.empty(),
+          false);
+    }
+    if (start.caller().filter(this::hasOtherParent).isPresent()) {
+      return new Command.Answer(
+          Optional.of(NotDeliveredException.Reason.TOO_LATE),
+          Optional.of(
+              "Its child %s belongs to another parent. Put flow.name() into the name of a child, and also flow.id(). If workflows are open, put the new name behind flow.changed"
+                  .formatted(rules.name())),
+          Optional.empty(),
+          false);
+    }
+    Optional<String> refusal = start(start.input(), start.id(), event);
+    start.caller().filter(_ -> refusal.isEmpty()).ifPresent(this::startedBy);
+    return new Command.Answer(refusal);
+  }
+
+  /// {@return the refusal} A repeated start changes nothing.
+  ///
+  /// @param id see [Command.Start#id()]
+  private Optional<String> start(Encoded input, Optional<String> id, MachineEvent.MayBegin event) {
+    if (state.phase() == Phase.NOT_STARTED && state.extras().lineage().origin().isPresent()) {
+      return Optional.of(
+          "The name of the workflow " + rules.name() + " is reserved for a fork. Use another name");
+    }
+    if (state.phase() == Phase.NOT_STARTED) {
+      firstEntries(rules, input).forEach(state::append);
+      begin(id.orElse(event.id()), event.trace(), List.of(), Ties.NONE, Lineage.NONE);
+      return Optional.empty();
+    }
+    if (!rules.values().isSameInput(state.journalCache.entries().getFirst().value(), input)) {
+      return Optional.of(
+          "The workflow %s was started with another input, and stays as it is. Use another name"
+              .formatted(rules.name()));
+    }
+    return id.filter(wanted -> !wanted.equals(state.progress().id()))
+        .map(
+            _ ->
+                "The workflow %s has run for an earlier start, and its name stays taken until its retention ends. Use another name for each start"
+                    .formatted(rules.name()));
+  }
+
+  /// {@return the journal of a new workflow}
+  static List<Entry> firstEntries(WorkflowTypeRules rules, Encoded input) {
+    var first = new Entry(new Call(Kind.INPUT, "input"), input);
+    return rules.isStrict() ? List.of(first, Entry.STRICT) : List.of(first);
+  }
+
+  /// Two parents would both use the result of one child, and either could take its work back.
+  private boolean hasOtherParent(Command.Caller caller) {
+    Map<String, String> parents = state.progress().ties().parents();
+    return caller.isSole() && !parents.isEmpty() && !parents.containsKey(caller.id());
+  }
+
+  private void startedBy(Command.Caller caller) {
+    Ties ties = state.progress().ties();
+    if (caller.isParent()
+        && ties.parents().size() == 1
+        && !ties.parents().containsKey(caller.id())) {
+      state.emit(
+          new MachineAction.Notice.Shared(
+              ties.parents().values().iterator().next(), caller.workflow()));
+    }
+    new RetentionDecider(state).hold(ties.startedBy(caller));
+  }
+
+  void launch(Command.Launch launch, MachineEvent.MayBegin event) {
+    Optional<String> refusal =
+        start(new Command.Start(launch.input(), Optional.empty(), Optional.empty()), event)
+            .refusal();
+    if (refusal.isEmpty()) {
+      launch
+          .starter()
+          .map(Recipient::actor)
+          .filter(actor -> !state.isOpen() && state.progress().ties().hasTold(actor))
+          .ifPresent(actor -> state.emit(new MachineAction.Notice.StartedAgain(actor)));
+      launch.starter().ifPresent(completionNotifier::add);
+    } else if (launch.starter().isPresent()) {
+      state.emit(
+          new MachineAction.Refuse(
+              launch.starter().get(), End.without(Phase.FAILED, refusal.get())));
+    } else {
+      state.emit(new MachineAction.Notice.NotLaunched(refusal.get()));
+    }
+  }
+
+  /// Begins the function with the present journal: at the start, a restart or a fork. While a
+  /// parent waits for the end of its cancelled child, each run of that child is cancelled (law 2).
+  void begin(
+      String id, Map<String, String> trace, List<Recipient> waiting, Ties ties, Lineage lineage) {
+    Extras extras = Extras.NONE.withLineage(lineage).withPermit(state.extras().permit());
+    state.change(
+        _ ->
+            Progress.of(id, trace, new ExecutionState.Running())
+                .with(waiting)
+                .with(ties)
+                .with(extras));
+    state.become(new ExecutionState.Running());
+    if (waiting.stream().anyMatch(CompletionNotifier::hasCancelled)) {
+      state.change(Progress::cancelled);
+    }
+    state.emit(new MachineAction.Count("started", "none"));
+    state.cancel(ReminderKind.EXPIRE);
+    rules.deadline().ifPresent(time -> state.remind(ReminderKind.DEADLINE, state.now().plus(time)));
+    parallel.reset();
+    function.start();
+  }
+
+  // --- the end
+
+  void await(Command.AwaitEnd request) {
+    if (state.isOpen()) {
+      state.emit(new MachineAction.Defer(request));
+    } else {
+      state.reply(request, state.progress().end());
+    }
+  }
+
+  void finish(End reached) {
+    finish(reached, Uncompensated.NONE);
+  }
+
+  /// The detail of a failure belongs to the program, whose callers may compare it with a code such as
+  /// `CARD_DECLINED`. So only the status of a workflow that is done repeats the note for operators.
+  void finish(End reached, Uncompensated left) {
+    if (!left.failedSteps().isEmpty()) {
+      state.emit(new MachineAction.Notice.Uncompensated(left.failedSteps()));
+    }
+    if (!left.beforePivot().isEmpty()) {
+      state.emit(new MachineAction.Notice.FailedAfterPivot(left.beforePivot()));
+    }
+    if (reached.status().phase() == Phase.DONE && !reached.status().detail().isEmpty()) {
+      state.emit(new MachineAction.Notice.UnusedUndos(reached.status().detail()));
+    }
+    End end =
+        explained(reached)
+            .noting(reached.status().phase() == Phase.DONE ? left.failedSteps() : "")
+            .leaving(
+                reached.remains().orElse(Remains.NONE).withPivot(state.journalCache.hasPivot()));
+    if (end.result().isEmpty() && state.extras().lineage().fork().isEmpty()) {
+      state.change(
+          CompletionNotifier::tellingAgain); // the fork of a done workflow has lost its result
+    }
+    parallel.reset();
+    state.markWork(false);
+    state.cancel(ReminderKind.WAKE);
+    state.cancel(ReminderKind.DEADLINE);
+    state
+        .extras()
+        .permit()
+        .ifPresent(permit -> state.emit(new MachineAction.ReleasePermit(permit)));
+    state.become(new ExecutionState.Ended(end.status()));
+    state.change(it -> it.endedAs(end, Optional.of(state.now()).filter(_ -> rules.isNewStore())));
+    if (!left.note().equals(state.extras().uncompensated())) {
+      state.changeExtras(it -> it.withUncompensated(left.note()));
+    }
+    new RetentionDecider(state).begin();
+    if (state.extras().lineage().fork().isEmpty()) {
+      WorkflowInbox.unread(state.journalCache.entries())
+          .forEach(it -> state.emit(new MachineAction.Discard(it)));
+    }
+    state.emit(new MachineAction.AnswerWaiting(end));
+    completionNotifier.tell();
+    state.emit(
+        new MachineAction.Count(end.status().phase().name().toLowerCase(Locale.ROOT), "none"));
+  }
+
+  /// {@return the end, with the reason why a cancelled workflow is done}
+  private End explained(End end) {
+    if (end.status().phase() == Phase.CANCELLED && state.journalCache.has(Encoded.OVERDUE)) {
+      return End.without(Phase.CANCELLED, "Its deadline has passed. " + end.status().detail());
+    }
+    if (end.status().phase() != Phase.DONE || !state.progress().isCancelled()) {
+      return end;
+    }
+    String why =
+        state.journalCache.cancellation(Phase.DONE) == Cancellation.SWALLOWED
+            ? "the function has caught its cancellation"
+            : "the cancellation came too late";
+    String detail = end.status().detail().isEmpty() ? why : why + "; " + end.status().detail();
+    return new End(new WorkflowStatus(Phase.DONE, detail, Optional.empty()), end.result());
+  }
+}

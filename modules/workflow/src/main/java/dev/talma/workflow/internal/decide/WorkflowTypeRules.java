@@ -1,0 +1,47 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.durable.ActorId;
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Failure;
+import java.time.Duration;
+import java.util.Optional;
+
+/// What a [WorkflowMachine] knows of its workflow's type. See `WorkflowType` for the components.
+///
+/// @param isNewStore whether the store deletes ended workflows by the time of their end, and keeps
+///   the next step of an entry from older nodes
+/// @param isStrict the mode of new workflows. [JournalCache#isStrict()] has the mode of this workflow
+public record WorkflowTypeRules(
+    ActorId workflow,
+    int maxEntries,
+    Optional<Duration> deadline,
+    Duration retention,
+    boolean isNewStore,
+    Duration stopTimeout,
+    boolean isStrict,
+    Values values) {
+
+  /// The conversions of stored values that decisions need.
+  public interface Values {
+    /// Equal inputs can have different texts, for example by the order of a set.
+    boolean isSameInput(Encoded first, Encoded second);
+
+    Encoded write(Failure failure);
+
+    Failure failure(Encoded value);
+
+    /// {@return the value of an undo that a request has skipped}
+    Encoded skipped(String request);
+  }
+
+  /// {@return the workflow, for people}
+  String name() {
+    return nameOf(workflow.name());
+  }
+
+  /// {@return a workflow of the same type, for people}
+  String nameOf(String other) {
+    return workflow.type() + ":" + PlainText.of(other);
+  }
+}

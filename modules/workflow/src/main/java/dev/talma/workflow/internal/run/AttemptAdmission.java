@@ -1,0 +1,153 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.admission.RetryGate;
+import dev.talma.admission.WorkGate;
+import dev.talma.admission.WorkGate.Demand;
+import dev.talma.admission.WorkGate.Past;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.ExecutionState;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.RunReport;
+import dev.talma.workflow.internal.tx.OuterTransaction;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/// The right of one attempt to run: the place of a retry in its lane, and room in its system. The
+/// wait for these is no part of the attempt's time limit.
+///
+/// *Threading*: the runner; any thread may call [#failed()].
+final class AttemptAdmission {
+  /// One interruption is a move, a deploy or any crash.
+  private static final int SUSPICIOUS = 2;
+
+  private static final Pattern ID = Pattern.compile("\\b[\\w-]*\\d[\\w-]*");
+
+  private final Run run;
+  private final RetryGate.Running lane;
+  private final WorkGate.Turn turn;
+  private boolean awaitsCommit;
+
+  private AttemptAdmission(Run run, RetryGate.Running lane, WorkGate.Turn turn) {
+    this.run = run;
+    this.lane = lane;
+    this.turn = turn;
+  }
+
+  /// {@return the turn of an attempt} Ends the run if it must not begin, or has to wait for its lane.
+  ///
+  /// @param allowed how many attempts the call has in all
+  static AttemptAdmission await(CallRecorder calls, Call call, Pending pending, int allowed) {
+    RunContext context = calls.context;
+    context.requireRunning();
+    RetryGate.Running lane = enterLane(calls, pending, allowed - pending.attempts() - 1);
+    var item =
+        new Item(
+            context,
+            calls.self.name(),
+            pending.key(),
+            kindOf(call),
+            context.interruptions() >= SUSPICIOUS ? Past.INTERRUPTED : Past.RESTED,
+            OuterTransaction.isActive(),
+            context.run.isCancelled());
+    WorkGate.Turn turn;
+    try {
+      turn = context.converted(() -> context.runs.gate.enter(item)).orElseThrow(context::stop);
+    } catch (Throwable noTurn) {
+      lane.end(false);
+      throw noTurn;
+    }
+    context.runs.stepBegan.run();
+    return new AttemptAdmission(context.run, lane, turn);
+  }
+
+  /// The try of a stuck workflow has no lane: it has no attempt to lose. A retry that comes from the
+  /// queue of a limit has passed its lane before. If it waited again, it would lose its permit.
+  private static RetryGate.Running enterLane(CallRecorder calls, Pending pending, int left) {
+    RunContext context = calls.context;
+    boolean hasPassed = context.takeServedTicket(pending);
+    if (pending.attempts() == 0 || left < 0) {
+      return RetryGate.Running.NONE;
+    }
+    RetryGate.Answer answer =
+        context
+            .runs
+            .gate
+            .retries()
+            .enter(
+                calls.self.name(),
+                pending.key(),
+                hasPassed ? RetryGate.AT_ONCE : left,
+                context.runs.invitation(calls.self, pending.key()));
+    return switch (answer) {
+      case RetryGate.Running lane -> lane;
+      case RetryGate.Wait(Duration atMost) ->
+          throw context.stopWith(
+              new RunReport.AwaitsLane(
+                  new ExecutionState.AwaitingLane(pending, calls.after(atMost))));
+    };
+  }
+
+  /// Called when the attempt has a result. A crash mark stays until that is stored.
+  void succeeded() {
+    lane.end(true);
+    awaitsCommit = turn.isMarked();
+    if (awaitsCommit) {
+      turn.leave();
+      run.uncommitted.endAfterCommit(turn);
+    }
+  }
+
+  /// Called when an undo has found nothing. Its service is healthy, so the lane must not narrow.
+  void answered() {
+    lane.end(true);
+  }
+
+  /// Called when the attempt has failed, also if its code still runs.
+  void failed() {
+    lane.end(false);
+    turn.end();
+  }
+
+  /// Called after each attempt.
+  void end() {
+    if (!awaitsCommit) {
+      failed();
+    }
+  }
+
+  /// The heap is measured for each kind. Steps such as `reserve item 4711` and `reserve item 4712`
+  /// have the same code.
+  private static String kindOf(Call call) {
+    String text = call.toString();
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isDigit(text.charAt(i))) {
+        return ID.matcher(text).replaceAll("…");
+      }
+    }
+    return text;
+  }
+
+  /// An attempt that waits for room in its system.
+  ///
+  /// @param holdsConnection whether a transaction is open around the function. Its pool is the bound then
+  /// @param wasCancelled false if a cancellation is news for the function, and so ends the wait
+  private record Item(
+      RunContext context,
+      String name,
+      String id,
+      String kind,
+      Past past,
+      boolean holdsConnection,
+      boolean wasCancelled)
+      implements WorkGate.Item {
+    @Override
+    public Demand demand() {
+      if (context.run.isStopping()
+          || context.runs.isDraining()
+          || context.run.isCancelled() != wasCancelled) {
+        return Demand.GONE;
+      }
+      return holdsConnection ? Demand.REQUEST : context.run.demand();
+    }
+  }
+}

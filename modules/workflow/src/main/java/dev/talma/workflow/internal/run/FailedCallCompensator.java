@@ -1,0 +1,119 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.run.UndoPlan.Outcome;
+import dev.talma.workflow.internal.run.UndoPlan.Round;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Compensates the calls that have failed, or whose promises were cancelled, outside of the rollback.
+///
+/// For example, a card is charged, but the answer is lost, so the step fails. The function catches
+/// that, and pays from the wallet. Before the pivot, the undo of the card runs.
+///
+/// *Threading*: the runner.
+final class FailedCallCompensator {
+  private final CallRecorder calls;
+  private final OpenPromises promises;
+  private final UndoRegistry undos;
+
+  /// The undos of the calls that have failed or still can, until they are compensated.
+  private final List<RegisteredUndo> watched = new ArrayList<>();
+
+  FailedCallCompensator(CallRecorder calls, OpenPromises promises, UndoRegistry undos) {
+    this.calls = calls;
+    this.promises = promises;
+    this.undos = undos;
+  }
+
+  /// Called for each call with a tied undo.
+  void watch(RegisteredUndo undo) {
+    if (!calls.mode.compensates(undo.options())) {
+      return;
+    }
+    if (undo.end() instanceof ParallelPromise<?> promise) {
+      watched.add(undo);
+      promise.compensateWith(() -> beforeEndIsSeen(undo));
+    } else if (undo.outcome() == Outcome.FAILED) {
+      watched.add(undo);
+    }
+  }
+
+  /// A fallback could pay a second time beside the work that a child has left. So the operator comes
+  /// before the function sees the failure of that child.
+  private void beforeEndIsSeen(RegisteredUndo undo) {
+    if (undo.outcome() == Outcome.LEFT_WORK && watched.contains(undo)) {
+      compensate(undo);
+    }
+  }
+
+  /// Called at `flow.compensate()`, before a pivot, and at the return. Further calls can fail during an
+  /// undo, so the round repeats.
+  ///
+  /// Before the return, a round that has work is a wait: it throws a cancellation that has come
+  /// before or during its undos, which would otherwise be lost at the pivot.
+  void compensateAndContinue() {
+    if (!watched.isEmpty()) {
+      awaitCancelled();
+      boolean hasWaited = false;
+      while (runRound(Round.CONTINUE, 0, hasWaited)) {
+        hasWaited = true;
+      }
+    }
+  }
+
+  void compensateBeforeRollback(int pivot) {
+    awaitCancelled();
+    boolean _ = runRound(Round.BEFORE_ROLLBACK, pivot, false);
+  }
+
+  /// An undo must not overtake its call.
+  private void awaitCancelled() {
+    promises.awaitCancelled(
+        watched.stream()
+            .map(RegisteredUndo::end)
+            .filter(CallOutcome::isCancelled)
+            .collect(Collectors.toSet()));
+  }
+
+  /// {@return false if nothing was due} The journal stores the choice, because a replay may know of more failures.
+  private boolean runRound(Round round, int pivot, boolean hasWaited) {
+    Supplier<List<Integer>> due =
+        () ->
+            UndoPlan.of(round, watched, pivot).stream()
+                .map(RegisteredUndo::place)
+                .sorted()
+                .toList();
+    if (!calls.replay.takes(
+        Call.FAILED_CALLS, () -> (hasWaited && isCancelDue()) || !due.get().isEmpty())) {
+      return false;
+    }
+    Call call = calls.call(Call.FAILED_CALLS.kind(), Call.FAILED_CALLS.name());
+    Encoded choice =
+        calls.resultOf(call, () -> isCancelDue() ? Encoded.CANCELLED : Encoded.plain(due.get()));
+    Set<Integer> places = choice.places();
+    UndoPlan.orderOfFailedCalls(watched.stream().filter(it -> places.contains(it.place())).toList())
+        .forEach(this::compensate);
+    return true;
+  }
+
+  private void compensate(RegisteredUndo undo) {
+    watched.removeIf(it -> it.place() == undo.place());
+    calls.cancellationScope.compensate(() -> undos.compensate(undo));
+  }
+
+  /// After the return, a cancellation is too late: the last step may have delivered the goods.
+  private boolean isCancelDue() {
+    if (calls.cancellationScope.hasReturned() && !calls.cancellationScope.isRollingBack()) {
+      return false;
+    }
+    if (!calls.context.isDry()) {
+      calls.context.flush(); // brings the cancellation that came during the last step or undo
+    }
+    return calls.cancellationScope.isCancelDue();
+  }
+}
