@@ -2,29 +2,54 @@ package dev.talma.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.constant.ConstantDescs;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-@Tag("long")
+/// Compares the list in [ClassInitializer] with the class files of core. A new enum needs a line
+/// there, and so does a class with its first constant such as a `static final Duration`.
 class ClassInitializerTest {
+  private static final List<String> LISTED = ClassInitializer.CLASSES.lines().toList();
+  private static final Set<String> WITH_INITIALIZER = new TreeSet<>();
+
+  @BeforeAll
+  static void readClassFiles() throws IOException, URISyntaxException {
+    var core = LocalSystem.class.getProtectionDomain().getCodeSource().getLocation();
+    try (Stream<Path> files = Files.walk(Path.of(core.toURI()))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+        ClassModel type = ClassFile.of().parse(file);
+        if (type.methods().stream()
+            .anyMatch(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME))) {
+          String name = type.thisClass().asInternalName().replace('/', '.');
+          WITH_INITIALIZER.add(name.substring(ClassInitializer.PACKAGE.length()));
+        }
+      }
+    }
+  }
 
   @Test
   void listNamesEachClassOfCoreThatHasStaticInitializer() {
-    var core = LocalSystem.class.getProtectionDomain().getCodeSource().getLocation();
-    Set<String> found =
-        new ClassFileImporter()
-            .importUrl(core).stream()
-                .filter(each -> each.getStaticInitializer().isPresent())
-                .map(JavaClass::getName)
-                .map(name -> name.substring(ClassInitializer.PACKAGE.length()))
-                .collect(Collectors.toCollection(TreeSet::new));
-
     assertEquals(
-        found, ClassInitializer.CLASSES.lines().collect(Collectors.toCollection(TreeSet::new)));
+        List.of(),
+        WITH_INITIALIZER.stream().filter(name -> !LISTED.contains(name)).toList(),
+        "These classes have a static initializer. Add a line for each to ClassInitializer.CLASSES");
+  }
+
+  @Test
+  void listNamesNoOtherClass() {
+    assertEquals(
+        List.of(),
+        LISTED.stream().filter(name -> !WITH_INITIALIZER.contains(name)).toList(),
+        "These classes are gone, or have no static initializer. Remove them from ClassInitializer.CLASSES");
   }
 }
