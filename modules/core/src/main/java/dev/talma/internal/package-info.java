@@ -4,9 +4,34 @@
 /// which refers to it: [dev.talma.internal.durable], [dev.talma.internal.work],
 /// [dev.talma.internal.dispatch], [dev.talma.internal.mailbox] and [dev.talma.internal.support].
 /// Three further packages use this one, and are used by it: [dev.talma.internal.named],
-/// [dev.talma.internal.stored] and [dev.talma.internal.observe]. Begin at [LifecycleState] and [ActorCell].
+/// [dev.talma.internal.stored] and [dev.talma.internal.observe].
 ///
-/// Each message, reply and stop signal of an actor passes its [EffectGate], if it has one.
+/// ## Subjects
+///
+/// Each class is in one row of this table, and `ArchitectureTest` checks that. A `*` stands for any
+/// text. The classes in the last row travel under their names, so those must not change.
+///
+/// | subject | begin at | classes |
+/// |---|---|---|
+/// | one actor, and its references | [ActorCell] | `Actor*`, `AbstractActorRef`, `Adapter` |
+/// | the two styles | [HandlerCell], [LoopCell] | `Handler*`, `Loop*` |
+/// | life cycle and supervision | [LifecycleState] | `Lifecycle*`, `Crash*`, `Restart*`, `Kill*` |
+/// | children | [ChildrenContainer] | `Child*` |
+/// | monitors and links | [DeathWatch] | `DeathWatch*` |
+/// | messages and signals | [Envelope] | `Envelope`, `Message*`, `Signal*` |
+/// | asks and replies | [PendingAsk] | `Ask*`, `*Ask`, `OpenAsks`, `Request*`, `Replies`, `DeferredReply` |
+/// | load shedding | [LoadShedder] | `LoadShed*` |
+/// | timers | [Timer] | `Time*` |
+/// | streams and topics | [StreamOutlet] | `Stream*`, `TopicDelivery` |
+/// | named actors | [NamedActorSetup] | `Named*` |
+/// | durable actors | [EffectGate], [DurableEffectGate] | `Durable*`, `EffectGate` |
+/// | instances without a cluster | [InstanceWatcher] | `Instance*` |
+/// | other nodes | [ClusterGateway] | `Cluster*`, `RemoteRef` |
+/// | handoffs: the moves of named actors | [Handoff] | `Handoff*` |
+/// | the system | [LocalSystem] | `LocalSystem`, `System*`, `ClassInitializer` |
+/// | shutdown | [ShutdownWaiter], [ShutdownOrder] | `Shutdown*` |
+/// | metrics and traces | [Telemetry] | `Telemetry*` |
+/// | messages between nodes | [RuntimeProtocol] | `RuntimeProtocol`, `*Probe`, `CastDelivery`, `Delivery`, `InboxFilled`, `MovedTimer`, `RepeatableRequest`, `RetryParked`, `TopicMessages`, `WakeUp` |
 ///
 /// ## The life of an actor
 ///

@@ -24,11 +24,13 @@ import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.attribute.PermittedSubclassesAttribute;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,34 @@ class ArchitectureTest {
         .check(MAIN);
   }
 
+  @Test
+  void eachClassOfRuntimeIsInOneRowOfItsMap() throws IOException {
+    Path map =
+        Modules.ROOT.resolve("modules/core/src/main/java/dev/talma/internal/package-info.java");
+    List<String> patterns =
+        Files.readAllLines(map).stream()
+            .filter(line -> line.startsWith("/// |"))
+            .flatMap(row -> Pattern.compile("`(.+?)`").matcher(row).results())
+            .map(name -> name.group(1).replace("*", ".*"))
+            .toList();
+    Set<String> classes =
+        topLevelNames(MAIN.stream().filter(resideInAPackage("dev.talma.internal")));
+    classes.remove("package-info");
+
+    assertEquals(
+        List.of(),
+        classes.stream()
+            .filter(name -> patterns.stream().filter(name::matches).count() != 1)
+            .toList(),
+        "Give each of these classes the prefix of one subject in " + map);
+    assertEquals(
+        List.of(),
+        patterns.stream()
+            .filter(it -> classes.stream().noneMatch(name -> name.matches(it)))
+            .toList(),
+        "No class has these names. Remove them from " + map);
+  }
+
   /// Only the runtime's own package may change an actor.
   @Test
   void runtimeHasNoPublicMutableField() {
@@ -149,7 +179,9 @@ class ArchitectureTest {
                         type.getDirectDependenciesFromSelf().stream()
                             .map(used -> used.getTargetClass().getName())
                             .anyMatch(
-                                name -> name.matches("dev\\.talma\\.internal\\.[dD]urable.*")))));
+                                name ->
+                                    name.matches(
+                                        "dev\\.talma\\.internal\\.(durable\\.|DurableActorHost|DurableEffectGate).*")))));
   }
 
   @Test
