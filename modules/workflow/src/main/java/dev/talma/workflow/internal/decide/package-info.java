@@ -1,6 +1,8 @@
-/// The decisions of a workflow's actor, without clock, context or thread. `WorkflowMachine` takes an
-/// `MachineEvent`, and returns `MachineAction`s. The comments name the laws of workflows where a decision keeps one.
-/// This package may use `model` and `rerun`.
+/// The decisions of a workflow's actor, without clock, context or thread. `WorkflowMachine` takes a
+/// `MachineEvent`, and returns `MachineAction`s. This package may use `model` and `rerun`.
+///
+/// A comment such as "law 6" names the law of workflows that a decision keeps.
+/// docs/reference/workflows.md#what-a-phase-promises lists the seven laws.
 @NullMarked
 package dev.talma.workflow.internal.decide;
 
