@@ -207,10 +207,10 @@ class ClassesTest {
     }
 
     private fun throughWire(value: Any, next: Class<*>): Any {
-        val (from, to) = listOf(value.javaClass, next).map { Schema.of(listOf(it)) }
-        val out = Output(10_000)
+        val (from, to) = listOf(value.javaClass, next).map { WireSchema.of(listOf(it)) }
+        val out = ByteOutput(10_000)
         from.peer(to.table(), "reader").write(value, out, unused())
-        return to.peer(from.table(), "writer").read(Input.of(out.toBytes()), unused())
+        return to.peer(from.table(), "writer").read(ByteInput.of(out.toBytes()), unused())
     }
 
     private fun <T : Any> copies(value: T) =
