@@ -29,7 +29,7 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
 
   final @Nullable ActorCell<?> owner;
 
-  /// The [step][#step()] in the path, if the user has given a name; otherwise null.
+  /// The [segment][#step()] of the path, if the user has given a name; otherwise null.
   final @Nullable String givenName;
 
   final long id;

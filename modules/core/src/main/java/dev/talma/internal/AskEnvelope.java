@@ -132,7 +132,7 @@ public class AskEnvelope extends Envelope {
     if (last != Duty.OPEN && last != Duty.PASSED_ON) {
       return;
     }
-    StackReserve.require(3); // nothing may fail after the next step
+    StackReserve.require(3); // nothing may fail after the compare-and-set
     // If the actor is killed and given up, another thread may call this method, too.
     if (!DUTY.compareAndSet(this, last, Duty.LEFT)) {
       return;

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class ChildStopper {
   private static final ExitReason REASON = ExitReason.shutdown();
 
-  /// More kills at once get one line in the log.
+  /// How many of the children that are killed together get a log line each. The others share one
+  /// line.
   private static final int MOST_LINES = 10;
 
   /// How often in one stop timeout the progress of a pool's worker is checked.
@@ -86,6 +87,7 @@ final class ChildStopper {
     }
   }
 
+  /// {@return the children that stop next; empty if there are none}
   private List<ActorCell<?>> next() {
     if (order != null) {
       return order.next();
@@ -94,7 +96,9 @@ final class ChildStopper {
     return together || last == null ? children.list() : List.of(last);
   }
 
-  /// {@return whether the caller has to go on, because these children have ended already}
+  /// Asks the next children to stop. If no child is left, runs the callback for the end.
+  ///
+  /// @return whether the caller has to continue, because these children have ended already
   private boolean tellNext() {
     List<ActorCell<?>> next = next();
     if (next.isEmpty()) {
@@ -123,6 +127,7 @@ final class ChildStopper {
     return open.decrementAndGet() == 0;
   }
 
+  /// Lets the stop timeouts of the children that are stopping begin again now.
   private synchronized void beginTimeouts() {
     toldAt = system.time().nanoTime();
   }
@@ -197,6 +202,7 @@ final class ChildStopper {
     return Nanos.of(child.stopTimeout()) + (close == null ? 0 : close.restarts.spent());
   }
 
+  /// Kills the children whose stop timeout is over, and sets the timer again for the others.
   private void killLate() {
     List<ActorCell<?>> candidates;
     long waited;

@@ -41,7 +41,8 @@ public final class ChildrenContainer {
   /// [ChildAskGuard].
   volatile @Nullable ActorCell<?> awaited;
 
-  /// The children without a name, by their steps; null until the first search for such a child.
+  /// The children without a name, by their path segments; null until the first search for such a
+  /// child.
   @GuardedBy("this")
   private @Nullable Map<String, ActorCell<?>> unnamed;
 

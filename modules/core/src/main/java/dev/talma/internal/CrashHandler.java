@@ -14,21 +14,24 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what happens to an actor, and to its unfinished messages and asks, when the code of the
-/// actor has returned or thrown an exception. Only the receiver calls these methods. The table
-/// shows each case:
+/// Applies the supervision. Decides what happens to an actor, and to its unfinished messages and
+/// asks, when the code of the actor has returned or thrown an exception. Only the receiver calls
+/// these methods. The table shows each case:
 ///
 /// | the actor | its current message | its deferred asks | its waiting messages |
 /// |---|---|---|---|
-/// | stops or returns | is handled | stay open until the actor ends | leave at once |
-/// | crashes without a restart, or is killed | fails at once | fail at once | leave at once |
+/// | stops or returns | is handled | stay open until the actor ends | are removed at once |
+/// | crashes without a restart, or is killed | fails at once | fail at once | are removed at once |
 /// | crashes and restarts | fails at once | fail at once | wait for the next run |
 ///
-/// Messages that leave an actor go to the next actor with the same name, or become dead letters:
-/// see [LifecycleTermination#settleWaiting].
+/// Removed messages go to the next actor with the same name, or become dead letters: see
+/// [LifecycleTermination#settleWaiting].
 final class CrashHandler {
   private CrashHandler() {}
 
+  /// Closes the open unit of work of a run that has ended, and decides whether the actor ends or
+  /// runs again.
+  ///
   /// @param thrown what the actor's code has thrown, or null if the code has returned
   static RestartDecision of(ActorRuntime<?> cell, @Nullable Throwable thrown) {
     Throwable caught = CrashResumption.awaitingRestart(cell);
@@ -36,7 +39,7 @@ final class CrashHandler {
     cell.concludeStep(cause);
     RestartDecision result = decide(cell, cell.escalation != null ? cell.escalation : cause);
     if (caught != null) {
-      cell.resources().awaitsRestart = null; // the step is discarded, so the clean-up may ask
+      cell.resources().awaitsRestart = null; // the unit is discarded, so the clean-up may ask
     }
     cell.flushHandled();
     return result;
@@ -58,11 +61,11 @@ final class CrashHandler {
         new RestartDecision.End(cell.runEndReasonOrNormal(), Optional.empty(), null, !stopped));
   }
 
-  /// Called when the actor will not run again. If the actor has children or a clean-up, its end may
-  /// take long. In this case, this method closes the mailbox at once, and fails the asks that will
-  /// get no reply. Otherwise, [LifecycleTermination] does this work immediately afterwards. [LifecycleTermination] first frees
-  /// the name of the actor and then fails the asks. So if an asker then looks up the name, it gets
-  /// a new actor.
+  /// Prepares the end of an actor that will not run again. If the actor has children or a clean-up,
+  /// its end may take long. In this case, this method closes the mailbox at once, and fails the
+  /// asks that will get no reply. Otherwise, [LifecycleTermination] does this work immediately
+  /// afterwards. [LifecycleTermination] first frees the name of the actor and then fails the asks.
+  /// So if an asker then looks up the name, it gets a new actor.
   private static RestartDecision.End ended(ActorRuntime<?> cell, RestartDecision.End end) {
     if (cell.hasChildren() || cell.hasCleanUp()) {
       LifecycleState before = cell.stopTaking(end.reason());
@@ -78,6 +81,8 @@ final class CrashHandler {
     return end;
   }
 
+  /// Handles a crash that ends the run: applies the supervision, fails the current and the deferred
+  /// asks, and reports the crash.
   private static RestartDecision crashed(ActorRuntime<?> cell, Throwable cause) {
     ExitReason reason = ExitReason.crashed(cause);
     if (cell.isScope()) { // a scope has no code of its own: it escalates the crash of its child
@@ -110,8 +115,8 @@ final class CrashHandler {
     return result;
   }
 
-  /// Whether the reference will lead to a new run, which lacks the value of `ctx.save`. A named actor
-  /// that ends starts again at its next message.
+  /// Whether the reference will lead to a new run, which lacks the value of `ctx.save`. A named
+  /// actor that ends starts again at its next message.
   private static boolean losesSavedState(ActorRuntime<?> cell, RestartDecision result) {
     ActorResources has = cell.resourcesIfAny();
     return has != null
@@ -120,6 +125,9 @@ final class CrashHandler {
         && (result instanceof RestartDecision.Again || cell.isNamed);
   }
 
+  /// Reports a crash to the counters, the diagnostics, the metrics, the log and the event
+  /// subscribers.
+  ///
   /// @param failed the message that has crashed the actor; null if there is none
   private static void report(
       ActorRuntime<?> cell, @Nullable Envelope failed, Throwable cause, boolean losesState) {
@@ -137,6 +145,8 @@ final class CrashHandler {
             AbstractActorRef.shown(cell), messageType, cause, MessageHistory.before(failed)));
   }
 
+  /// {@return what the supervision decides for a crash} After a fatal error, or if the actor was
+  /// already stopping, the actor ends whatever its supervision is.
   private static RestartDecision afterCrash(
       ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
     if (isFatal(cause)) {
@@ -180,9 +190,9 @@ final class CrashHandler {
     }
   }
 
-  /// Called after a crash. Decides whether the handler keeps its present state and continues with
-  /// the next message. If the handler continues, the current message becomes a dead letter, and its
-  /// ask fails.
+  /// Resumes a handler after a crash, if its supervision says so: the handler keeps its current
+  /// state and continues with the next message. If the handler continues, the current message
+  /// becomes a dead letter, and its ask fails.
   ///
   /// @return false if the run ends
   static boolean resumes(ActorRuntime<?> cell, Throwable thrown) {
@@ -213,7 +223,8 @@ final class CrashHandler {
     return true;
   }
 
-  /// Reports a crash after which the actor continues with the same run.
+  /// Fails the current messages, and reports a crash after which the actor continues with the same
+  /// run.
   static void failMessagesInHand(ActorRuntime<?> cell, Throwable cause) {
     Envelope failed = cell.latest();
     Envelope outer = cell.received == null ? null : cell.current;
@@ -234,8 +245,9 @@ final class CrashHandler {
     report(cell, failed, cause, /* losesState= */ false);
   }
 
-  /// A handler that has started fails to resume only if it is durable, and Talma cannot reset its state
-  /// in place. A restart gives it the stored state, and keeps its mailbox.
+  /// Restarts or ends an actor that cannot resume, although its supervision says so. A handler that
+  /// has started fails to resume only if it is durable, and Talma cannot reset its state in place.
+  /// A restart gives it the stored state, and keeps its mailbox.
   private static RestartDecision insteadOfResuming(
       ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
     if (!(cell instanceof HandlerCell<?> handler && handler.isPastStart())) {
@@ -248,7 +260,7 @@ final class CrashHandler {
   /// Restarts a durable actor that has asked to resume, by its supervision or by `ctx.resume`.
   private static RestartDecision restartedToResume(
       ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
-    // A loop can have two messages in hand. A stored one decides, because it uses up an attempt.
+    // A loop can be handling two messages. A stored one decides, because it uses up an attempt.
     Envelope failed =
         cell.current == null || cell.received instanceof DurableMessageWork
             ? cell.received
@@ -265,7 +277,7 @@ final class CrashHandler {
   }
 
   /// Whether the actor or one of its descendants has sent a message. Each restart would send that
-  /// message again, so no caller sets the pace.
+  /// message again, so no caller limits the rate of restarts.
   private static boolean isFromOwnTree(ActorRuntime<?> cell, @Nullable Envelope message) {
     ActorCell<?> from = message != null && message.sender instanceof ActorCell<?> it ? it : null;
     while (from != null && from != cell) {
@@ -274,6 +286,7 @@ final class CrashHandler {
     return from != null;
   }
 
+  /// {@return a restart after the policy's back-off; an end if the limit of restarts is reached}
   private static RestartDecision restarted(
       ActorRuntime<?> cell, Restart policy, ExitReason reason, Throwable cause) {
     CrashHistory crashes = Objects.requireNonNull(cell.crashes);
@@ -291,6 +304,8 @@ final class CrashHandler {
             reason, policy.escalates() ? Optional.of(cause) : Optional.empty(), null, false);
   }
 
+  /// Whether no supervision may handle this error: any `VirtualMachineError` except a stack
+  /// overflow.
   static boolean isFatal(Throwable cause) {
     return cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError);
   }

@@ -41,9 +41,9 @@ final class CrashResumption {
     return has == null ? null : has.awaitsRestart;
   }
 
-  /// Called before a message counts as handled, and before a step ends. An outer `catch` may have
-  /// swallowed the exception of [#resume], or a `finally` block may ask another actor. But the changes
-  /// of the failed message must not be stored.
+  /// Called before a message counts as handled, and before a unit of work ends. An outer `catch`
+  /// may have swallowed the exception of [#resume], or a `finally` block may ask another actor. But
+  /// the changes of the failed message must not be stored.
   static void requireNoRestart(ActorRuntime<?> cell) {
     Throwable cause = awaitingRestart(cell);
     if (cause != null) {

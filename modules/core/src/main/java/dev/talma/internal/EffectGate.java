@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// |---|---|---|
 /// | plain | none | at once |
 /// | named actor of a cluster, or its child | [ClusterLeaseGate] | while the node has its lease |
-/// | durable | [DurableEffectGate] | when the step of the effect is stored |
+/// | durable | [DurableEffectGate] | when the effect's unit of work is stored |
 ///
 /// *Threading*: `self` is the actor that has this gate. Only that actor calls a method, unless its
 /// comment says otherwise.
@@ -54,7 +54,7 @@ public interface EffectGate {
   /// Passes on a reply that another actor has deferred. The gate of that actor checks its lease.
   void replyForOther(ActorCell<?> other, PendingAsk ask, Object value);
 
-  /// {@return the object that has to know of the actor's steps} Any thread may call this.
+  /// {@return the object that has to know of the actor's units of work} Any thread may call this.
   CommitHooks commitHooks();
 
   /// {@return the gate for the actor's children; null without a cluster} Any thread may call this.

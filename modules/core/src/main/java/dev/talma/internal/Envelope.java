@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A message with its sender. An envelope is also an [MailboxNode] of the list in which it waits, so a
-/// message costs only one small object.
+/// A message with its sender. An envelope is also a [MailboxNode] of the list in which it waits, so
+/// a message costs only one small object.
 public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope {
   final Object message;
   final @Nullable ActorRef<?> sender;
@@ -30,7 +30,8 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
     return false;
   }
 
-  /// {@return this message as work that may come again; null for all other messages}
+  /// {@return this message as durable work, which may be delivered again; null for all other
+  /// messages}
   public @Nullable DurableWork work() {
     return null;
   }
@@ -63,8 +64,8 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
     return isSystem ? new OfSystem(message, sender) : new Envelope(message, sender);
   }
 
-  /// A message with an [TelemetryListenerChain] or a trace. This is a subclass, so that other messages need no
-  /// memory for them.
+  /// A message with a [TelemetryListenerChain] or a trace. This is a subclass, so that other
+  /// messages need no memory for them.
   private static final class WithCause extends Envelope {
     private final @Nullable TelemetryListenerChain trail;
     private final Trace trace;
@@ -168,20 +169,21 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
     return true;
   }
 
-  /// Called when the message does not wait in the mailbox any more: the receiver has taken it, or
-  /// no actor will take it. May be called more than once.
+  /// Tells the envelope that it no longer waits in the mailbox: the receiver has dequeued it, or no
+  /// actor will. May be called more than once. Does nothing by default.
   @Override
   public void taken() {}
 
-  /// Called when an ended actor leaves the message to the next actor of its name. A blocking ask does
-  /// not count as taken then, so that a [AskDeadlockDetector] with that next actor is found.
+  /// Calls [#taken()] for a message that an ended actor passes to the next actor of its name. A
+  /// blocking ask is the exception: it still counts as waiting, so that the [AskDeadlockDetector]
+  /// finds a deadlock with that next actor.
   final void leftToSuccessor() {
     if (!(this instanceof AskEnvelope asked && asked.pending instanceof BlockingAsk)) {
       taken();
     }
   }
 
-  // --- as a parcel to an actor on another node
+  // --- as a RoutableEnvelope for an actor on another node
 
   @Override
   public Kind kind() {
@@ -229,15 +231,15 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
   /// Delivers the envelope to an actor in this JVM, although the sender has used a remote
   /// reference.
   ///
-  /// @param atOnce whether the calling thread must not wait for room
+  /// @param atOnce whether the calling thread must not block if the mailbox is full
   /// @return false if the actor has ended and has no successor; the caller must then still deal
   ///   with the envelope
   boolean enter(ActorCell<?> cell, boolean atOnce) {
     return cell.take(this, atOnce);
   }
 
-  /// Called when the envelope will not reach any actor. For example, the envelope of a link call
-  /// then tells the calling actor that there is no link.
+  /// Lets the envelope react to the fact that it will not reach any actor. For example, the
+  /// envelope of a link call then tells the calling actor that there is no link.
   ///
   /// @param target the actor that did not get the envelope
   /// @param end the exit reason for an actor that wants a link with the target

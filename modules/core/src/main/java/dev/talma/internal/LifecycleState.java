@@ -4,19 +4,22 @@ import dev.talma.ExitReason;
 import dev.talma.internal.named.MessagesForSuccessor;
 import org.jspecify.annotations.Nullable;
 
-/// The stage of an actor, and the strongest *order* that another thread has given it: to stop, to
-/// move to another node, or to die. An actor holds this value in one volatile field. Each
-/// transition method returns the new value, or the same value if nothing changes. The package
-/// documentation has a picture of the stages.
+/// The state machine of an actor's life cycle: its stage, and the strongest *order* that another
+/// thread has given it: to stop, to move to another node, or to die. An actor holds this value in
+/// one volatile field. Each transition method returns the new value, or the same value if nothing
+/// changes. The package documentation has a picture of the stages.
+///
+/// *Invariant*: the stage only advances, in the order of [Stage], except that a restart leads from
+/// `RESTARTING` back to `RUNNING`. No transition changes a state whose stage is `ENDED`.
 ///
 /// *Threading*: immutable. [ActorCell] replaces the value by compare-and-set.
 ///
-/// @param stage how far the actor is
+/// @param stage the actor's stage in its life cycle
 /// @param order what another thread has told the actor to do; a kill replaces a move, and a move
 ///   replaces a stop; null if no thread has told the actor anything
 /// @param reason why the actor ends, from [Stage#ENDING] on
 /// @param delay the wait before the next run, while the stage is [Stage#RESTARTING]
-/// @param forSuccessor the messages that a named actor leaves to the next actor with the same name
+/// @param forSuccessor the messages that a named actor passes to the next actor with the same name
 record LifecycleState(
     Stage stage,
     @Nullable Order order,
@@ -24,7 +27,7 @@ record LifecycleState(
     @Nullable RestartDelay delay,
     @Nullable MessagesForSuccessor forSuccessor) {
 
-  /// The life of a running actor that no other thread has told to stop, move or die. All these
+  /// The state of a running actor that no other thread has told to stop, move or die. All these
   /// actors share this value.
   static final LifecycleState RUNNING = new LifecycleState(Stage.RUNNING, null, null, null, null);
 
@@ -32,7 +35,7 @@ record LifecycleState(
   enum Stage {
     /// The actor has started, and takes messages.
     RUNNING,
-    /// The actor has crashed and waits for its next run.
+    /// The actor has crashed and waits for its restart.
     RESTARTING,
     /// The actor takes no message any more. The children of the actor stop, and its clean-up runs.
     ENDING,
@@ -75,14 +78,14 @@ record LifecycleState(
     }
   }
 
-  /// {@return the [LifecycleState] of the actor after a call of `stop`} If another thread has already told
-  /// the actor to stop, move or die, this call changes nothing.
+  /// {@return the state after a call of `stop`} If another thread has already told the actor to
+  /// stop, move or die, this call changes nothing.
   LifecycleState stop(ExitReason why) {
     return order == null && stage.compareTo(Stage.ENDING) < 0 ? with(new Order.Stop(why)) : this;
   }
 
-  /// {@return the [LifecycleState] of the actor after the cluster has told it to move to another node} If the
-  /// actor was killed, or is already moving or ending, nothing changes.
+  /// {@return the state after the cluster has told the actor to move to another node} If the actor
+  /// was killed, or is already moving or ending, nothing changes.
   LifecycleState leave(Handoff move) {
     return order instanceof Order.Kill
             || order instanceof Order.Leave
@@ -91,31 +94,32 @@ record LifecycleState(
         : with(new Order.Leave(move));
   }
 
-  /// {@return the [LifecycleState] of an actor that ends by itself before its move has begun}
+  /// {@return the state of an actor that ends by itself before its move has begun} A stop replaces
+  /// the order to move. This is the only transition that weakens an order.
   LifecycleState stopInsteadOfMove(ExitReason why) {
     return move() != null && !isEnding() ? with(new Order.Stop(why)) : this;
   }
 
-  /// {@return the [LifecycleState] of the actor after a kill}
+  /// {@return the state after a kill}
   LifecycleState kill() {
     return order instanceof Order.Kill || stage == Stage.ENDED ? this : with(Order.Kill.NOW);
   }
 
-  /// {@return the [LifecycleState] of the actor after a crash, while the actor waits for its next run} If
-  /// another thread has told the actor to stop, move or die, nothing changes.
+  /// {@return the state after a crash, while the actor waits for its next run} If another thread
+  /// has told the actor to stop, move or die, nothing changes.
   LifecycleState restartAfter(RestartDelay wait) {
     return order == null && stage == Stage.RUNNING
         ? new LifecycleState(Stage.RESTARTING, null, null, wait, null)
         : this;
   }
 
-  /// {@return the [LifecycleState] of the actor at the beginning of its next run} If another thread has told
-  /// the actor to stop, move or die, nothing changes.
+  /// {@return the state at the beginning of the actor's next run} If another thread has told the
+  /// actor to stop, move or die, nothing changes.
   LifecycleState runAgain() {
     return order == null && stage == Stage.RESTARTING ? RUNNING : this;
   }
 
-  /// {@return the [LifecycleState] of the actor when it begins to end, and takes no more messages}
+  /// {@return the state when the actor begins to end, and takes no more messages}
   ///
   /// @param to gets the messages of the actor; null if they become dead letters
   LifecycleState end(ExitReason why, @Nullable MessagesForSuccessor to) {
@@ -124,17 +128,17 @@ record LifecycleState(
         : this;
   }
 
-  /// {@return the [LifecycleState] of a killed actor that the runtime ends although its thread is still in
-  /// the user's code}
+  /// {@return the state of a killed actor that the runtime ends although its thread is still in the
+  /// user's code}
   LifecycleState giveUp() {
     return isKilled() && stage.compareTo(Stage.GIVEN_UP) < 0
         ? new LifecycleState(Stage.GIVEN_UP, order, ExitReason.killed(), null, forSuccessor)
         : this;
   }
 
-  /// {@return the [LifecycleState] of the actor after its end} If the actor has already passed the stage
-  /// `by`, nothing changes. So if the runtime has ended a killed actor without waiting for its
-  /// thread, this thread cannot end the actor a second time.
+  /// {@return the state after the actor has ended} If the actor has already passed the stage `by`,
+  /// nothing changes. So if the runtime has ended a killed actor without waiting for its thread,
+  /// this thread cannot end the actor a second time.
   ///
   /// @param by the last stage from which the caller may end the actor
   LifecycleState ended(ExitReason why, Stage by) {
@@ -168,6 +172,7 @@ record LifecycleState(
     return stage == Stage.ENDING && isKilled() ? ExitReason.killed() : reason;
   }
 
+  /// Whether the actor takes no more messages: it is ending, or has already ended.
   boolean isEnding() {
     return stage.compareTo(Stage.ENDING) >= 0;
   }

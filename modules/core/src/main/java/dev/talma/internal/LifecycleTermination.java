@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Performs the last steps of an actor: decides what becomes of its unhandled messages, and tells
-/// monitors, linked actors and event subscribers.
+/// Terminates an actor in a fixed sequence of phases: decides what becomes of its unhandled
+/// messages, and notifies monitors, linked actors and event subscribers.
 ///
-/// Other actors and threads wait for each of these steps. So a step that throws an
-/// `OutOfMemoryError` is tried again. If a step throws another error, the next steps still run.
+/// Other actors and threads wait for each of these phases. So a phase that throws an
+/// `OutOfMemoryError` is tried again. If a phase throws another error, the next phases still run.
+///
+/// *Invariant*: only one thread runs the phases of an actor: the thread whose compare-and-set
+/// changes the stage to `ENDED`.
 final class LifecycleTermination {
-  /// The steps, in order.
+  /// The phases, in order.
   private enum Step {
     MESSAGES_IN_HAND,
     WAITING_MESSAGES,
@@ -49,9 +52,9 @@ final class LifecycleTermination {
     }
   }
 
-  /// Called after the children have ended: ends a killed actor whose thread is still in the user's
-  /// code. When the thread of the actor returns to the runtime, it finishes the messages that the
-  /// actor was handling.
+  /// Ends a killed actor whose thread is still in the user's code, after its children have ended.
+  /// When the thread of the actor returns to the runtime, it finishes the messages that the actor
+  /// was handling.
   private static void completeGivenUp(ActorRuntime<?> cell) {
     boolean _ =
         complete(cell, RestartDecision.End.as(ExitReason.killed()), LifecycleState.Stage.GIVEN_UP);
@@ -63,7 +66,7 @@ final class LifecycleTermination {
   }
 
   /// Ends an actor after an error in the runtime itself, most likely an `OutOfMemoryError`. Without
-  /// this method, other threads would wait for ever for the end of the actor.
+  /// this method, other threads would wait forever for the end of the actor.
   static void afterBrokenRun(ActorRuntime<?> cell, Throwable failure) {
     for (int pauses = 0; cell.isAlive(); pauses++) {
       try {
@@ -81,7 +84,7 @@ final class LifecycleTermination {
   }
 
   /// Fails the asks of the current messages. Called by another thread if the thread of the actor
-  /// does not leave the user's code.
+  /// does not return from the user's code.
   static void failAsksInHand(ActorRuntime<?> cell, ExitReason reason) {
     // Only the actor's thread writes `received` and `current`, and it has been in the user's code
     // for a while. If the thread writes one of these fields at this moment, the ask already has an
@@ -108,6 +111,10 @@ final class LifecycleTermination {
     cell.stopChildren(() -> completeGivenUp(cell));
   }
 
+  /// Frees the actor's name, changes its stage to `ENDED`, and runs the phases.
+  ///
+  /// @param last the last stage from which the caller may end the actor
+  /// @return false if the actor has passed that stage, so that another thread ends it
   private static boolean complete(
       ActorRuntime<?> cell, RestartDecision.End end, LifecycleState.Stage last) {
     if (cell.lifecycle.stage().compareTo(last) > 0) {
@@ -131,6 +138,7 @@ final class LifecycleTermination {
     }
   }
 
+  /// Frees the actor's name, or passes the name to its successor.
   private static void freeName(ActorRuntime<?> cell, ExitReason reason) {
     NamedActorRegistry named = cell.system.registry();
     if (cell.lifecycle.move() == null && named.leavesMessages(cell, reason)) {
@@ -161,8 +169,8 @@ final class LifecycleTermination {
     }
   }
 
-  /// Does one step. After an `OutOfMemoryError`, this method is called again, and does only the
-  /// part of the step that is still missing.
+  /// Runs one phase. After an `OutOfMemoryError`, this method is called again, and does only the
+  /// part of the phase that is still missing.
   private static void perform(ActorRuntime<?> cell, RestartDecision.End end, Step step) {
     ExitReason reason = end.reason();
     switch (step) {
@@ -269,6 +277,8 @@ final class LifecycleTermination {
     }
   }
 
+  /// Closes the mailbox of a named actor, and passes its messages to the cluster, for the next
+  /// actor with this name.
   private static void leaveToCluster(ActorRuntime<?> cell, ExitReason reason, Extension cluster) {
     putBackHeld(cell);
     List<RoutableEnvelope> left = new ArrayList<>();
@@ -304,7 +314,7 @@ final class LifecycleTermination {
     }
   }
 
-  /// Called after a crash or a kill: fails the asks whose reply the actor has deferred.
+  /// Fails the asks whose reply the actor has deferred, after a crash or a kill.
   static void releaseDeferred(ActorRuntime<?> cell, ExitReason reason) {
     ActorResources had = cell.resourcesIfAny();
     if (had != null) {
@@ -312,6 +322,7 @@ final class LifecycleTermination {
     }
   }
 
+  /// Closes the mailbox, and gives its messages and the actor's state to the handoff.
   private static void moveOut(ActorCell<?> cell, Handoff move) {
     ActorResources had = cell.resourcesIfAny();
     Object state = had == null ? null : had.stateToLeave();
@@ -329,6 +340,8 @@ final class LifecycleTermination {
     }
   }
 
+  /// Notifies the links, monitors and callbacks of the actor's end. After a move, the monitors
+  /// watch the successor instead.
   private static void tellRelations(ActorCell<?> cell, ExitReason reason) {
     DeathWatchSubscribers told = cell.relationsAtEnd();
     if (told == null) {

@@ -7,8 +7,8 @@ import dev.talma.spi.Tracing.Trace;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A message that the runtime creates for a signal, a timer or an event. The counters ignore a
-/// notice, and a full mailbox accepts it.
+/// A message that the runtime creates for a signal, a timer or an event. The counters ignore such a
+/// message, and a full mailbox accepts it.
 public class MessageFromRuntime extends Envelope {
   private final Trace trace;
 
@@ -48,8 +48,8 @@ public class MessageFromRuntime extends Envelope {
             });
   }
 
-  /// A notice that only one run of the receiver may get: the outcome of an ask, the end of a
-  /// monitored actor, or the exit of a child. After a restart, such a notice can still be in the
+  /// A message that only one run of the receiver may get: the outcome of an ask, the end of a
+  /// monitored actor, or the exit of a child. After a restart, such a message can still be in the
   /// mailbox if the former run has put it on hold, or has skipped it in a selective receive.
   static class OfRun extends MessageFromRuntime {
     private final ActorCell<?> receiver;

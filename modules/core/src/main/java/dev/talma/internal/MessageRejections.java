@@ -15,13 +15,14 @@ import dev.talma.remote.Gateway;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what happens to messages that an inbox refuses or that no actor will handle. There are
-/// four possibilities: the message waits for room, it goes to the next actor with the same name, it
-/// becomes a dead letter, or its sender gets an exception.
+/// Decides what happens to messages that an inbox rejects or that no actor will handle. There are
+/// four possibilities: the sender blocks until the mailbox has capacity (back-pressure), the
+/// message goes to the next actor with the same name, it becomes a dead letter, or its sender gets
+/// an exception.
 public final class MessageRejections {
   private MessageRejections() {}
 
-  /// Called by any thread if the inbox has not accepted the envelope.
+  /// Handles an envelope that the inbox has not accepted. Any thread may call this.
   ///
   /// @param push the reason: the inbox is closed or full
   static void refuse(ActorCell<?> target, Envelope envelope, Inbox.Push push) {
@@ -45,16 +46,20 @@ public final class MessageRejections {
     }
   }
 
-  /// Called when the target has ended: makes the message a dead letter.
+  /// Makes a dead letter of a message whose target has ended, and fails its ask.
   static void noProcess(AbstractActorRef<?> target, Envelope envelope, ExitReason reason) {
     discardOne(
         target, envelope, DeadLetter.Reason.NO_PROCESS, new AskFailure.NoProcess(target, reason));
   }
 
+  /// Makes a dead letter of a message that a full mailbox has dropped, and fails its ask.
   static void overflow(ActorCell<?> target, Envelope envelope) {
     discardOne(target, envelope, DeadLetter.Reason.OVERFLOW, new AskFailure.Full(target));
   }
 
+  /// Handles a message that a full mailbox has rejected: blocks the sender with `Overflow.BLOCK`,
+  /// and otherwise throws an exception. If the thread must not wait, the message becomes a dead
+  /// letter.
   private static void full(ActorCell<?> target, Envelope envelope) {
     if (!envelope.isCounted()) {
       return;
@@ -77,6 +82,8 @@ public final class MessageRejections {
             + " was not sent");
   }
 
+  /// Blocks the sender until the mailbox accepts the message or closes. The wait also ends if the
+  /// asker gives up, or if the thread is interrupted.
   private static void waitForRoom(
       ActorCell<?> target, BoundedInbox<Envelope> inbox, Envelope envelope) {
     if (ActorThreadLookup.currentCell() == target) {
@@ -138,6 +145,8 @@ public final class MessageRejections {
     MailboxNode.drain(list, envelope -> discardOne(target, envelope, fate, failure));
   }
 
+  /// Makes a dead letter of a message, and releases its ask, if it has one. A stored message is
+  /// given back for another delivery, or is rejected if the actor does not understand it.
   public static void discardOne(
       AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate, AskFailure failure) {
     report(target, envelope, fate); // first: the asker may read the counters when its ask fails
@@ -155,7 +164,7 @@ public final class MessageRejections {
   }
 
   /// Makes a dead letter of a message. The ask of the message, if there is one, already has an
-  /// outcome. A stored message is no dead letter, because it comes again.
+  /// outcome. A stored message is no dead letter, because it is delivered again.
   static void report(AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate) {
     if (envelope.isCounted()) {
       envelope.taken();

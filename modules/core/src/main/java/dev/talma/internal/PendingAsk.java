@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// *responsible*. An actor that will not reply releases the ask with a reason. If no actor will
 /// reply, the reason of the last actor becomes the outcome. So the asker waits only while an actor
 /// can still reply.
+///
+/// *Invariant*: the outcome is set at most once, by compare-and-set, and never changes afterwards.
 public abstract class PendingAsk implements PendingReply {
   private static final VarHandle OUTCOME;
   private static final VarHandle OTHERS;
@@ -56,11 +58,12 @@ public abstract class PendingAsk implements PendingReply {
   /// The trace of the request, see [dev.talma.spi.Tracing]. Written before the request is sent.
   Trace trace = Trace.NONE;
 
-  /// The instruments that need to know the outcome; null if there are none. Written before the
+  /// The telemetry that needs to know the outcome; null if there is none. Written before the
   /// request is sent.
   private @Nullable Telemetry observer;
 
-  /// Whether a tool has recorded the load when the ask began. Written before the request is sent.
+  /// Whether a tool was recording the load by actor type when the ask began. Written before the
+  /// request is sent.
   private boolean isMeasured;
 
   private volatile @Nullable Object outcome;
@@ -76,14 +79,15 @@ public abstract class PendingAsk implements PendingReply {
   /// The request as the durable actor that handles it knows it; null if the request has no id.
   volatile DurableWork.@Nullable Request storedFor;
 
-  /// Whether an actor has reached the request, and may handle it. The actor sets this field before it
-  /// checks the deadline. So if the field is false after the timeout, the request is never handled.
+  /// Whether an actor has reached the request, and may handle it. The actor sets this field before
+  /// it checks the deadline. So if the field is false after the timeout, the request is never
+  /// handled.
   boolean isReached;
 
   /// Whether the request has [lost time][LoadSheddingPolicy#isLate] in a mailbox.
   boolean isLate;
 
-  /// Whether the asker repeats a refused request, but cannot repeat one that was handled too late.
+  /// Whether the asker repeats a rejected request, but cannot repeat one that was handled too late.
   /// Written before the request is sent.
   boolean needsMargin;
 
@@ -95,7 +99,8 @@ public abstract class PendingAsk implements PendingReply {
   @Nullable PendingAsk inner;
 
   /// The reason of the last release. A plain field: [#release] writes it before it changes
-  /// `others`, and [#leaveToOthers()] reads it after it has changed `others`.
+  /// `others`, and [#leaveToOthers()] reads it after it has changed `others`. So the write
+  /// happens-before the read.
   private @Nullable AskFailure lastFailure;
 
   /// @param asker the actor that runs on this thread; null if there is none
@@ -113,9 +118,9 @@ public abstract class PendingAsk implements PendingReply {
     this.deadline = system.time().nanoTime() + timeoutNanos;
   }
 
-  /// Called in the constructor of an ask of the program, before the ask can have an outcome. If the
-  /// system has metrics or tracing, they get to know the ask. They do not get to know asks without
-  /// a deadline, which are subscriptions: these can last for months.
+  /// Registers the ask with the metrics and the tracing of the system, if it has any. The
+  /// constructor of an ask of the program calls this, before the ask can have an outcome. Asks
+  /// without a deadline are not registered: they are subscriptions, which can last for months.
   final void observe() {
     Telemetry telemetry = system.telemetry;
     if (telemetry != null && timeoutNanos < LONGEST_NANOS) {
@@ -133,16 +138,16 @@ public abstract class PendingAsk implements PendingReply {
     return system.time().nanoTime() - (deadline - timeoutNanos);
   }
 
-  /// Tells the asker the outcome. Called once, on the thread that has set the outcome.
+  /// Passes the outcome to the asker. Called once, on the thread that has set the outcome.
   abstract void completed();
 
-  /// Called when an actor has taken the request out of its mailbox.
+  /// Tells the ask that its request no longer waits in a mailbox. Does nothing by default.
   void requestTaken() {}
 
   /// Sets the outcome and tells the asker. Returns false if there is an outcome already. Any thread
   /// may call this.
   final boolean complete(Object value) {
-    StackReserve.require(2); // the stack needs room to wake the asker
+    StackReserve.require(2); // waking the asker needs stack space
     return finish(value);
   }
 
@@ -165,12 +170,16 @@ public abstract class PendingAsk implements PendingReply {
     return true;
   }
 
+  /// {@return the outcome as the metrics count it} The timeout of a [Poll] is no failure, so it
+  /// counts as a cancellation.
   private Object counted(Object value) {
     return value instanceof AskFailure.TimedOut && request instanceof Poll
         ? new AskFailure.Cancelled()
         : value;
   }
 
+  /// Reports the outcome to the [LoadShedder]: as the end of a sample, or as a request that was
+  /// abandoned before the actor has reached it.
   private void noteEnd(Object value) {
     try {
       LoadShedder.Sample measured = sample;
@@ -222,12 +231,13 @@ public abstract class PendingAsk implements PendingReply {
     return others == 0;
   }
 
-  /// Called when one more actor may reply.
+  /// Adds one to the number of actors that may reply, for example before the request is forwarded.
   final void share() {
     OTHERS.getAndAdd(this, 1);
   }
 
-  /// Called when one of the actors will not reply.
+  /// Records that one of the responsible actors will not reply. If it was the last one, the ask
+  /// fails with this reason.
   public final void release(AskFailure failure) {
     StackReserve.require(2);
     lastFailure = failure;
@@ -236,8 +246,9 @@ public abstract class PendingAsk implements PendingReply {
     }
   }
 
-  /// Called when an actor that has forwarded the request has finished with the request. If no other
-  /// actor can still reply, the ask fails with the reason of the last actor that will not reply.
+  /// Ends the responsibility of an actor that has forwarded the request and has finished with it.
+  /// If no other actor can still reply, the ask fails with the reason of the last actor that will
+  /// not reply.
   final void leaveToOthers() {
     StackReserve.require(2);
     if ((int) OTHERS.getAndAdd(this, -1) == 0) {
@@ -289,6 +300,7 @@ public abstract class PendingAsk implements PendingReply {
     return null;
   }
 
+  /// {@return the exception that the asker gets for a failure}
   final AskException failed(AskFailure failure) {
     return failure instanceof AskFailure.TimedOut
         ? AskTimeoutReasons.explain(this, delayOf(asked))

@@ -36,7 +36,9 @@ final class Replies {
     }
   }
 
-  /// {@return an object with which any thread can reply later}
+  /// Defers the reply to a request.
+  ///
+  /// @return an object with which any thread can reply later
   static <R> ReplyTo<R> defer(ActorRuntime<?> cell, Object request) {
     return switch (open(cell, request)) {
       case AskEnvelope ask -> {

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// The wait of an actor between a crash and its next run. The wait ends only once: when the time is
-/// over, or when the actor gets an order to end.
+/// The back-off of an actor: its wait between a crash and its next run.
+///
+/// *Invariant*: the wait ends only once: when the time is over, or when the actor gets an order to
+/// end.
 final class RestartDelay {
   private final AtomicBoolean over = new AtomicBoolean();
   private final Runnable wake;
@@ -41,6 +43,7 @@ final class RestartDelay {
     }
   }
 
+  /// Ends the wait now, unless it has already ended. Any thread may call this.
   void end() {
     if (over.compareAndSet(false, true)) {
       Cancellable set = timer;

@@ -7,7 +7,8 @@ import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Leads an actor from the end of a run, through its [RestartDelay], to its next run.
+/// Restarts an actor in three phases: [#prepare] releases what the ended run has held,
+/// [#beginDelay] begins the [RestartDelay], and [#beginOrEnd] begins the next run.
 final class RestartSequence {
   private RestartSequence() {}
 
@@ -46,8 +47,8 @@ final class RestartSequence {
     }
   }
 
-  /// Called when the restart delay is over: begins the next run, unless the actor has an order to
-  /// end.
+  /// Begins the next run after the restart delay, unless the actor has an order to end, or is
+  /// passivated instead.
   ///
   /// @return why the actor ends; null if it runs again
   static @Nullable ExitReason beginOrEnd(ActorRuntime<?> cell) {

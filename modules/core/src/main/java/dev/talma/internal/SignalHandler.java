@@ -11,13 +11,16 @@ import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Applies a signal when the receiver has taken it out of the mailbox. Only the receiver calls
-/// this.
+/// Applies the signals of the runtime to an actor, such as a stop, the exit of a linked actor or
+/// the outcome of an ask. A signal takes effect when the receiver dequeues it. Only the receiver
+/// calls this.
 final class SignalHandler {
   private SignalHandler() {}
 
-  /// {@return the message that the user's code gets for this signal; null if the user's code gets
-  /// no message}
+  /// Applies one signal.
+  ///
+  /// @return the message that the user's code gets for this signal; null if the user's code gets no
+  ///   message
   static @Nullable Envelope apply(ActorRuntime<?> cell, SignalEnvelope signal) {
     return switch (signal) {
       case SignalEnvelope.StopCall stop -> {
@@ -76,6 +79,8 @@ final class SignalHandler {
     };
   }
 
+  /// Handles the end of a linked actor. An actor that traps exits gets a message or a signal. Any
+  /// other actor ends with the same reason, unless that reason is normal.
   private static @Nullable Envelope linkExit(ActorRuntime<?> cell, SignalEnvelope.LinkExit exit) {
     if (cell.crashes != null
         && exit.from instanceof ActorCell<?> child
@@ -111,6 +116,8 @@ final class SignalHandler {
     return has != null && has.isTask;
   }
 
+  /// Handles the end of a monitored actor: ends the monitor, and makes its message or calls the
+  /// actor's signal handler.
   private static @Nullable Envelope watchDown(
       ActorRuntime<?> cell, SignalEnvelope.WatchDown signal) {
     DeathWatchMonitor watch = signal.watch;
@@ -128,6 +135,7 @@ final class SignalHandler {
     return null;
   }
 
+  /// {@return the message for the outcome of a `ctx.ask`; null if the actor gets none}
   private static @Nullable MessageFromRuntime askEnded(ActorRuntime<?> cell, ContextAsk<?> ask) {
     try {
       Object message = made(ask.message());
@@ -149,6 +157,7 @@ final class SignalHandler {
     }
   }
 
+  /// {@return the message that a mapping function of the actor has returned, if it is not null}
   static Object made(@Nullable Object message) {
     return Objects.requireNonNull(message, "the message that a function of the actor makes");
   }

@@ -8,11 +8,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Takes a [CpuSlot] from a worker that is stuck in an actor, so that other actors can run. The
-/// monitor checks the lanes in use about once per millisecond.
+/// monitor checks the slots in use about once per millisecond.
 ///
-/// - If the worker's thread is blocked, the worker loses the lane at once.
+/// - If the worker's thread is blocked, the worker loses the slot at once.
 /// - If the thread is not blocked, but the actor needs more than 10 ms for a message, the worker
-///   loses the lane if other actors wait for the lane. Such an actor computes, or blocks the
+///   loses the slot if other actors wait for the slot. Such an actor computes, or blocks the
 ///   carrier thread, for example to read a file.
 ///
 /// The monitor also does work that other threads could not do because of an error, see [#look()].
@@ -27,7 +27,7 @@ final class BlockedWorkerMonitor implements Runnable {
   /// assumes that the worker gets no carrier thread, or is lost.
   private static final long STARVED_NANOS = 100_000_000;
 
-  /// The greatest number of workers that may compute without a lane at the same time. The JDK has
+  /// The greatest number of workers that may compute without a slot at the same time. The JDK has
   /// at most this many carrier threads. The JDK adds a carrier thread while another carrier thread
   /// waits in the operating system.
   private static final int MAX_RUNAWAYS =
@@ -35,10 +35,10 @@ final class BlockedWorkerMonitor implements Runnable {
 
   private final Dispatcher dispatcher;
 
-  /// The workers that lost their lane while they computed.
+  /// The workers that lost their slot while they computed.
   private final List<Worker> runaways = new ArrayList<>();
 
-  /// The time since which each look has found a waiting actor and an idle lane.
+  /// The time since which each look has found a waiting actor and an idle slot.
   private long unservedSince = System.nanoTime();
 
   private long lastLook = System.nanoTime();
@@ -62,7 +62,7 @@ final class BlockedWorkerMonitor implements Runnable {
     open = true;
   }
 
-  /// Called after the end of the last system. The thread ends when no lane is in use.
+  /// Called after the end of the last system. The thread ends when no slot is in use.
   void close() {
     open = false;
     awake();
@@ -72,7 +72,7 @@ final class BlockedWorkerMonitor implements Runnable {
     return open;
   }
 
-  /// Wakes the monitor. Any thread may call this. Called when a worker gets an idle lane, and when
+  /// Wakes the monitor. Any thread may call this. Called when a worker gets an idle slot, and when
   /// an error has left work for the monitor.
   void awake() {
     if (sleeping) {
@@ -144,11 +144,11 @@ final class BlockedWorkerMonitor implements Runnable {
     return Dispatcher.isDisturbed || dispatcher.hasQueuedWork() || !OutOfMemoryRetryQueue.isEmpty();
   }
 
-  /// Checks all lanes once. Also does work that other threads could not do because of an error:
+  /// Checks all slots once. Also does work that other threads could not do because of an error:
   ///
   /// - wakes actors that a thread could not wake because its stack had no room;
   /// - tries the work in [OutOfMemoryRetryQueue] again;
-  /// - wakes a worker if an actor waits in a queue while a lane is idle.
+  /// - wakes a worker if an actor waits in a queue while a slot is idle.
   ///
   /// @return whether the monitor has to look again soon
   private boolean look() {

@@ -2,17 +2,18 @@ package dev.talma.internal.dispatch;
 
 import org.jspecify.annotations.Nullable;
 
-/// Finds the handlers that *linger*: they wake another handler, and then continue to work. The
-/// receiver would wait for them in [CpuSlot#runNext], although a core may be idle. So the receivers of
-/// such a sender go to a queue that all workers read.
+/// Finds *busy senders*: handlers that wake another handler, and then continue to work. The
+/// receiver would wait for them in [CpuSlot#runNext], although a core may be idle. So the receivers
+/// of such a sender go to a queue that all workers read.
 ///
-/// Each actor has a [score][SchedulableActor#lingerScore()]. Above 0, it is the number of further messages for
-/// which the actor counts as lingering. Below 0, it counts the wake-ups until the next timed one.
+/// Each actor has a [score][SchedulableActor#lingerScore()]. Above 0, it is the number of further
+/// messages for which the actor counts as a busy sender. Below 0, it counts the wake-ups until the
+/// next timed one.
 ///
 /// *Threading*: only the thread of one worker.
 class BusySenderDetector {
-  /// A message lingers if it continues for longer than this after a wake-up. That is about the time
-  /// in which a worker wakes on another core.
+  /// A sender is busy if its message continues for longer than this after a wake-up. That is about
+  /// the time in which a worker wakes on another core.
   static final long LONG_NANOS = 30_000;
 
   static final int REMEMBERED_MESSAGES = 8;
@@ -40,7 +41,7 @@ class BusySenderDetector {
     }
   }
 
-  /// Called at the end of a message, and when the running actor gives its lane away.
+  /// Called at the end of a message, and when the running actor gives its CPU slot away.
   final void endTiming() {
     SchedulableActor sender = timed;
     if (sender != null) {

@@ -4,11 +4,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// A lane is the right to run handler actors on one core. It also contains the actors that
-/// wait for this right. By default, there are as many lanes as cores. A worker needs a lane to run
-/// actors. When the worker blocks, it loses the lane.
+/// A CPU slot is the right to run handler actors on one core. It also contains the actors that wait
+/// for this right. By default, there are as many slots as cores. A worker needs a slot to run
+/// actors. When the worker blocks, it loses the slot.
 final class CpuSlot {
-  /// The worker that has the lane; null while the lane is idle.
+  /// The worker that has the slot; null while the slot is idle.
   final AtomicReference<@Nullable Worker> owner = new AtomicReference<>();
 
   /// The last actor that the owner has made ready to run. This actor runs next, while its message
@@ -23,7 +23,7 @@ final class CpuSlot {
   /// How many messages the worker `seenOwner` had handled at the monitor's last check.
   long seenTicks;
 
-  /// The worker that had the lane at the monitor's last check.
+  /// The worker that had the slot at the monitor's last check.
   @Nullable Worker seenOwner;
 
   /// The time since which the monitor has seen no progress of the worker `seenOwner`.

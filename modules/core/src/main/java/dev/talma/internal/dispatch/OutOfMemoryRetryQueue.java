@@ -3,8 +3,8 @@ package dev.talma.internal.dispatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// A list of work that could not begin because of an `OutOfMemoryError`. The [BlockedWorkerMonitor] tries
-/// all this work again about every millisecond. Adding to the list allocates nothing.
+/// A list of work that could not begin because of an `OutOfMemoryError`. The [BlockedWorkerMonitor]
+/// tries all this work again about every millisecond. Adding to the list allocates nothing.
 public final class OutOfMemoryRetryQueue {
   private static final AtomicReference<@Nullable Retry> LAST = new AtomicReference<>();
 

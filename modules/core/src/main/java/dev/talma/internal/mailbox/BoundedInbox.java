@@ -48,7 +48,7 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   @GuardedBy("lock")
   private int overdue;
 
-  /// How many messages have lost their room to newer ones since [#leaveFirst] last kept a message.
+  /// How many messages have lost their slots to newer ones since [#leaveFirst] last kept a message.
   @GuardedBy("lock")
   private long displaced;
 

@@ -80,19 +80,19 @@ public abstract sealed class Inbox<E extends MailboxNode<E>>
   /// @return the messages in the inbox as a linked list, oldest first; null if there are none
   public abstract @Nullable E close();
 
-  /// Called when the receiver has removed a message from its own list. This frees room in a bounded
-  /// mailbox.
+  /// Releases the *slot* of a message that the receiver has removed from its own list. A slot is
+  /// one unit of the capacity of a bounded mailbox.
   public void leave(E entry) {}
 
-  /// Called when the receiver has removed the first message of its own list. Returns false if a
-  /// newer message has already taken the room of this message. The removed message then becomes a
-  /// dead letter.
+  /// Releases the slot of the first message of the receiver's own list, which the receiver has
+  /// removed. Returns false if a newer message has already taken this slot. The removed message
+  /// then becomes a dead letter.
   public boolean leaveFirst(E entry) {
     leave(entry);
     return true;
   }
 
-  /// Newer messages may have taken the room of the oldest messages in the receiver's own list.
+  /// Newer messages may have taken the slots of the oldest messages in the receiver's own list.
   /// Returns how many of these old messages the receiver must drop now. Only the receiver calls
   /// this.
   public int leaveOverdue() {
@@ -115,8 +115,8 @@ public abstract sealed class Inbox<E extends MailboxNode<E>>
     throw new IllegalStateException("This mailbox has no limit");
   }
 
-  /// Called when the receiver has put a message back into its own list. This takes room in a
-  /// bounded mailbox.
+  /// Occupies a slot of a bounded mailbox for a message that the receiver has put back into its own
+  /// list.
   public void comeBack(E entry) {}
 
   /// Returns whether the inbox contains such a message. Any thread may call this. If the receiver

@@ -3,8 +3,8 @@ package dev.talma.internal.mailbox;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// An element of the linked list in which a message waits. An entry is in one list at a time: first
-/// the inbox, then the receiver's own list.
+/// A node of the intrusive linked list in which a message waits: one *entry* of a mailbox. An entry
+/// is in one list at a time: first the inbox, then the receiver's own list.
 ///
 /// @param <E> the class of all entries of the list
 public abstract class MailboxNode<E extends MailboxNode<E>> {

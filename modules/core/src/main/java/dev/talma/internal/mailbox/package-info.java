@@ -1,6 +1,6 @@
 /// The queues between the senders of messages and an actor; not exported. The runtime uses [Inbox],
-/// and [BoundedInbox] to wait for room. This package knows a message only as an [MailboxNode], and never
-/// wakes an actor itself.
+/// and [BoundedInbox] to wait for room. This package knows a message only as a [MailboxNode], and
+/// never wakes an actor itself.
 ///
 /// ## Design
 ///
@@ -9,9 +9,9 @@
 /// receiver moves entries from the inbox to its list. An entry is also the link of its list, so a
 /// message needs only one object.
 ///
-/// The inbox also knows whether the receiver sleeps or has ended. One atomic step adds an entry and
-/// reads this state, and [Inbox.Push] tells the sender what to do next. So exactly one sender wakes
-/// a sleeping receiver, and a closed inbox accepts no entry.
+/// The inbox also knows whether the receiver sleeps or has ended. One atomic operation adds an
+/// entry and reads this state, and [Inbox.Push] tells the sender what to do next. So exactly one
+/// sender wakes a sleeping receiver, and a closed inbox accepts no entry.
 ///
 /// | class | mechanism |
 /// |---|---|

@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the names of actors, and makes the parts of paths.
+/// Checks the names of actors, and makes the segments of paths.
 ///
-/// The part of a path that stands for one actor is its *step*. The step of a named actor is its
-/// type and its name, with a colon between them, such as `counter:visits`. The step of an actor
-/// that `spawn` started is its name, and the colons in it are escaped. A `$` at the beginning of a
-/// name is escaped, too, because only the names that the system makes up may begin with `$`. Names
-/// of actors may be any text, so `/`, `%` and all characters that would break a line are escaped as
-/// in a URL.
+/// The part of a path that stands for one actor is its *segment*. The segment of a named actor is
+/// its type and its name, with a colon between them, such as `counter:visits`. The segment of an
+/// actor that `spawn` started is its name, and the colons in it are escaped. A `$` at the beginning
+/// of a name is escaped, too, because only the names that the system makes up may begin with `$`.
+/// Names of actors may be any text, so `/`, `%` and all characters that would break a line are
+/// escaped as in a URL.
 public final class ActorNames {
   private static final int MAX_LENGTH = 255;
 
@@ -53,7 +53,7 @@ public final class ActorNames {
     }
   }
 
-  /// {@return the step of an actor that `spawn` starts}
+  /// {@return the segment of an actor that `spawn` starts}
   ///
   /// @param name any text of 1 to 255 characters
   public static String checkedStep(String name) {
@@ -81,13 +81,13 @@ public final class ActorNames {
     return name;
   }
 
-  /// {@return the step of a named actor}
+  /// {@return the segment of a named actor}
   public static String step(String type, String name) {
     return type + ":" + escape(name);
   }
 
-  /// {@return the step of a reference by lookup} A colon is escaped, so the step does not look like
-  /// the step of a named actor.
+  /// {@return the segment of a reference by lookup} A colon is escaped, so the segment does not
+  /// look like the segment of a named actor.
   public static String step(String text) {
     return onOneLine(text).replace(":", "%3A");
   }
@@ -98,8 +98,8 @@ public final class ActorNames {
     return escape(text).replace("%2F", "/");
   }
 
-  /// {@return the type in the last step of a path, or in a step; null if it does not belong to a
-  /// named actor}
+  /// {@return the type in the last segment of a path, or in a segment; null if it does not belong
+  /// to a named actor}
   public static @Nullable String typeIn(@Nullable String path) {
     if (path == null) {
       return null;
@@ -109,7 +109,7 @@ public final class ActorNames {
     return colon < 0 ? null : path.substring(begin, colon);
   }
 
-  /// {@return the name in a step, without escapes}
+  /// {@return the name in a segment, without escapes}
   public static String nameIn(String step) {
     String name = step.substring(step.indexOf(':') + 1);
     if (name.indexOf('%') < 0) {
@@ -147,7 +147,7 @@ public final class ActorNames {
     return c == '/' || c == '%' || Character.isISOControl(c) || c == '\u2028' || c == '\u2029';
   }
 
-  /// {@return the type and name in a step; null if the step does not belong to a named actor}
+  /// {@return the type and name in a segment; null if the segment does not belong to a named actor}
   public static @Nullable ActorId idIn(String step) {
     int colon = step.indexOf(':');
     return colon < 0 || step.indexOf('/') >= 0

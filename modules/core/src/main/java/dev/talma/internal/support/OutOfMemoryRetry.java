@@ -2,7 +2,7 @@ package dev.talma.internal.support;
 
 import java.util.concurrent.locks.LockSupport;
 
-/// Lets a thread repeat a step that no other thread would do, after an `OutOfMemoryError`.
+/// Lets a thread repeat an operation that no other thread would do, after an `OutOfMemoryError`.
 public final class OutOfMemoryRetry {
   private static final long PAUSE_NANOS = 1_000_000;
   private static final int MOST_PAUSES = 10_000;
@@ -11,7 +11,7 @@ public final class OutOfMemoryRetry {
 
   /// Waits a moment, in which other threads may free memory. Keeps the interrupt flag.
   ///
-  /// @param pauses how often the caller has waited for this step before
+  /// @param pauses how often the caller has waited for this operation before
   /// @return false if the caller should give up, after about ten seconds
   public static boolean pause(int pauses) {
     if (pauses >= MOST_PAUSES) {

@@ -7,8 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Makes texts for logs and exceptions. The `toString` of a user's object may throw or return a
-/// long text.
+/// Makes strings for logs and exceptions safely. The `toString` of a user's object may throw or
+/// return a long string.
 public final class SafeToString {
   /// The longest text of one object. The text of an exception contains the text of its cause. If
   /// many actors ask each other in a chain and the last actor crashes, each exception in the chain

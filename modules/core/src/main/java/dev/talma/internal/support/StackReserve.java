@@ -8,7 +8,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
 
-/// Checks that the stack has room for a whole operation, before its first step. So no
+/// Checks that the stack has room for a whole operation, before the operation begins. So no
 /// `StackOverflowError` can end an operation in the middle, neither in Talma nor in the JDK's
 /// scheduler.
 ///

@@ -11,7 +11,7 @@
 /// ## Rules
 ///
 /// - A [SharedThread] serves all systems, so it runs no code of users and never waits for the log.
-/// - An operation with several steps calls [StackReserve] before its first step. So a stack
+/// - An operation with several parts calls [StackReserve] before its first part. So a stack
 ///   overflow leaves no operation half done.
 @NullMarked
 package dev.talma.internal.support;

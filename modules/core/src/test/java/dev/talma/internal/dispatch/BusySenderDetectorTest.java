@@ -28,7 +28,7 @@ class BusySenderDetectorTest {
         }
       };
 
-  /// {@return in how many of the messages the sender has counted as lingering}
+  /// {@return in how many of the messages the sender has counted as busy}
   private int send(int messages, long nanosAfterSend) {
     int lingering = 0;
     for (int i = 0; i < messages; i++) {

@@ -43,7 +43,7 @@ class LostWorkerTest {
         });
   }
 
-  /// The second actor becomes ready when the lane is idle again, so it needs a new wake-up.
+  /// The second actor becomes ready when the slot is idle again, so it needs a new wake-up.
   private void assertRunsActors(Dispatcher dispatcher) throws InterruptedException {
     dispatcher.open(() -> {});
     try {

@@ -35,7 +35,7 @@ class WorkerTest {
     }
   }
 
-  /// A task that goes back to the global queue after each run.
+  /// An actor that goes back to the global queue after each run.
   private final class AlwaysReady implements SchedulableActor {
     private OutOfMemoryRetryQueue.@Nullable Retry nextRetry;
 
