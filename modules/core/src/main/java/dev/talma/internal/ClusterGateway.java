@@ -24,7 +24,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The gateway of one system.
+/// Implements the [Gateway], through which the cluster module uses a [LocalSystem]. Calls in the
+/// other direction go through the [Extension]. The methods are documented in the interface, and
+/// most of them only delegate.
 public final class ClusterGateway implements Gateway {
   private final LocalSystem system;
 
@@ -32,7 +34,10 @@ public final class ClusterGateway implements Gateway {
     this.system = system;
   }
 
-  /// {@return the gateway of a new system}
+  /// Creates a system for a cluster node. Closes the system again if the node cannot be attached.
+  ///
+  /// @param extend creates the node from the gateway
+  /// @return the gateway of the new system
   public static Gateway open(
       String name, SystemSettings settings, Function<? super Gateway, ? extends Extension> extend) {
     LocalSystem system = LocalSystem.create(name, settings);
@@ -218,6 +223,8 @@ public final class ClusterGateway implements Gateway {
     return () -> cell.offEnd(callback);
   }
 
+  /// Reports the end of an actor to a listener: as a departure if it ends by a [Handoff], and
+  /// otherwise with its exit reason.
   private static void tell(ActorCell<?> cell, EndListener listener) {
     if (cell.move() == null) {
       listener.ended(cell.endReason());
@@ -268,7 +275,7 @@ public final class ClusterGateway implements Gateway {
                 onState));
   }
 
-  /// {@return the node that has made a reference; empty without a cluster}
+  /// {@return the node that has created a reference; empty without a cluster}
   public static Optional<Extension> nodeOf(ActorRef<?> reference) {
     return AbstractActorRef.of(reference).system.extension();
   }

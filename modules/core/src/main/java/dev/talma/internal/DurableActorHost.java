@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A durable actor as its `DurableActor` sees it.
+/// The [ActorHost] through which a `DurableActor` reaches the cell of its actor.
 public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
 
   @Override

@@ -7,7 +7,8 @@ import dev.talma.internal.work.DurableWork;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A stored message or a reminder at the front of a mailbox, as the admission control sees it.
+/// Adapts a stored message or a reminder at the front of a mailbox to the [WorkGate.Item] of
+/// admission control. Tells admission control whether requests wait behind the item.
 ///
 /// @param before the last entry that a selective receive has skipped; null if there is none
 record DurableAdmissionItem(
@@ -28,7 +29,8 @@ record DurableAdmissionItem(
     return envelope.messageType();
   }
 
-  /// The actor waits meanwhile, so its own list does not change.
+  /// Any thread may call this, although it reads the receiver's own list: the receiver is waiting
+  /// for admission meanwhile, so that list does not change.
   @Override
   public Demand demand() {
     if ((cell.lifecycle != LifecycleState.RUNNING && !HandoffDelay.staysForTurn(cell))
@@ -99,6 +101,7 @@ record DurableAdmissionItem(
     }
   }
 
+  /// {@return the entry behind the item in the receiver's own list; null if there is none}
   private @Nullable Envelope following() {
     return before == null ? cell.front : before.next;
   }
@@ -115,6 +118,7 @@ record DurableAdmissionItem(
     return waiting instanceof AskEnvelope ask && ask.pending.isOpen();
   }
 
+  /// Whether an envelope matches, either in the receiver's list from `first` on, or in the inbox.
   private boolean has(@Nullable Envelope first, Predicate<Envelope> condition) {
     for (Envelope each = first; each != null; each = each.next) {
       if (condition.test(each)) {
@@ -124,7 +128,8 @@ record DurableAdmissionItem(
     return cell.inbox.has(condition);
   }
 
-  /// Ends the turn of a message that its actor has left unfinished.
+  /// Releases the [admission permit][WorkGate.Turn] of a message that its actor has left
+  /// unfinished.
   static void endTurn(@Nullable Envelope envelope) {
     DurableWork work = envelope == null ? null : envelope.work();
     if (work != null) {

@@ -47,7 +47,7 @@ public final class DurableCompanions {
                     type.name(), name -> checked(name, factory.apply(system.facade()))));
   }
 
-  /// {@return the pinned actors that this system still needs; empty until it closes}
+  /// {@return the pinned actors that this system still needs; empty until it shuts down}
   Optional<Set<ActorId>> finishing() {
     synchronized (this) {
       if (drain == null) {

@@ -13,8 +13,12 @@ import dev.talma.spi.Cast;
 import dev.talma.spi.Poll;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the effects of a durable actor until their step is stored. The store fences that commit,
-/// so only a blocking ask needs the lease of the node, too.
+/// Buffers the outputs of a durable actor (messages, requests, replies and stop signals) until
+/// their unit of work is committed. The store fences that commit, so only a blocking ask needs the
+/// lease of the node, too.
+///
+/// @param commitHooks the durable part of the actor
+/// @param lease null without a cluster
 public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLeaseGate lease)
     implements EffectGate {
   /// {@return the durable part of an actor; null if there is no actor, or if it is not durable}
@@ -77,8 +81,8 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
     return awaitOwned(self, commitHooks, ask) && (lease == null || lease.awaitOpen(self, ask));
   }
 
-  /// Ends the present step, waits until it is stored, and makes certain that the actor still owns
-  /// its state. The result and the exception are those of [#awaitOpen].
+  /// Ends the current unit of work, waits until it is committed, and verifies that the actor still
+  /// owns its state. The result and the exception are those of [#awaitOpen].
   static boolean awaitOwned(ActorCell<?> self, DurableActor steps, @Nullable PendingAsk ask) {
     if (self instanceof ActorRuntime<?> runtime) {
       CrashResumption.requireNoRestart(runtime);
@@ -106,8 +110,9 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
     ask.isReplyHeld = true;
   }
 
-  /// The reply may depend on changes that are not stored yet, so another thread passes it to the
-  /// actor.
+  /// Sends a deferred reply. The reply may depend on changes that are not committed yet. So if
+  /// another thread gives the reply, the reply goes through the mailbox of the actor, which buffers
+  /// it.
   @Override
   public void replyLater(ActorCell<?> self, PendingAsk ask, Object value) {
     if (ActorThreadLookup.currentCell() == self) {
@@ -119,8 +124,9 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
     }
   }
 
-  /// The hub of a stream learns only what the actor has stored, so its reply needs no commit. In the
-  /// mailbox of an actor that ends, that reply would be lost, and with it the report of a gap.
+  /// Whether the caller is the hub of a stream, and answers a request that has no id. The hub
+  /// learns only what the actor has stored, so its reply needs no commit. In the mailbox of an
+  /// actor that ends, that reply would be lost, and with it the report of a gap.
   private static boolean endsSubscription(PendingAsk ask) {
     ActorCell<?> caller = ActorThreadLookup.currentCell();
     return caller != null && ShutdownStreamFlush.isHub(caller) && ask.storedFor == null;
@@ -128,7 +134,7 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
 
   @Override
   public void stop(ActorCell<?> self, AbstractActorRef<?> target, ExitReason reason) {
-    // an actor stops itself whatever becomes of its messages to itself
+    // the stop of the actor itself does not wait for the messages that it has sent to itself
     commitHooks
         .outputs()
         .buffer(target == self ? null : target.id(), new TransientOutputs.Stop(target, reason));

@@ -67,7 +67,7 @@ final class DurableMessageWork extends Envelope {
     return pending.trace;
   }
 
-  // --- as a parcel to an actor on another node
+  // --- as an envelope to an actor on another node
 
   @Override
   public Kind kind() {

@@ -54,7 +54,7 @@ public final class DurableRequestWork extends AskEnvelope {
     return new RepeatableRequest<>(request.id(), work.isRepeated(), carried, request.nested());
   }
 
-  // --- as a parcel to an actor on another node
+  // --- as an envelope to an actor on another node
 
   @Override
   public Kind kind() {

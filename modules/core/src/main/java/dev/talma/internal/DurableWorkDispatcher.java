@@ -21,9 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Passes the [DurableWork] in the mailbox of an actor to its [DurableActor]. A named actor that is not
-/// durable can get stored messages, too; it has only a [Deduplicator]. Only the receiver calls
-/// these methods, unless a comment says otherwise.
+/// Passes the [DurableWork] in the mailbox of an actor to its [DurableActor]. A named actor that is
+/// not durable can get stored messages, too; it has only a [Deduplicator].
+///
+/// A *turn* is the [permit][WorkGate.Turn] that admission control gives to a stored message or a
+/// reminder.
+///
+/// *Threading*: only the receiver calls these methods, unless a comment says otherwise.
 public final class DurableWorkDispatcher {
   private final Deduplicator deduplicator;
 
@@ -31,8 +35,9 @@ public final class DurableWorkDispatcher {
     deduplicator = new Deduplicator(cell);
   }
 
-  /// {@return whether the actor may handle an envelope with work now} If not, the sender of the
-  /// work gets an answer. May wait for the store.
+  /// Filters out work that must not be handled, such as a duplicate. {@return whether the actor may
+  /// handle the envelope now} If not, the sender of the work gets an answer. May wait for the
+  /// store.
   static boolean admit(ActorRuntime<?> cell, Envelope envelope) {
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable == null) {
@@ -53,11 +58,12 @@ public final class DurableWorkDispatcher {
     return isAdmitted;
   }
 
-  /// Waits until the system has room for an admitted message or reminder.
+  /// Waits until admission control gives a turn to a message or a reminder that has passed
+  /// [#admit].
   ///
   /// @param before the entry of the mailbox after which the envelope stood; null if it was the first
-  /// @return false if the actor must not handle it now. It then is back in the mailbox, stays in the
-  ///   store, or is parked
+  /// @return false if the actor must not handle it now. The work then is back in the mailbox,
+  ///   remains in the store, or is parked
   static boolean awaitTurn(ActorRuntime<?> cell, @Nullable Envelope before, Envelope envelope) {
     DurableWork work = envelope.work();
     SystemStorage storage = cell.system.storageIfAny();
@@ -99,7 +105,7 @@ public final class DurableWorkDispatcher {
         : Optional.of(RetryGate.Running.NONE);
   }
 
-  /// Waits for a turn. Work that gets none leaves its lane.
+  /// Waits for a turn. Work that gets no turn releases its slot in its retry lane.
   ///
   /// @throws IllegalStateException if the work is a poison message
   private static boolean takeTurn(
@@ -125,7 +131,8 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Lets other messages overtake work without a turn, or leaves that work to the store.
+  /// Requeues work that has received no turn, so that other messages can overtake it. If the actor
+  /// is ending, the work remains in the store instead, and the sender of a message is told so.
   private static void stepAside(ActorRuntime<?> cell, DurableAdmissionItem item, DurableWork work) {
     if (item.demand() != WorkGate.Demand.GONE) {
       item.makeWay();
@@ -144,7 +151,9 @@ public final class DurableWorkDispatcher {
         && !(work instanceof DurableWork.Request);
   }
 
-  /// Called when the code of an actor has handled work. A crash mark stays until the commit.
+  /// Releases the turn and the retry lane of work that the actor's code has handled. The crash
+  /// marker of a suspected poison message remains until the commit, because storing the result can
+  /// end the process, too.
   static void succeeded(ActorRuntime<?> cell, DurableWork work) {
     WorkGate.Turn turn = work.turn;
     if (turn == null) {
@@ -161,7 +170,9 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Called when the code of an actor has thrown an exception. Work that has only queued loses no attempt.
+  /// Releases the turns of the work in progress after the actor's code has thrown. If the cause is
+  /// a timeout due to overload, the attempt does not count, unless the type allows only one
+  /// attempt.
   static void thrown(ActorRuntime<?> cell, Throwable thrown) {
     for (DurableWork work : cell.workInHand()) {
       work.endTurn();
@@ -188,7 +199,8 @@ public final class DurableWorkDispatcher {
     return has.durableWorkDispatcher.deduplicator;
   }
 
-  /// Answers a probe. {@return null: there is nothing to handle}
+  /// Tells the sender of a [DeliveryProbe] whether the actor has accepted the message in question.
+  /// {@return always null: the actor's code has nothing to handle}
   static @Nullable Envelope answer(ActorRuntime<?> cell, DeliveryProbe.InMailbox probe) {
     var id = ((DeliveryProbe) probe.message).id();
     DurableActor durable = DurableEffectGate.of(cell);
@@ -199,7 +211,8 @@ public final class DurableWorkDispatcher {
     return null;
   }
 
-  /// Called when an actor has handled a stored message. A durable actor confirms it with its step.
+  /// Acknowledges a stored message that an actor in memory has handled. Does nothing for a durable
+  /// actor, which acknowledges the message with the commit of its unit of work.
   static void confirm(ActorRuntime<?> cell, DurableMessageWork stored) {
     if (DurableEffectGate.of(cell) == null && deduplicator(cell).handled(stored.work)) {
       stored.pending.answerFrom(cell, Done.DONE);
@@ -215,7 +228,8 @@ public final class DurableWorkDispatcher {
     durable.data().incoming.reject(stored.work, isFinal ? new FinalRefusal(cause) : cause);
   }
 
-  /// Called when a run has ended before the actor has handled a message completely.
+  /// Fails a message whose handling was cut short by the end of a run: releases its turn, reports
+  /// it as undelivered, and fails its ask, if it has one.
   static void fail(ActorRuntime<?> cell, Envelope inHand, ExitReason reason) {
     DurableAdmissionItem.endTurn(inHand);
     if (DurableEffectGate.of(cell) == null
@@ -234,7 +248,8 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// {@return whether a system message is meant for the runtime, and is handled now}
+  /// Handles a system message that is meant for the runtime itself. {@return false for any other
+  /// message}
   static boolean handleSystemMessage(ActorRuntime<?> cell, Object message) {
     if (message instanceof WakeUp(boolean isDue)) {
       if (isDue) {
@@ -274,7 +289,7 @@ public final class DurableWorkDispatcher {
     return false;
   }
 
-  /// Called when the store's wake-up time for an actor has come.
+  /// Tells a durable actor that its wake-up time in the store has come.
   static void woken(ActorCell<?> cell) {
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable != null) {
@@ -303,7 +318,8 @@ public final class DurableWorkDispatcher {
     return DurableEffectGate.of(cell) == null;
   }
 
-  /// {@return how many calls of `ctx.ask` are lost with the run, although the state stays}
+  /// {@return how many open calls of `ctx.ask` are lost with the run, although the state survives
+  /// in the store or by a move}
   public static int unstoredAsks(ActorCell<?> cell) {
     if (DurableEffectGate.of(cell) != null) {
       return cell.resources().openAsks().size();
@@ -311,7 +327,7 @@ public final class DurableWorkDispatcher {
     return cell.move() == null ? 0 : cell.resources().asksOfMessages().size();
   }
 
-  /// Called when an actor defers the reply to a request with an id.
+  /// Records that a durable actor has deferred its reply to a request with an id.
   static void defer(ActorCell<?> cell, DurableRequestWork ask) {
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable != null) {
@@ -319,7 +335,8 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Called when an actor forwards a request with an id. {@return the ask that the target answers}
+  /// Records that a durable actor forwards a request with an id. {@return the ask that the target
+  /// answers}
   static PendingAsk forward(
       ActorCell<?> cell, DurableRequestWork ask, Object message, AbstractActorRef<?> to) {
     DurableActor durable = DurableEffectGate.of(cell);

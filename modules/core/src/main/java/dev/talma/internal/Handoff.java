@@ -17,11 +17,14 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The move of an actor to another node. When the actor has ended, its successor on the other node
-/// first gets the state, then the timers with a key, and then the messages in their order.
+/// The handoff of one named actor: passes its state, timers and messages to its successor on
+/// another node.
 ///
-/// While the waiting messages are being sent to the successor, each new message goes to the queue
-/// `late`. Sending may block, so no thread holds the lock while it sends.
+/// *Invariant*: when the actor has ended, its successor first gets the state, then the timers with
+/// a key, and then the messages in their order. To keep that order, each message that arrives
+/// before the waiting messages have all been sent goes to the queue [#late].
+///
+/// *Threading*: sending may block, so no thread holds the lock of this object while it sends.
 final class Handoff {
   private final ExitReason reason;
   private final AbstractActorRef<?> successor;
@@ -30,18 +33,21 @@ final class Handoff {
   final @Nullable HandoffDelay handoffDelay;
   private final Consumer<? super Optional<Object>> onState;
 
-  /// The messages of the runtime that go in front of the waiting ones. Only the receiver uses this field.
+  /// The system messages that the successor gets before the waiting messages: moved timers, and
+  /// perhaps a [WakeUp]. Only the receiver uses this field.
   private List<? extends SystemMessage> baggage = List.of();
 
-  /// A stop that the actor has taken while it had to move. Only the receiver uses this field.
+  /// The reason of a stop signal that the actor has received during the handoff. The successor gets
+  /// that signal. Only the receiver uses this field.
   @Nullable ExitReason stop;
 
-  /// Whether the state and the timers have ended in a crash. Only the receiver uses this field.
+  /// Whether the state and the timers were lost in a crash. Only the receiver uses this field.
   boolean hasCrashed;
 
   @GuardedBy("this")
   private final Queue<Envelope> late = new ArrayDeque<>();
 
+  /// Whether all waiting and late messages have been sent, so that further messages need no queue.
   @GuardedBy("this")
   private boolean done;
 
@@ -49,7 +55,7 @@ final class Handoff {
   /// @param successor the reference that gets the messages
   /// @param monitorTarget the reference that the monitors of the actor watch after the move
   /// @param continues false if the actor ends because it was idle
-  /// @param handoffDelay null if the actor does not stay for its asks
+  /// @param handoffDelay null if the handoff does not wait for the open work of the actor
   /// @param onState gets the saved state of the actor, before the first message is sent
   Handoff(
       ExitReason reason,
@@ -66,22 +72,26 @@ final class Handoff {
     this.onState = onState;
   }
 
-  /// Called by the receiver. {@return whether the actor has to stay for its open work}
+  /// {@return whether the handoff has to wait for the open work of the actor} Only the receiver
+  /// calls this.
   boolean waitsFor(ActorRuntime<?> cell) {
     return handoffDelay != null
         && cell.moveStage != HandoffLossChecks.UNWATCHED
         && handoffDelay.holds();
   }
 
-  /// Called by the receiver. {@return whether a receive without a timeout may go on}
+  /// {@return whether a receive without a timeout may continue to wait, although it delays the
+  /// handoff} Only the receiver calls this.
   boolean letsReceive(ActorRuntime<?> cell) {
     return handoffDelay == null ? cell.resources().awaitsOwnWork() : handoffDelay.holdsReceive();
   }
 
-  /// Called by the receiver before the timers and monitors of the run end.
+  /// Collects the timers that move, and adds a [WakeUp] if the successor has to start at once. The
+  /// receiver calls this before the timers and monitors of the run end.
   ///
-  /// Without a state or a message, the next actor would not start before its next message. If this one
-  /// has anything else, such as a timer or a child, the next start code has to create it at once.
+  /// Without a state or a message, the successor would not start before its next message. If the
+  /// actor has anything else, such as a timer or a child, the initialization code of the successor
+  /// has to create that again at once.
   void pack(ActorRuntime<?> cell, ActorResources has) {
     if (continues && cell.moveStage != HandoffLossChecks.UNWATCHED && baggage.isEmpty()) {
       List<SystemMessage> all = new ArrayList<>(hasCrashed ? List.of() : TimersByKey.moving(has));
@@ -106,8 +116,8 @@ final class Handoff {
     return monitorTarget;
   }
 
-  /// Called by the receiver when the actor has ended. Sends the state and the messages to the
-  /// successor.
+  /// Sends the state and the messages to the successor. The receiver calls this when the actor has
+  /// ended.
   ///
   /// @param first the messages in the receiver's own list
   /// @param second the messages in the inbox
@@ -138,7 +148,8 @@ final class Handoff {
     return next;
   }
 
-  /// Called by any thread if a message arrives for the actor after its end.
+  /// Forwards a message that arrives after the end of the actor, or queues it behind the messages
+  /// that are still being sent. Any thread may call this.
   void forwardLate(Envelope envelope) {
     synchronized (this) {
       if (!done) {
@@ -149,6 +160,7 @@ final class Handoff {
     passOn(envelope);
   }
 
+  /// Sends one envelope to the successor. Discards the envelope as undelivered if the send fails.
   private void passOn(Envelope envelope) {
     try {
       give(envelope);
@@ -161,8 +173,9 @@ final class Handoff {
     }
   }
 
-  /// Sends one envelope to the successor. Sends only those signals that kill or stop the actor: all other
-  /// signals were meant for the ended actor. The message of a timer comes again from the moved timer.
+  /// Sends one envelope to the successor. Of the signals, sends only those that kill or stop the
+  /// actor: all other signals were meant for the ended actor. The message of a timer comes again
+  /// from the moved timer.
   private void give(Envelope envelope) {
     if (envelope instanceof SignalEnvelope.KillCall) {
       successor.kill();

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Lets an actor that has to move stay for what only its old node can give it: the outcomes of its
-/// `ctx.ask`s and `ctx.async`s, whose functions cannot move, and the message for a receive without a
-/// timeout. C-64 has the rule. Real time counts, as for all parts of a move.
+/// Delays the handoff of an actor until it has what only its old node can give it: the outcomes of
+/// its `ctx.ask`s and `ctx.async`s, whose functions cannot move, and the message for a receive
+/// without a timeout. C-64 has the rule. Real time counts, as for all parts of a move.
 ///
 /// *Threading*: only the receiver, except for the methods of [Stay].
 public final class HandoffDelay implements Stay {
@@ -46,7 +46,8 @@ public final class HandoffDelay implements Stay {
 
   private boolean hasStayed;
 
-  /// Whether the actor is handling a timer that has overtaken the messages which a close holds back.
+  /// Whether the actor is handling a timer that has overtaken the messages which a shutdown holds
+  /// back.
   private boolean hasTimerOvertaken;
 
   /// The work that was open at the limit; null before.
@@ -92,9 +93,9 @@ public final class HandoffDelay implements Stay {
     }
   }
 
-  /// {@return the life of an actor that ends now} An end that the move has not caused calls the move
-  /// off: a session that logs out must not start again on its new node. But a cart that ends
-  /// because a close has held its items back still moves.
+  /// {@return the lifecycle state of an actor that ends now} An end that the move has not caused
+  /// calls the move off: a session that logs out must not start again on its new node. But a cart
+  /// that ends because a shutdown has held its items back still moves.
   @SuppressWarnings("ReferenceEquality") // a linked actor can end with an equal reason
   static LifecycleState atEnd(ActorRuntime<?> cell, LifecycleState lifecycle, ExitReason reason) {
     Handoff move = lifecycle.move();

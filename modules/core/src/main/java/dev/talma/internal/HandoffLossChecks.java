@@ -14,22 +14,27 @@ import org.jspecify.annotations.Nullable;
 /// Reports what a move would lose, as soon as a named actor has it: in a cluster with one warning for
 /// each type, and under [HandoffTrials] with a failure.
 ///
-/// A call of the context only [notes][#uses] what it has made. The end of the message then looks
-/// whether that still exists. What the start code makes is no loss, because that code runs again after
-/// a move. The exceptions are a lock, which stays taken, and a child of an actor with a state, which may
-/// refer to the child.
+/// A call of the context only [sets a flag][#uses] for the kind of thing that it has created. After
+/// the message, a check tests whether that thing still exists. What the initialization code creates
+/// is no loss, because that code runs again after a move. The exceptions are a lock, which remains
+/// held, and a child of an actor with a state, which may refer to the child.
 ///
-/// *Threading*: only the receiver of an actor passes that actor.
+/// *Threading*: only the receiver of an actor may call a method for that actor.
 public final class HandoffLossChecks {
-  /// An actor that cannot move, or whose behaviour takes care of its moves.
+  /// The stage of an actor that is not checked: it cannot move, or its behaviour takes care of its
+  /// moves.
   static final byte UNWATCHED = 0;
 
+  /// The stage of an actor in its initialization code.
   static final byte STARTING = 1;
+
+  /// The stage of an actor after its initialization code.
   static final byte RUNNING = 2;
 
   private static final HandoffLoss[] LOSSES = HandoffLoss.values();
 
-  /// The [code][ActorBlueprint#code()] of the children that the start code creates again as they were.
+  /// The [code][ActorBlueprint#code()] of the children that the initialization code creates again
+  /// as they were.
   private static final Set<String> HELPERS =
       Set.of("dev.talma.routing.Router", "dev.talma.otp.Agent");
 
@@ -64,7 +69,8 @@ public final class HandoffLossChecks {
         name -> new OfType(Objects.requireNonNull(checks.actors.type(name))));
   }
 
-  /// Called when the code of an actor has made something that cannot move.
+  /// Flags that the code of an actor has created something that cannot move, for the check after
+  /// the current message.
   static void uses(@Nullable ActorCell<?> actor, HandoffLoss loss) {
     if (actor instanceof ActorRuntime<?> cell
         && (cell.moveStage == RUNNING
@@ -75,8 +81,8 @@ public final class HandoffLossChecks {
     }
   }
 
-  /// Called when an actor has started a child. Talma's own children are no loss, but the subscription
-  /// to a topic that a message has made is one.
+  /// Flags a new child as a possible loss. Talma's own children are no loss, except for a
+  /// subscription to a topic that was made while the actor handled a message.
   static void spawned(ActorRuntime<?> cell, ActorCell<?> child) {
     if (cell.moveStage == UNWATCHED) {
       return;
@@ -94,8 +100,8 @@ public final class HandoffLossChecks {
     return ShutdownStreamFlush.stage(child) >= 0 || WORKERS.contains(child.blueprint.code());
   }
 
-  /// Called when a timer of the start code replaces a moved timer that differs from it. That may be
-  /// what the program wants, so no trial fails for it.
+  /// Warns, once for each type, that a timer of the initialization code replaces a moved timer that
+  /// differs from it. That may be what the program wants, so no trial fails for it.
   static void discards(ActorRuntime<?> cell, MovedTimer<?> timer) {
     OfType known = of(cell);
     if (known.reported.add(MovedTimer.class)) {
@@ -107,8 +113,9 @@ public final class HandoffLossChecks {
     }
   }
 
-  /// Called before the start code. After a failed trial, no actor of the type starts, so that the test
-  /// fails even if the message that has caused the loss got its reply.
+  /// Enters the stage [#STARTING], before the initialization code runs. Throws if a trial move of
+  /// the type has failed. So no further actor of the type starts, and the test fails even if the
+  /// message that has caused the loss got its reply.
   static void beforeRun(ActorRuntime<?> cell) {
     cell.moveStage = STARTING;
     String failure = HandoffTrials.isFor(cell) ? of(cell).failure : null;
@@ -117,9 +124,10 @@ public final class HandoffLossChecks {
     }
   }
 
-  /// Called after the start code, and after each message.
+  /// Checks the flagged losses and, from time to time, the state. With trial moves, always checks
+  /// the state, and may begin a move. Runs after the initialization code, and after each message.
   ///
-  /// @param handled the message; null after the start code, or if the message is on hold
+  /// @param handled the message; null after the initialization code, or if the message is on hold
   static void betweenMessages(ActorRuntime<?> cell, @Nullable Envelope handled) {
     cell.moveStage = RUNNING;
     ActorResources has = cell.resourcesIfAny();
@@ -127,7 +135,7 @@ public final class HandoffLossChecks {
       return;
     }
     int unchecked = has.unchecked;
-    // A move waits for open work, whose outcome may give the deferred reply. So look again later.
+    // A move waits for open work, whose outcome may give the deferred reply. So check again later.
     has.unchecked = has.awaitsOutcome() ? unchecked & HandoffLoss.DEFERRED_REPLY.bit() : 0;
     for (int i = 0; unchecked != 0 && i < LOSSES.length; i++) {
       if ((unchecked & LOSSES[i].bit()) != 0) {
@@ -143,6 +151,8 @@ public final class HandoffLossChecks {
     }
   }
 
+  /// Reports a loss if the actor still has the thing in question. Skips a loss that was reported
+  /// before, or that the actor's `ctx.onRestore` can repair.
   static void check(ActorRuntime<?> cell, HandoffLoss loss) {
     OfType known = of(cell);
     if (!(loss.isRestorable && cell.resources().hasRestoreHook)
@@ -152,8 +162,8 @@ public final class HandoffLossChecks {
     }
   }
 
-  /// The store checks the states of durable actors at each save. That is repeated here only to fail
-  /// a trial.
+  /// Checks that the type declares the state, and that the state survives the codec. The store
+  /// checks the states of durable actors at each save; that is repeated here only to fail a trial.
   private static void checkState(ActorRuntime<?> cell, boolean isTrial) {
     OfType known = of(cell);
     boolean isDurable = known.type.isDurable();
@@ -189,7 +199,9 @@ public final class HandoffLossChecks {
     }
   }
 
-  /// {@return a state as another node would get it; the state itself after a warning}
+  /// {@return a copy of a state that has passed the codec, as another node would get it} If the
+  /// state cannot be sent, reports that loss, and returns the state itself unless the report
+  /// throws.
   static Object sent(ActorRuntime<?> cell, Object state) {
     try {
       return of(cell)
@@ -203,8 +215,9 @@ public final class HandoffLossChecks {
     }
   }
 
-  /// Called when an actor takes its sender as a reference for messages of a class. The node of a remote
-  /// sender reports a message that it cannot read.
+  /// Warns if an actor replies to a local sender with a protocol that the cluster does not know,
+  /// because that would fail after a move. A remote sender needs no check: its node reports a
+  /// message that it cannot read.
   static void repliesWith(ActorRuntime<?> cell, AbstractActorRef<?> sender, Class<?> protocol) {
     if (cell.system.extension().filter(node -> !node.repliesWith(protocol)).isPresent()
         && cell.moveStage != UNWATCHED
@@ -215,7 +228,9 @@ public final class HandoffLossChecks {
     }
   }
 
-  /// @param kind each kind is reported once for a type
+  /// Reports a loss: throws if the actor has trial moves, and otherwise logs a warning.
+  ///
+  /// @param kind each kind is logged once for a type
   private static void report(ActorRuntime<?> cell, Object kind, String what) {
     OfType known = of(cell);
     if (HandoffTrials.isFor(cell)) {

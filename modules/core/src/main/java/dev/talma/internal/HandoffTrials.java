@@ -11,17 +11,18 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Moves the actors of a type [with trial moves][dev.talma.ActorType#withTrialMoves()] after their
-/// messages, without another node.
+/// Simulates a handoff after the messages of each actor whose type has [trial
+/// moves][dev.talma.ActorType#withTrialMoves()], without another node. So a test finds what a real
+/// move would lose.
 ///
-/// A trial move ends the run and begins the next one in the same cell. So the mailbox and the monitors
-/// of other actors stay, as they follow a real move. The next run gets what a real move carries: a copy
-/// of the state that has passed the codec, and the timers with a key.
+/// A trial move ends the run and begins the next one in the same cell. So the mailbox and the
+/// monitors of other actors remain, just as they survive a real move. The next run gets what a real
+/// move carries: a copy of the state that has passed the codec, and the timers with a key.
 ///
 /// A real move starts its actor on a node that continues to run. So a system completes the trial moves
 /// that have begun before it shuts down, and begins no more. Each system has one object for this.
 ///
-/// *Threading*: only the receiver of an actor passes that actor.
+/// *Threading*: only the receiver of an actor may call a method for that actor.
 final class HandoffTrials {
   private static final ExitReason REASON = ExitReason.shutdown("moved to another node");
 
@@ -35,7 +36,8 @@ final class HandoffTrials {
   @GuardedBy("this")
   private boolean isClosed;
 
-  /// Called before the system shuts down. Waits in real time.
+  /// Prevents further trial moves, and waits for those in progress, at most for [#MAX_WAIT] of real
+  /// time. A shutdown begins with this call.
   synchronized void close() {
     isClosed = true;
     long end = System.nanoTime() + MAX_WAIT.toNanos();
@@ -48,6 +50,8 @@ final class HandoffTrials {
     }
   }
 
+  /// Registers a trial move. {@return false if the system shuts down, or the actor is moving
+  /// already}
   private synchronized boolean begins(ActorCell<?> cell) {
     return !isClosed && moving.add(cell);
   }
@@ -58,13 +62,15 @@ final class HandoffTrials {
     }
   }
 
-  /// Called when an actor has started, crashed or ended. Its trial move, if it had one, is then over.
+  /// Completes the trial move of an actor, if one is in progress, because the actor has started,
+  /// crashed or ended.
   static void isOver(ActorRuntime<?> cell) {
     if (isFor(cell)) {
       cell.system.trialMoves.ends(cell);
     }
   }
 
+  /// Whether the type of an actor has trial moves.
   static boolean isFor(ActorRuntime<?> cell) {
     ActorResources has = cell.resourcesIfAny();
     return has != null && has.isOnTrial;
@@ -75,10 +81,12 @@ final class HandoffTrials {
     return reason == REASON;
   }
 
-  /// Ends the run, unless the actor has open work, as it would before a real move.
+  /// Begins a trial move by ending the run, unless the actor has open work, for which a real move
+  /// would wait, too.
   ///
-  /// The start code runs again after a move. If the messages that it causes led to a move, the moves
-  /// would never end. So a run first needs a message from outside, or from a timer that has moved.
+  /// The initialization code runs again after a move. If the messages that it causes led to a move,
+  /// the moves would never end. So a run first needs a message from outside, or from a timer that
+  /// has moved.
   static void afterMessage(ActorRuntime<?> cell, @Nullable Envelope handled) {
     ActorResources has = cell.resources();
     if (cell.runEndReason == null) {
@@ -107,7 +115,8 @@ final class HandoffTrials {
         && !(handled.sender instanceof ActorCell<?> sender && cell.owns(sender));
   }
 
-  /// Replaces the resources of the run that has ended.
+  /// Prepares the next run as a real move would: releases the resources of the run that has ended,
+  /// copies the state through the codec, and puts the moved timers at the front of the mailbox.
   static void carry(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
     Object state = has.stateToLeave();

@@ -46,7 +46,7 @@ public final class InstanceRelay {
   private static final long SHORTEST_PAUSE = Duration.ofMillis(2).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofMillis(50).toNanos();
 
-  /// How long a letter waits for its answer.
+  /// How long a relayed envelope waits for its answer.
   private static final Duration LIFE = Duration.ofSeconds(20);
 
   /// A poll can wait for long, and its actor may leave a closing instance meanwhile.
@@ -132,7 +132,7 @@ public final class InstanceRelay {
     return Stream.generate(queue::poll).limit(1_000).takeWhile(Objects::nonNull).toList();
   }
 
-  /// {@return whether there was a letter}
+  /// {@return whether an envelope was sent or received}
   private boolean exchange() {
     Set<Long> before = living;
     living = instances.others().stream().map(Instances.Other::id).collect(Collectors.toSet());

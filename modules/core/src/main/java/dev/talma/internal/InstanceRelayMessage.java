@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The content of a letter of the [InstanceRelay]. Instances of two releases read each other's
-/// letters, so the names of the kinds and the order of the fields must stay.
+/// The content of an envelope of the [InstanceRelay]. Instances of two releases read each other's
+/// messages, so the names of the kinds and the order of the fields must stay.
 ///
 /// @param number pairs an answer with its question
 /// @param fields in a question, the first two are the type and the name of the receiver

@@ -15,45 +15,53 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// Lets an actor above its capacity serve the askers that can still get their replies. Refuses the
-/// other requests at their turn, and takes abandoned requests out of the mailboxes of blocked actors.
+/// Sheds load, so that an overloaded actor serves the askers that can still get their replies in
+/// time. Rejects each other request when the actor reaches it, as the [LoadSheddingPolicy] decides.
+/// Also removes *abandoned* requests, whose askers have stopped waiting, from the mailboxes of
+/// blocked actors.
 ///
 /// *Threading*: any thread.
 final class LoadShedder {
   private static final int MOST_LOOKS = 1_000;
 
-  /// The real time before a removal. The clock of a test also drives the ticker, which must not race
-  /// with an actor that the test releases just after a timeout.
+  /// How long abandoned requests remain in a mailbox before they are removed, in real time. The
+  /// clock of a test also drives the ticker, which must not race with an actor that the test
+  /// releases just after a timeout.
   private static final long SWEEP_NANOS = 900_000_000;
 
-  /// A handled request that times out is a sign of overload if it has waited this long for its turn.
+  /// A handled request that times out is a sign of overload if it has waited this long in the
+  /// mailbox.
   private static final long LONG_WAIT_NANOS = 1_000_000_000;
 
   private final LocalSystem system;
   private final Map<Key, Meter> meters = new ConcurrentHashMap<>();
 
-  /// The actors that have got an abandoned request since the last tick.
+  /// The actors in whose mailboxes a request was abandoned since the last tick.
   private final Set<ActorCell<?>> littered = ConcurrentHashMap.newKeySet();
 
   /// The actors that have handled a request too late since the last tick.
   private final Set<ActorCell<?>> tooLate = ConcurrentHashMap.newKeySet();
 
-  /// When each actor has got an abandoned request that is not removed yet, in real time.
+  /// For each actor, the real time at which the first request that is not removed yet was
+  /// abandoned.
   private final Map<ActorCell<?>, Long> unswept = new ConcurrentHashMap<>();
 
   private final Ticker ticker;
 
+  /// Identifies the measurements for one class of requests at one actor.
+  ///
   /// @param actor the name, which outlives a crash; or the type, for the first request of a named
   ///   actor, which has waited for the start; or the number of any other actor
   private record Key(Object actor, Class<?> request) {}
 
-  /// Keeps a [LoadSheddingPolicy]. A lost update only loses one measurement.
+  /// Holds the current [LoadSheddingPolicy] of a key. Updates use no lock and no compare-and-set,
+  /// because a lost update only loses one measurement.
   private static final class Meter {
     volatile LoadSheddingPolicy sheddingPolicy = LoadSheddingPolicy.UNKNOWN;
     volatile long lastLate;
   }
 
-  /// The measurement of one request, from its turn.
+  /// Measures the time from the moment at which the actor reaches a request to its outcome.
   final class Sample {
     private final ActorCell<?> cell;
     private final Meter meter;
@@ -65,6 +73,7 @@ final class LoadShedder {
       this.left = left;
     }
 
+    /// Records how long the request has taken, and whether it has missed its deadline.
     void end(PendingAsk ask, Object outcome) {
       long rest = ask.nanosLeft();
       boolean isMissed = ask.isLate && (rest == 0 || outcome instanceof AskFailure.TimedOut);
@@ -86,7 +95,8 @@ final class LoadShedder {
         new Ticker(Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::tidy);
   }
 
-  /// Called by an actor that has reached a request. {@return whether it may handle the request}
+  /// Decides whether an actor may handle a request that it has reached in its mailbox.
+  /// {@return false if the request has expired, or is shed}
   ///
   /// @param isNext false if a selective receive may still skip the request
   boolean admits(ActorRuntime<?> cell, AskEnvelope request, boolean isNext) {
@@ -105,6 +115,8 @@ final class LoadShedder {
     return admits;
   }
 
+  /// Applies the policy to a request, and begins a [Sample] if the request is admitted and its key
+  /// has a meter. {@return false if the request is shed}
   private boolean measure(ActorRuntime<?> cell, AskEnvelope request, long left, boolean isLate) {
     PendingAsk ask = request.pending;
     if (ask.timeoutNanos >= PendingAsk.LONGEST_NANOS
@@ -146,7 +158,8 @@ final class LoadShedder {
     return true;
   }
 
-  /// Whether a request with clearly more time waits. Otherwise, the late request may as well try.
+  /// Whether rejecting a late request helps: a request with clearly more time waits behind it, or
+  /// the mailbox is too long to scan. Otherwise, the late request may as well try.
   private static boolean isRefusalOfUse(ActorRuntime<?> cell, PendingAsk late) {
     Predicate<Envelope> gains =
         each ->
@@ -166,19 +179,22 @@ final class LoadShedder {
         Telemetry.typeOf(cell), () -> "requests to " + cell + " run out of time in its mailbox");
   }
 
-  /// Called when an asker has stopped waiting for a request that no actor has reached.
+  /// Schedules the removal of a request whose asker has stopped waiting before the actor reached
+  /// it.
   void abandoned(ActorCell<?> cell) {
     littered.add(cell);
     unswept.putIfAbsent(cell, System.nanoTime());
     ticker.start();
   }
 
-  /// An outage of the store is a problem of its own.
+  /// An outage of the store is reported as a problem of its own, and not as overload.
   private boolean isStoreDown() {
     SystemStorage storage = system.storageIfAny();
     return storage != null && storage.fails();
   }
 
+  /// Runs at each tick: reports overloaded actors, removes abandoned requests, and drops stale
+  /// meters. {@return whether a further tick is needed}
   private boolean tidy() {
     for (ActorCell<?> cell : List.copyOf(tooLate)) {
       tooLate.remove(cell);
@@ -219,7 +235,7 @@ final class LoadShedder {
     }
   }
 
-  /// Whether a crash only shows that the present request has come too late: an ask of the actor has
+  /// Whether a crash only shows that the current request has come too late: an ask of the actor has
   /// inherited the little time that was left.
   static boolean explainCrash(ActorRuntime<?> cell, Throwable thrown) {
     return cell.latest() instanceof AskEnvelope request
@@ -229,7 +245,8 @@ final class LoadShedder {
         && TimeoutCauses.ofAsk(thrown).isPresent();
   }
 
-  /// Gives the asker of such a request its timeout, before it can learn of the crash.
+  /// Fails the current request with a timeout if [its lateness has caused the
+  /// crash][#explainCrash], before its asker can learn of that crash.
   static void timeOutIfLate(ActorRuntime<?> cell, Throwable thrown) {
     if (explainCrash(cell, thrown) && cell.latest() instanceof AskEnvelope request) {
       boolean _ = request.pending.complete(new AskFailure.TimedOut());

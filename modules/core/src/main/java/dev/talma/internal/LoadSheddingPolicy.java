@@ -38,8 +38,8 @@ record LoadSheddingPolicy(
     return Stream.concat(list.stream().skip(list.size() < max ? 0 : 1), Stream.of(value)).toList();
   }
 
-  /// {@return the pace after a request with a time} A request that was cut off by its deadline would
-  /// have needed longer. The margin then doubles the time that later requests must have.
+  /// {@return the policy after a request with a time} A request that was cut off by its deadline
+  /// would have needed longer. The margin then doubles the time that later requests must have.
   LoadSheddingPolicy after(long time, boolean isMissed, long now) {
     return new LoadSheddingPolicy(
         append(times, time, KEPT),
@@ -48,12 +48,12 @@ record LoadSheddingPolicy(
         refusal);
   }
 
-  /// {@return the pace when the actor reaches a request that is not late}
+  /// {@return the policy when the actor reaches a request that is not late}
   LoadSheddingPolicy caughtUp() {
     return isBehind ? new LoadSheddingPolicy(times, misses, false, OptionalLong.empty()) : this;
   }
 
-  /// {@return the pace after a request was refused for its margin}
+  /// {@return the policy after a request was refused for its margin}
   LoadSheddingPolicy refused(long now) {
     return isBehind ? new LoadSheddingPolicy(times, misses, true, OptionalLong.of(now)) : this;
   }

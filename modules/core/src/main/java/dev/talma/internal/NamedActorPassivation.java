@@ -13,8 +13,9 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Ends a named actor after its idle timeout. An alarm in the system's time source puts a
-/// [SignalEnvelope.IdleQuestion] into the mailbox. The actor then checks whether it is idle.
+/// Passivates a named actor: ends it after its idle timeout, or when the heap is nearly full. For
+/// the idle timeout, a timer of the system's time source puts a [SignalEnvelope.IdleQuestion] into
+/// the mailbox. The actor then checks whether it is idle.
 ///
 /// *Threading*: only the actor uses this object, except for [#cancel()] and [#expired].
 public final class NamedActorPassivation {
@@ -36,10 +37,11 @@ public final class NamedActorPassivation {
   /// as work.
   private boolean questioned;
 
-  /// Whether the actor ends because it was idle.
+  /// Whether the actor ends because it is passivated.
   private boolean ended;
 
-  /// Null if the actor has started once, has moved here, or never restarts.
+  /// Tracks an actor whose initialization code has not succeeded yet. Null if the actor has started
+  /// once, has moved here, or never restarts.
   private volatile @Nullable NamedStartFailures namedStartFailures;
 
   @GuardedBy("this")
@@ -54,7 +56,7 @@ public final class NamedActorPassivation {
     this.since = cell.system.time().nanoTime();
   }
 
-  /// Called before the actor starts: sets the first alarm.
+  /// Starts the idle timeout of an actor. Must be called before the actor starts.
   static void begin(ActorCell<?> cell, Duration limit, boolean hasMoved) {
     NamedActorPassivation made = new NamedActorPassivation(cell, Nanos.of(limit));
     if (!hasMoved && !(cell.supervision() instanceof Supervision.Plain)) {
@@ -70,13 +72,14 @@ public final class NamedActorPassivation {
     return has == null ? null : has.passivation;
   }
 
+  /// Schedules the next check for the time at which the idle timeout expires.
   private synchronized void lookAtLimit() {
     if (!cancelled) {
       alarm = cell.system.time().scheduleAt(since + limit, this::ask);
     }
   }
 
-  /// Sets the next check of an actor whose idle timeout is over already.
+  /// Schedules the next check of an actor whose idle timeout is over already.
   private synchronized void poll(long nanos, boolean isAtRest) {
     if (!cancelled) {
       Duration period = Duration.ofNanos(nanos);
@@ -90,7 +93,7 @@ public final class NamedActorPassivation {
     cell.deliver(new SignalEnvelope.IdleQuestion());
   }
 
-  /// Any thread may call this when the actor has ended.
+  /// Cancels the checks permanently, because the actor has ended. Any thread may call this.
   synchronized void cancel() {
     cancelled = true;
     if (alarm != null) {
@@ -105,7 +108,9 @@ public final class NamedActorPassivation {
     }
   }
 
-  /// Called when the actor is about to wait for messages.
+  /// Restarts the idle timeout of an actor that is about to wait for messages, unless only an idle
+  /// question has woken the actor. Also updates the last use of a durable actor that has handled a
+  /// message.
   ///
   /// @param handled whether the actor has handled a message since its last wait
   static void pauses(ActorCell<?> cell, boolean handled) {
@@ -121,8 +126,8 @@ public final class NamedActorPassivation {
     }
   }
 
-  /// Called when the actor has taken the [SignalEnvelope.IdleQuestion] out of its mailbox. Ends the
-  /// actor if it is idle, or checks again later.
+  /// Handles a [SignalEnvelope.IdleQuestion]: passivates the actor if it has been idle for its
+  /// timeout, and otherwise schedules the next check.
   static void look(ActorRuntime<?> cell) {
     NamedActorPassivation kept = of(cell);
     if (kept != null) {
@@ -142,7 +147,7 @@ public final class NamedActorPassivation {
     }
   }
 
-  /// Called when the start code has succeeded.
+  /// Stops tracking failed starts, because the initialization code has succeeded.
   static void started(ActorCell<?> cell) {
     NamedActorPassivation kept = of(cell);
     if (kept != null) {
@@ -150,7 +155,8 @@ public final class NamedActorPassivation {
     }
   }
 
-  /// Called by any thread that removes an abandoned ask from the mailbox.
+  /// Reports an abandoned ask that was removed from the mailbox to the [NamedStartFailures], if the
+  /// actor has never started. Any thread may call this.
   static void expired(ActorCell<?> cell, AskEnvelope ask) {
     NamedActorPassivation kept = of(cell);
     NamedStartFailures starts = kept == null ? null : kept.namedStartFailures;
@@ -159,7 +165,8 @@ public final class NamedActorPassivation {
     }
   }
 
-  /// Replaces a [SignalEnvelope.IdleQuestion] that has come between two runs.
+  /// Schedules a new check instead of a [SignalEnvelope.IdleQuestion] that has arrived between two
+  /// runs, and was dropped.
   static void askAgain(ActorRuntime<?> cell) {
     NamedActorPassivation kept = ofOrNew(cell);
     kept.poll(Math.max(kept.limit, SHORTEST_WAIT), false);
@@ -177,13 +184,15 @@ public final class NamedActorPassivation {
     return REASON;
   }
 
-  /// Called for a [SignalEnvelope.MemoryQuestion]. {@return whether the actor ends}
+  /// Handles a [SignalEnvelope.MemoryQuestion]: evicts a durable actor if that loses nothing.
   ///
-  /// An idle timeout is the program's choice, but this end is not. So the actor also stays for all
-  /// that the next actor would lack, and if its end would be a signal for others. In a selective
-  /// receive, the question is still in the list, and the actor is in the middle of its protocol.
+  /// The program has chosen an idle timeout, but it has not chosen an eviction. So the conditions
+  /// are stricter: the actor is not evicted if it has anything that its successor would lack, or if
+  /// its end would send a signal to others. Nor is it evicted in a selective receive, where the
+  /// question is still in the receiver's list, and the actor is in the middle of its protocol.
   ///
-  /// @param lastUse the actor stays if it was used after this time
+  /// @param lastUse the actor is not evicted if it was used after this time
+  /// @return whether the actor is evicted
   static boolean leave(ActorRuntime<?> self, long lastUse) {
     NamedActorPassivation kept = of(self);
     if (kept != null) {
@@ -202,8 +211,9 @@ public final class NamedActorPassivation {
     return leaves;
   }
 
-  /// Called by any thread when the askers of an actor have gone. If the actor still waits for its
-  /// load, and has no other purpose, it ends.
+  /// Withdraws the load of a durable actor whose askers have stopped waiting, unless the actor has
+  /// messages, watchers, links or children. If that load is still queued, the actor then ends. Any
+  /// thread may call this.
   static void withdrawIfUnused(ActorCell<?> cell) {
     if (cell.front == null && !cell.inbox.has(Envelope::isCounted) && !hasRelatives(cell)) {
       cell.commitHooks().withdrawLoad();
@@ -225,25 +235,29 @@ public final class NamedActorPassivation {
     return kept;
   }
 
-  /// Called before a loop waits for messages.
+  /// Records whether a durable actor in the loop style must remain in memory during its next wait,
+  /// so that [#mayLeave] need not wake the actor.
   static void waits(ActorRuntime<?> self, boolean isSelective) {
     if (self.gate != null) {
       self.commitHooks().stays(isSelective || wouldLose(self));
     }
   }
 
-  /// Whether a [SignalEnvelope.MemoryQuestion] can end an actor. Any thread may call this. A question
-  /// in vain costs memory: a loop that wakes gets a second stack of about 1 kB.
+  /// Whether a [SignalEnvelope.MemoryQuestion] can evict an actor. Any thread may call this. A
+  /// needless question costs memory: a loop that wakes gets a second stack of about 1 kB.
   public static boolean mayLeave(ActorCell<?> cell) {
     return !cell.commitHooks().stays() && !hasRelatives(cell);
   }
 
+  /// Whether an eviction would lose something that the next actor of the name cannot load.
   private static boolean wouldLose(ActorRuntime<?> self) {
     ActorResources has = self.resourcesIfAny();
     return !self.commitHooks().isReplaceable()
         || (has != null && (has.hasTies() || !has.isAtRest()));
   }
 
+  /// Whether the end of an actor would affect others: its children, or those that watch it or are
+  /// linked to it. The callback of a cluster node does not count.
   private static boolean hasRelatives(ActorCell<?> cell) {
     int callbacksOfNode = cell.system.extension().isPresent() ? 1 : 0;
     return cell.hasRelations(callbacksOfNode) || cell.hasChildren();
@@ -259,7 +273,8 @@ public final class NamedActorPassivation {
     }
   }
 
-  /// Whether an actor ends because it was idle.
+  /// Whether an actor ends because it is passivated. In a cluster, the node ends an idle actor by a
+  /// [Handoff] instead, which this method does not report.
   public static boolean hasEnded(ActorCell<?> cell) {
     NamedActorPassivation kept = of(cell);
     return kept != null && kept.ended;
@@ -271,7 +286,7 @@ public final class NamedActorPassivation {
     ActorResources has = self.resourcesIfAny();
     return !self.hasHandled()
         && self.latest() == null
-        && !self.hasChildren() // before the mailbox: a child escalates its crash, and then goes
+        && !self.hasChildren() // before the mailbox: a child escalates its crash, and then ends
         && !self.awaitsEndOfChild()
         && !hasMessage(self.front)
         && self.inbox.count(1) == 0
@@ -279,8 +294,9 @@ public final class NamedActorPassivation {
         && self.commitHooks().isAtRest();
   }
 
-  /// Whether the list contains a message. Marks and idle questions do not count as messages. A
-  /// selective receive handles the idle question while the question is still in the list.
+  /// Whether the list contains a message. A [Mailbox.Mark], an idle question and a memory question
+  /// do not count as messages. A selective receive handles the idle question while the question is
+  /// still in the list.
   private static boolean hasMessage(@Nullable Envelope list) {
     for (Envelope e = list; e != null; e = e.next) {
       if (!(e instanceof SignalEnvelope.IdleQuestion

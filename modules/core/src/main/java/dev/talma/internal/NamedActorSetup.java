@@ -5,10 +5,11 @@ import dev.talma.durable.ActorId;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Gives a named actor what its type asks for, before the actor runs: its gate, the checks for moves,
-/// and its idle timeout.
+/// Configures a named actor according to its type, before the actor runs: installs its
+/// [EffectGate], enables the [HandoffLossChecks], and starts its idle timeout. For a durable actor,
+/// this also begins the load of its data.
 ///
-/// @param state the state that a move has brought
+/// @param state the saved state of the former actor, if a move has brought one
 public record NamedActorSetup(ActorType<?> type, String name, Optional<Object> state)
     implements Consumer<ActorCell<?>> {
   @Override

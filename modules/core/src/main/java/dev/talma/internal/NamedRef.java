@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class NamedRef<M> extends AbstractActorRef<M> {
   private final ActorId id;
 
-  /// The [step][ActorNames#step(String, String)] of the actors.
+  /// The [path segment][ActorNames#step(String, String)] of the actors.
   private final String step;
 
   /// The type of the last `system.actor` for this name; null if there was no such call.
@@ -171,7 +171,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
     return actor;
   }
 
-  // --- life
+  // --- lifecycle
 
   @Override
   public void stopAtOnce(ExitReason reason) {

@@ -33,7 +33,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   /// The exit reason, if the actor has ended and will not run again; otherwise null.
   private volatile @Nullable ExitReason ended;
 
-  /// Whether the route knows that there is a monitor or a callback.
+  /// Whether the route has been told to watch the actor, because there is a monitor or a callback.
   @GuardedBy("this")
   private boolean watched;
 
@@ -101,8 +101,8 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     }
   }
 
-  /// Sends an exit or unlink signal. A failure is only logged, because the caller still has to tell
-  /// other actors.
+  /// Sends an exit or unlink signal. A failure is only logged, because the caller still has to
+  /// notify other actors.
   private void carryIfPossible(Envelope envelope) {
     try {
       route.carry(envelope);
@@ -130,7 +130,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     return here == null ? null : of(here);
   }
 
-  // --- relations
+  // --- links and monitors
 
   @Override
   AbstractActorRef<?> knownTo(LocalSystem other) {
@@ -192,6 +192,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     endWatch();
   }
 
+  /// Tells the route to watch the actor: for the first watcher, and again for the first monitor.
   @GuardedBy("this")
   private void beginWatch(boolean monitors) {
     if (!watched || (monitors && !monitored)) {
@@ -201,6 +202,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     }
   }
 
+  /// Tells the route to stop watching the actor, if no watcher is left.
   @GuardedBy("this")
   private void endWatch() {
     if (watched && !relations().isWatched()) {
@@ -231,6 +233,11 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     forget(reason, DeathWatchSubscribers.CLOSED).run();
   }
 
+  /// Removes all links, monitors and callbacks. {@return the task that notifies them, which the
+  /// caller runs outside of the lock of this object}
+  ///
+  /// @param following replaces them: null if the actor may run again, or the closed set if it will
+  ///   not
   private synchronized Runnable forget(
       ExitReason reason, @Nullable DeathWatchSubscribers following) {
     watched = false;
@@ -239,7 +246,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     return forgotten == null ? () -> {} : () -> forgotten.end(this, reason);
   }
 
-  // --- life
+  // --- lifecycle
 
   @Override
   public void stopAtOnce(ExitReason reason) {

@@ -21,7 +21,7 @@ final class ShutdownExitCallers {
 
   /// If the JVM shuts down, begins to look for actors that have called `System.exit`. Looks again
   /// until the system has closed, because a clean-up may call `System.exit`, too. Called when the
-  /// system closes.
+  /// system shuts down.
   ///
   /// @param root the owner of all actors of the system
   void watch(ActorCell<?> root) {

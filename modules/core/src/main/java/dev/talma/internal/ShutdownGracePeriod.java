@@ -26,7 +26,7 @@ final class ShutdownGracePeriod {
 
   private ShutdownGracePeriod() {}
 
-  /// Called by the closing thread when the shutdown timeout is over.
+  /// Called by the thread that shuts the system down, when the shutdown timeout is over.
   static void give(LocalSystem system) throws InterruptedException {
     ShutdownOrder close = system.plannedClose();
     if (close == null

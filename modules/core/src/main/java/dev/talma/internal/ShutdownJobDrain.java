@@ -7,14 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/// Lets the jobs of a system finish before its close stops any actor (CL-2). A *job* is a reminder or a
-/// stored message that a durable actor is handling. It would be stored as done even if its calls failed.
+/// Lets the jobs of a system finish before its shutdown stops any actor (CL-2). A *job* is a
+/// reminder or a stored message that a durable actor is handling. It would be stored as done even
+/// if its calls failed.
 ///
 /// *Threading*: any thread.
 final class ShutdownJobDrain {
   private static final long PAUSE_NANOS = 1_000_000;
 
-  /// Whether further reminders stay in the store, because they would prolong the close.
+  /// Whether further reminders stay in the store, because they would prolong the shutdown.
   volatile boolean areLast;
 
   private record Job(ActorRuntime<?> actor, Envelope message) {

@@ -9,16 +9,17 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses which actors without a parent a closing system stops next. They stop in the reverse order
-/// of their start, with two exceptions: the [ShutdownStreamFlush] come last, and the actors of a named type stop
-/// together if the [ShutdownPace] says so.
+/// Chooses which top-level actors a shutdown stops next. These actors stop in the reverse order of
+/// their start, with two exceptions: the actors of topics and streams come last (see
+/// [ShutdownStreamFlush]), and the named actors of one type stop in batches if the [ShutdownPace]
+/// demands it. Programs rely on the order, so named actors stop in batches only if they would
+/// otherwise need more than 90 % of the timeout.
 ///
-/// Programs rely on that order, so named actors stop together only if they would need more than 90
-/// % of the timeout. They never overtake a spawned actor.
+/// *Invariant*: a batch never moves a named actor ahead of a spawned actor.
 ///
-/// Before the first stop, the system waits only for the conveyors. If it waited until all actors
-/// are idle, one endless job would delay each close. If it waited for the jobs of task supervisors,
-/// a job that keeps sending could flood an actor that has to stop.
+/// Before the first stop, the system waits only for the flush of topics, streams and groups. If it
+/// waited until all actors are idle, one endless job would delay each shutdown. If it waited for
+/// the jobs of task supervisors, a job that keeps sending could flood an actor that has to stop.
 ///
 /// *Threading*: one thread at a time.
 final class ShutdownOrder {
@@ -28,14 +29,17 @@ final class ShutdownOrder {
   final ActorCell<?> top;
   private final ShutdownPace pace;
   private final long begin = System.nanoTime();
+
+  /// The actors that have not been told to stop yet, in the order in which they stop.
   private final Deque<ActorCell<?>> left = new ArrayDeque<>();
 
-  /// Whether this close has killed an actor at its stop timeout. Any thread may use this field.
+  /// Whether this shutdown has killed an actor at its stop timeout. Any thread may use this field.
   volatile boolean hasKilled;
 
   /// The type of the named actors that are stopping; null if there are none.
   private @Nullable String measured;
 
+  /// The value of [#elapsed()] when the current batch was chosen.
   private long toldAt;
 
   /// @param timeout the nanoseconds until the system is killed
@@ -49,6 +53,7 @@ final class ShutdownOrder {
             top, Math.min(timeout, Nanos.of(top.system.settings().shutdownTimeout())) / 4);
   }
 
+  /// {@return the nanoseconds of real time since this order was created}
   long elapsed() {
     return System.nanoTime() - begin;
   }
@@ -57,7 +62,8 @@ final class ShutdownOrder {
     return ActorNames.typeIn(cell.givenName);
   }
 
-  /// {@return the actors to stop now; none if all have ended} Called when the former ones have ended.
+  /// {@return the next batch of actors to stop; empty if all have ended} The previous batch must
+  /// have ended, because the time since the last call counts as its duration.
   List<ActorCell<?>> next() {
     if (left.isEmpty()) {
       plan();
@@ -82,6 +88,7 @@ final class ShutdownOrder {
     return next;
   }
 
+  /// Queues the current top-level actors: the newest first, and those of topics and streams last.
   private void plan() {
     List<ActorCell<?>> last = new ArrayList<>();
     for (ActorCell<?> cell : top.childList().reversed()) {
@@ -95,7 +102,8 @@ final class ShutdownOrder {
     left.addAll(last);
   }
 
-  /// {@return the actors of a type, up to the next spawned actor}
+  /// Removes a batch of named actors of one type from the queue. Skips the named actors of other
+  /// types, but stops at the first spawned actor.
   private List<ActorCell<?>> take(String type, int most) {
     List<ActorCell<?>> taken = new ArrayList<>();
     List<ActorCell<?>> passed = new ArrayList<>();

@@ -3,8 +3,8 @@ package dev.talma.internal;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Decides whether the named actors of a closing system still fit into its timeout, if they stop one
-/// after the other. All times are nanoseconds.
+/// Decides whether the named actors of a system still fit into its shutdown timeout, if they stop
+/// one after the other. All times are nanoseconds.
 final class ShutdownPace {
   /// With fewer stops, the decision waits for a third of the timeout.
   private static final int ENOUGH = 20;
@@ -51,14 +51,14 @@ final class ShutdownPace {
     known.last = took;
   }
 
-  /// {@return how many actors of a type have to stop together now} A batch is no larger than the time
-  /// demands, because its actors may need each other, or one supplier.
+  /// {@return how many actors of a type have to stop together now} A batch is no larger than the
+  /// time demands, because its actors may need each other, or the same external service.
   int batch(String type, long elapsed) {
     OfType own = of(type);
     if (elapsed < timeout / (own.stopped >= ENOUGH ? 10 : 3)) {
       return 1;
     }
-    // Late in the close, a type that has not begun counts as slow as this one.
+    // Late in the shutdown, a type that has not begun counts as slow as this one.
     double unknown = elapsed > timeout / 2 ? own.usual() : 0;
     double needed =
         types.values().stream()
@@ -69,7 +69,7 @@ final class ShutdownPace {
       goal = elapsed + (timeout - elapsed) / 2; // the rest is for the actors that stop later
     }
     double wanted = Math.ceil(needed / Math.max(1.0, (double) (goal - elapsed)));
-    // The older actors may all be quick. So batches of short stops grow step by step.
+    // The older actors may all be quick. So batches of short stops grow gradually.
     double most =
         own.usual() * 40 > timeout
             ? wanted

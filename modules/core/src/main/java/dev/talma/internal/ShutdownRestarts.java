@@ -12,9 +12,9 @@ import dev.talma.internal.work.CommitHooks;
 import java.time.Duration;
 import java.util.List;
 
-/// Lets supervised actors restart during a close, so that one bad message does not lose the others.
-/// Actors that keep crashing must leave the timeouts to the others. So they share a budget of time,
-/// which runs from each crash until the actor has handled a message again.
+/// Lets supervised actors restart during a shutdown, so that one bad message does not lose the
+/// others. Actors that keep crashing must leave the timeouts to the others. So they share a budget
+/// of time, which runs from each crash until the actor has handled a message again.
 ///
 /// Durable actors have a second budget. Otherwise, a durable mailer whose server is down would use up
 /// the time in which an audit log in memory has to restart for one bad line.

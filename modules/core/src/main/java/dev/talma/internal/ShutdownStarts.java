@@ -4,8 +4,8 @@ import dev.talma.internal.work.CommitHooks;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Decides which named actors may still start while a system closes (CL-2), so that the work which
-/// the system has accepted can finish.
+/// Decides which named actors may still start while a system shuts down (CL-2), so that the work
+/// which the system has accepted can finish.
 ///
 /// *Threading*: any thread.
 final class ShutdownStarts {
@@ -14,10 +14,10 @@ final class ShutdownStarts {
 
   private final ActorCell<?> top;
 
-  /// Actors with a higher id have started during the close.
+  /// Actors with a higher id have started during the shutdown.
   private final long lastId;
 
-  /// The named actors in memory that the close has stopped. Their states are gone.
+  /// The named actors in memory that the shutdown has stopped. Their states are gone.
   private final Set<String> stopped = ConcurrentHashMap.newKeySet();
 
   ShutdownStarts(ActorCell<?> top) {
@@ -25,7 +25,7 @@ final class ShutdownStarts {
     this.lastId = top.system.nextId();
   }
 
-  /// Called before the close stops an actor.
+  /// Called before the shutdown stops an actor.
   void stops(ActorCell<?> cell) {
     if (cell.isNamed && cell.givenName != null && cell.commitHooks() == CommitHooks.NONE) {
       stopped.add(cell.givenName);

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/// The actors of Talma that only pass messages on: those of topics, streams and groups. A closing
-/// system lets them pass on what they have, before it stops a receiver.
+/// Flushes the actors of Talma that only pass messages on: those of topics, streams and groups. A
+/// shutdown lets these actors pass on what they have, before it stops a receiver.
 ///
 /// *Threading*: one thread at a time.
 public final class ShutdownStreamFlush {

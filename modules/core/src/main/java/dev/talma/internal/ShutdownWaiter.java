@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Waits for the end of a system or scope.
+/// Blocks the caller of `close()` until a system or a scope has terminated, and enforces the
+/// shutdown timeout.
 final class ShutdownWaiter {
   /// The longest wait for the next actor of a killed system to end. If no actor ends within this
   /// time, the JVM most likely runs no virtual threads any more, and the wait stops. The end of all
@@ -14,8 +15,11 @@ final class ShutdownWaiter {
 
   private ShutdownWaiter() {}
 
-  /// Waits until an actor has ended. Kills the actor after the given time, or when the caller is
-  /// interrupted.
+  /// Waits until an actor has ended. Kills the actor when the timeout and a possible
+  /// [ShutdownGracePeriod] are over, or when the caller is interrupted. After the kill, waits as
+  /// long as actors of the system keep ending. Restores the interrupt status of the caller.
+  ///
+  /// @param nanos the timeout in nanoseconds
   static void await(ActorCell<?> cell, long nanos) {
     boolean interrupted = false;
     try {
@@ -50,6 +54,8 @@ final class ShutdownWaiter {
     }
   }
 
+  /// {@return the descendants of an actor that have not been killed yet, without scopes and
+  /// adapters}
   private static List<ActorCell<?>> living(ActorCell<?> root) {
     List<ActorCell<?>> all = new ArrayList<>(root.childList());
     for (int i = 0; i < all.size(); i++) {

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The open systems of this class loader. These systems share threads, which end soon after the
-/// last system has ended. So an application that is undeployed leaves no thread behind.
+/// The registry of the open systems of this class loader. These systems share threads, which end
+/// soon after the last system has ended. So an application that is undeployed leaves no thread
+/// behind.
 final class SystemRegistry {
   @GuardedBy("SystemRegistry.class")
   private static final Set<LocalSystem> OPEN = new HashSet<>();

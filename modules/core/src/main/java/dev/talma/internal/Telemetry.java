@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The [Metrics] and the [Tracing] that the user has given to a system. Most systems have neither,
-/// and then no `Telemetry`.
+/// Calls the [Metrics] and the [Tracing] that the user has given to a system. Most systems have
+/// neither, and then no `Telemetry`.
 ///
 /// An exception of these objects must not harm an actor or a thread of the runtime. So this class
 /// catches the exceptions, and writes only the first one to the log.
@@ -60,7 +60,7 @@ public final class Telemetry {
         metrics == null ? null : new TelemetrySlowMessages(settings.timeSource(), this);
   }
 
-  /// {@return the instruments of a system; null if its settings contain none}
+  /// {@return the telemetry of a system; null if its settings have neither metrics nor tracing}
   static @Nullable Telemetry of(SystemSettings settings) {
     return settings.metrics().isEmpty() && settings.tracing().isEmpty()
         ? null

@@ -4,36 +4,36 @@ import dev.talma.internal.observe.EventBus;
 import dev.talma.observation.SystemEvent;
 import org.jspecify.annotations.Nullable;
 
-/// The events that led to the present action of an actor, and the listeners that handled them.
-/// Without trails, a listener that causes events could get its own events for ever.
+/// The chain of the events that led to the current action of an actor, and of the listeners that
+/// handled them. Without chains, a listener that causes events could get its own events forever.
 ///
-/// A listener that handles an event puts a trail on each message that it sends and each actor that
-/// it starts. These messages and actors pass the trail on, for at most 8 steps.
+/// A listener that handles an event puts a chain on each message that it sends and each actor that
+/// it starts. These messages and actors pass the chain on, for at most 8 hops.
 ///
-/// An event is an *echo* if its type is already on the trail. Listeners that have caused events of
+/// An event is an *echo* if its type is already on the chain. Listeners that have caused events of
 /// this type do not get the echo. All other listeners get the echo.
 ///
-/// A trail has to end, or the events of a long conversation would stay hidden from the listener for
-/// ever. Hiding an echo from all listeners would mislead one that only counts, as the testkit's
+/// A chain has to end, or the events of a long conversation would stay hidden from the listener
+/// forever. Hiding an echo from all listeners would mislead one that only counts, as the testkit's
 /// does. A rate limit would hide unrelated events.
 ///
-/// A trail does not follow other threads, timers or nodes, and all listeners get the event of an
+/// A chain does not follow other threads, timers or nodes, and all listeners get the event of an
 /// orderly stop. So a listener can still loop if it starts a short-lived actor for each end.
 ///
-/// @param types the types of all events on the trail, one bit for each type
-/// @param steps the number of messages and actors between the last event and the present action
+/// @param types the types of all events on the chain, one bit for each type
+/// @param steps the number of messages and actors between the last event and the current action
 /// @param listener the listener that handled the last event
-/// @param before the trail that led to the last event; null if there is none
+/// @param before the chain that led to the last event; null if there is none
 public record TelemetryListenerChain(
     int types, int steps, EventBus.Subscription listener, @Nullable TelemetryListenerChain before) {
   private static final int MOST_STEPS = 8;
 
-  /// {@return the trail of the actor that runs on the current thread; null if there is none}
+  /// {@return the chain of the actor that runs on the current thread; null if there is none}
   public static @Nullable TelemetryListenerChain here() {
     return of(ActorThreadLookup.currentCell());
   }
 
-  /// {@return the trail of the present action of an actor; null if there is none}
+  /// {@return the chain of the current action of an actor; null if there is none}
   static @Nullable TelemetryListenerChain of(@Nullable ActorCell<?> cell) {
     if (!(cell instanceof ActorRuntime<?> runtime)) {
       return null;
@@ -41,7 +41,7 @@ public record TelemetryListenerChain(
     Envelope current = runtime.current;
     Envelope received = runtime.received;
     if (received == null && current != null && current.getClass() == Envelope.class) {
-      return null; // most messages have no trail
+      return null; // most messages have no chain
     }
     if (current == null && received == null) {
       ActorResources has = runtime.resourcesIfAny();
@@ -51,7 +51,7 @@ public record TelemetryListenerChain(
     return trail != null || received == null ? trail : received.trail();
   }
 
-  /// {@return the trail for a message that an actor sends now, or for a child that it starts now}
+  /// {@return the chain for a message that an actor sends now, or for a child that it starts now}
   static @Nullable TelemetryListenerChain onward(@Nullable ActorCell<?> cell) {
     TelemetryListenerChain trail = of(cell);
     return trail == null || trail.steps == MOST_STEPS
@@ -59,10 +59,10 @@ public record TelemetryListenerChain(
         : new TelemetryListenerChain(trail.types, trail.steps + 1, trail.listener, trail.before);
   }
 
-  /// {@return the trail for the actions of a listener that handles an event}
+  /// {@return the chain for the actions of a listener that handles an event}
   ///
   /// @param type the type of the event, see [#bit(SystemEvent)]
-  /// @param before the trail that led to the event; null if there is none
+  /// @param before the chain that led to the event; null if there is none
   public static TelemetryListenerChain after(
       @Nullable TelemetryListenerChain before, int type, EventBus.Subscription listener) {
     return new TelemetryListenerChain(
@@ -85,7 +85,7 @@ public record TelemetryListenerChain(
     };
   }
 
-  /// Called when the actor has crashed: the events after the crash get the trail of the message
+  /// Called when the actor has crashed: the events after the crash get the chain of the message
   /// that crashed the actor.
   static void keep(ActorRuntime<?> cell) {
     TelemetryListenerChain trail = of(cell);
@@ -94,7 +94,7 @@ public record TelemetryListenerChain(
     }
   }
 
-  /// Called when the actor waits for messages: its next action gets its trail from the next
+  /// Called when the actor waits for messages: its next action gets its chain from the next
   /// message.
   static void forget(ActorRuntime<?> cell) {
     ActorResources has = cell.resourcesIfAny();

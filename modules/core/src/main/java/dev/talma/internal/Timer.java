@@ -227,8 +227,9 @@ final class Timer implements Cancellable {
     }
   }
 
-  /// Sends the message and sets the next alarm. If a step throws an `OutOfMemoryError`,
-  /// [RuntimeTimers] calls this again, and the method continues with the missing step.
+  /// Sends the message and sets the next alarm. If one of these operations throws an
+  /// `OutOfMemoryError`, [RuntimeTimers] calls this again, and the method continues with the
+  /// missing operation.
   private void fire() {
     if (cancelled) {
       return;

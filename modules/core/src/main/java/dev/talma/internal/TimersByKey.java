@@ -44,7 +44,7 @@ final class TimersByKey<M> implements Context.Timers<M> {
   private Map<Object, Timer> timers(String what, Object key) {
     cell.requireSelf(what);
     Objects.requireNonNull(key, "key");
-    StackReserve.require(4); // an overflow between two steps could leave a timer without its key
+    StackReserve.require(4); // an overflow halfway could leave a timer without its key
     ActorResources has = cell.resources();
     if (has.keysOfStartCode != null) {
       TimerKeyEncoder.text(key)

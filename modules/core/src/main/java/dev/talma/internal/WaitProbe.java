@@ -4,9 +4,9 @@ import dev.talma.ActorRef;
 import dev.talma.spi.SystemMessage;
 import java.util.List;
 
-/// Follows the asks of blocked actors from node to node, to find a [AskDeadlockDetector]. The probe goes to an
-/// actor that was asked. If this actor is itself blocked in an ask, the probe goes on to the next
-/// actor.
+/// Follows the asks of blocked actors from node to node, to find a deadlock: see
+/// [AskDeadlockDetector]. The probe goes to an actor that was asked. If this actor is itself
+/// blocked in an ask, the probe goes on to the next actor.
 ///
 /// @param origin the actor that has sent the first probe
 /// @param ask the number of the ask in which this actor is blocked, see [BlockingAsk#number()]

@@ -21,7 +21,7 @@ final class AlwaysRunningActors {
   private final LocalSystem system;
   private final ActorType<?> type;
 
-  /// The [steps][ActorNames#step(String, String)] of the actors.
+  /// The [path segments][ActorNames#step(String, String)] of the actors.
   private final List<String> steps;
 
   /// How many looks were requested, and are not finished.

@@ -16,29 +16,31 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ends the longest unused durable actors when the heap is nearly full, and the [EvictionRule] says so.
-/// Each actor decides itself whether it would lose anything: see [NamedActorPassivation#leave].
+/// Evicts the least recently used durable actors when the heap is nearly full, as far as the
+/// [EvictionRule] allows. Each actor decides itself whether it would lose anything: see
+/// [NamedActorPassivation#leave].
 ///
 /// A default idle timeout would also end the actors of programs that fit into their heap. A limit
 /// on the number of actors would not work, because states differ in size by a factor of thousands.
-/// A loop notes before each wait whether it has to stay, because waking it for that question would
-/// allocate a second stack.
+/// An actor in the loop style records before each wait whether it must remain in memory, because
+/// waking it for that question would allocate a second stack.
 ///
 /// *Threading*: any thread may call [#look()]; one background thread at a time does the rest.
 public final class HeapPressureEviction {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final long BETWEEN_LOOKS = Duration.ofMillis(20).toNanos();
 
-  /// One of so many actors leaves in a round.
+  /// A round evicts at most one of this many durable actors, rounded up.
   private static final int SHARE = 3;
 
-  /// The end of an actor needs memory, too. So only so many actors are asked at a time.
+  /// The end of an actor needs memory, too. So only this many actors are asked at a time.
   private static final int ASKED = 200;
 
-  /// How long a round waits for answers. An actor that takes longer is busy.
+  /// How long a round waits for the next answer. An actor that takes longer is busy.
   private static final long ANSWER_MILLIS = 200;
 
-  /// After so many rounds without relief, the memory is not that of idle actors.
+  /// If the heap is still nearly full after this many rounds, something other than idle actors
+  /// fills it, and a problem is reported.
   private static final int ROUNDS = 3;
 
   private final DurableSystemHost host;
@@ -46,13 +48,13 @@ public final class HeapPressureEviction {
   private final AtomicBoolean isRunning = new AtomicBoolean();
   private volatile long looked = System.nanoTime();
 
-  /// Whether the last look has found the heap nearly full.
+  /// Whether the last check has found the heap nearly full.
   private volatile boolean isHigh;
 
   private int rounds;
   private boolean isLogged;
 
-  /// How many actors could have left after the last round.
+  /// How many evictable actors have remained after the last round.
   private long staying = Integer.MAX_VALUE;
 
   private record Candidate(ActorCell<?> cell, long lastUse) {}
@@ -72,7 +74,9 @@ public final class HeapPressureEviction {
     this.host = host;
   }
 
-  /// Called regularly, and whenever the durable actors may need more memory. Never waits.
+  /// Starts a check of the heap in the background, if the heap may be nearly full. Never blocks,
+  /// and does nothing within 20 ms of the last check. So it can be called regularly, and whenever
+  /// the durable actors may need more memory.
   public void look() {
     long now = System.nanoTime();
     if (now - looked >= BETWEEN_LOOKS) {
@@ -100,6 +104,8 @@ public final class HeapPressureEviction {
     }
   }
 
+  /// Runs one round of eviction, the least recently used actors first. Reports the problem
+  /// `LOW_MEMORY` if too few actors could be evicted, or if several rounds have not helped.
   private void makeRoom() throws InterruptedException {
     Queue<Candidate> oldest = candidates();
     int all = oldest.size();
@@ -144,7 +150,8 @@ public final class HeapPressureEviction {
     return oldest;
   }
 
-  /// {@return how many of the next actors leave}
+  /// Asks the next candidates to passivate, and waits for their answers. {@return how many of them
+  /// are evicted}
   private static int ask(Queue<Candidate> oldest, int count) throws InterruptedException {
     Answers answers = new Answers();
     for (int i = 0; i < count; i++) {

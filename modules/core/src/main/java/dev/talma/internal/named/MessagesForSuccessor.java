@@ -109,8 +109,8 @@ public final class MessagesForSuccessor {
     AbstractActorRef.of(actors.referTo(former)).deliver(envelope);
   }
 
-  /// Gives the messages and the name to the successor. Both steps happen under the lock, so no
-  /// message is lost between the two steps.
+  /// Gives the messages and the name to the successor. Both happen atomically, under the lock, so
+  /// no message is lost in between.
   ///
   /// @param to gets all messages, or null if there are none; returns whether it has accepted them
   boolean pass(Taker to) {

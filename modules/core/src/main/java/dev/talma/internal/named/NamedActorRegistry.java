@@ -42,8 +42,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// The named actors of one system. Finds an actor by its type and name, and starts it if it does
-/// not run. [ActorNames] creates the paths of these actors.
+/// The registry of the named actors (virtual actors) of one system. Finds an actor by its type and
+/// name, and starts the actor if it does not run. [ActorNames] creates the paths of these actors.
+///
+/// *Invariant*: at most one actor of a system holds a name at a time. The name is the actor's key
+/// among the children of the scope that owns all named actors.
 public final class NamedActorRegistry {
   private final LocalSystem system;
   private final ActorCell<?> owner;
@@ -57,7 +60,7 @@ public final class NamedActorRegistry {
 
   private final List<AlwaysRunningActors> alwaysRunning = new CopyOnWriteArrayList<>();
 
-  /// The references to names, by their steps. A cluster has its own references.
+  /// The references to names, by their path segments. A cluster has its own references.
   private final WeakTable<String, NamedRef<?>> references = new WeakTable<>();
 
   public final StateLossWarnings stateLossWarnings = new StateLossWarnings(this);
@@ -79,8 +82,8 @@ public final class NamedActorRegistry {
     this.isRehearsal = system.settings().store().filter(Store::isForRehearsal).isPresent();
   }
 
-  /// Called when the system is complete. After this call, the system starts the actors that have to
-  /// run even if they get no messages.
+  /// Registers and checks the types in the settings. Then starts the actors that have to run even
+  /// if they get no messages. Must be called once, when the system is fully constructed.
   public void begin() {
     if (isRehearsal) {
       runNone();
@@ -106,7 +109,11 @@ public final class NamedActorRegistry {
     runsNone = true;
   }
 
-  /// Remembers a type. Two types with the same name must have the same protocol.
+  /// Registers a type, also with the store if the type is durable. After [#begin()], a new type
+  /// also starts its actors that have to run without a message.
+  ///
+  /// *Invariant*: all types with the same name have the same protocol. The unchecked casts of this
+  /// class rely on that.
   public void learn(ActorType<?> type) {
     if (type.isDurable() && !runsNone) {
       system.storage(type).learn(type); // also fails if there is no store
@@ -128,7 +135,8 @@ public final class NamedActorRegistry {
     }
   }
 
-  /// Learns a type for a call that starts no actor. A cluster knows its types from its start.
+  /// Registers a type for a call that starts no actor. A cluster node rejects an unknown type,
+  /// because a node knows all its types from its start.
   public void require(ActorType<?> type) {
     if (types.get(type.name()) == type) {
       return;
@@ -161,7 +169,9 @@ public final class NamedActorRegistry {
     runAwaited(type.name());
   }
 
-  /// See [dev.talma.remote.Gateway#ownersChanged()].
+  /// Searches at once for the actors that have to run without a message, because this node or
+  /// instance may now be responsible for further actors. See
+  /// [dev.talma.remote.Gateway#ownersChanged()].
   public void ownersChanged() {
     alwaysRunning.forEach(AlwaysRunningActors::lookNow);
     SystemStorage storage = system.storageIfAny();
@@ -170,7 +180,7 @@ public final class NamedActorRegistry {
     }
   }
 
-  /// Runs a task as soon as this system knows a type. The task must not wait.
+  /// Runs a task as soon as this system knows a type. The task must not block.
   public void whenKnown(String type, Runnable task) {
     awaited.computeIfAbsent(type, _ -> new CopyOnWriteArrayList<>()).add(task);
     if (types.containsKey(type)) {
@@ -212,7 +222,8 @@ public final class NamedActorRegistry {
     return known == given ? given : copies.choose(known, given, system.settings().types());
   }
 
-  /// See [dev.talma.remote.Gateway#ignoresCopy].
+  /// Warns if a call has passed a copy of a registered type, and only the copy is durable or
+  /// strict. See [dev.talma.remote.Gateway#ignoresCopy].
   public void ignoresCopy(ActorType<?> copy) {
     copies.warnOfLoss(types.getOrDefault(copy.name(), copy), copy);
   }
@@ -229,7 +240,7 @@ public final class NamedActorRegistry {
     return made;
   }
 
-  /// {@return the present actor with this type and name, started if it does not run}
+  /// {@return the current actor with this type and name, started if it does not run}
   public ActorCell<?> currentActor(ActorType<?> type, String name) {
     return (ActorCell<?>) get(type, name, Optional.empty());
   }
@@ -238,9 +249,9 @@ public final class NamedActorRegistry {
   /// with the same name gets the messages, or they become dead letters.
   ///
   /// @return true if the next actor gets the messages. The messages become dead letters after a
-  ///   crash or a kill, and when the system closes. The messages also become dead letters if the
-  ///   actor ends by itself and has never taken a message. Without this rule, an actor that always
-  ///   ends at once would be started again and again
+  ///   crash or a kill, and when the system shuts down. The messages also become dead letters if
+  ///   the actor ends by itself and has never taken a message. Without this rule, an actor that
+  ///   always ends at once would be started again and again
   public boolean leavesMessages(ActorRuntime<?> cell, ExitReason reason) {
     boolean inOrder = reason instanceof ExitReason.Normal || reason instanceof ExitReason.Shutdown;
     return inOrder
@@ -249,9 +260,9 @@ public final class NamedActorRegistry {
         && (cell.hasServed() || cell.hasOrder() || NamedActorPassivation.hasEnded(cell));
   }
 
-  /// {@return keeps messages for the next actor with the name of an actor that ends; null if there
-  /// is no next actor} In a cluster, the result is always null, because the cluster keeps the
-  /// messages: see [dev.talma.remote.Extension#left].
+  /// {@return a new buffer for the messages that go to the successor of a named actor that ends;
+  /// null if there can be no successor} In a cluster, the result is always null, because the
+  /// cluster keeps the messages: see [dev.talma.remote.Extension#left].
   public @Nullable MessagesForSuccessor leftMessagesOf(ActorRuntime<?> cell, ExitReason reason) {
     if (system.extension().isPresent() || !cell.hasType() || owner.children().isClosed()) {
       return null;
@@ -267,8 +278,9 @@ public final class NamedActorRegistry {
             this, owner.children(), type, found.get().name(), leavesMessages(cell, reason));
   }
 
-  /// Frees the name of an actor that ends. If the actor has left messages, starts the next actor
-  /// with this name, which gets these messages.
+  /// Frees the name of an actor that ends. If messages remain for the name, starts a successor,
+  /// which gets these messages. If another instance holds the actor, relays the messages to that
+  /// instance instead.
   public void passName(ActorRuntime<?> former, MessagesForSuccessor forSuccessor) {
     try {
       if (SystemStorage.wasLeftToHolder(former)) {
@@ -281,7 +293,7 @@ public final class NamedActorRegistry {
       } else if (!forSuccessor.pass(messages -> messages == null && freeName(former))) {
         startSuccessor(former, forSuccessor);
       }
-    } catch (Throwable failure) { // most likely the system closes
+    } catch (Throwable failure) { // most likely the system is shutting down
       RuntimeLog.noSuccessor(former, failure);
       AtomicReference<@Nullable Envelope> left = new AtomicReference<>();
       boolean _ =
@@ -323,7 +335,7 @@ public final class NamedActorRegistry {
     return cell.owner() == owner ? Optional.ofNullable(cell.id()) : Optional.empty();
   }
 
-  /// {@return the actors of this system without a parent, among them the named ones}
+  /// {@return the top-level actors of this system, among them the named ones}
   List<ActorCell<?>> running() {
     return owner.children().list();
   }
@@ -345,7 +357,9 @@ public final class NamedActorRegistry {
         .toList();
   }
 
-  /// {@return the actor that has a name now; null if there is none}
+  /// {@return the actor that currently holds a name; null if there is none}
+  ///
+  /// @param step the path segment of the actor, such as `counter:visits`
   public @Nullable ActorCell<?> holder(String step) {
     return owner.children().byName(step);
   }
@@ -361,7 +375,7 @@ public final class NamedActorRegistry {
     return types.get(name);
   }
 
-  /// {@return any known pinned type whose protocol has a message}
+  /// {@return any registered [Pinned] type whose protocol accepts a message}
   public Optional<ActorType<?>> typeFor(Object message) {
     return types.values().stream()
         .filter(
@@ -394,8 +408,9 @@ public final class NamedActorRegistry {
 
   // --- references
 
-  /// Implements `system.actor` without a cluster. A durable actor gets the reference even if the
-  /// named actor cannot start now, because its messages are stored.
+  /// Implements `system.actor` without a cluster. If the caller is a durable actor, it gets the
+  /// reference even if the named actor cannot start now, because the messages of that caller are
+  /// stored.
   @SuppressWarnings("unchecked") // learn() has checked the protocol of the type
   public <M> ActorRef<M> actor(ActorType<M> type, String name) {
     NamedRef<?> reference = named(type.name(), ActorNames.checkNamed(type.name(), name));
@@ -427,7 +442,7 @@ public final class NamedActorRegistry {
     return reference;
   }
 
-  /// {@return the reference to a name} No actor starts.
+  /// {@return the reference to a name} Does not start the actor.
   public ActorRef<?> refer(ActorId actor) {
     Extension node = system.extension().orElse(null);
     return node != null && types.containsKey(actor.type())

@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the key of a timer as a text that is the same on each node.
+/// Encodes the key of a timer as a string that is the same on each node.
 ///
-/// A key may be of any class, and a node decodes only registered classes. So the next actor does not
-/// get the key itself. It compares the text of a key that its code passes with the texts of the timers
-/// that have moved. Equal keys have the same text, and different keys have different texts.
+/// A key may be of any class, and a node decodes only registered classes. So the next actor does
+/// not get the key itself. It compares the string of a key that its code passes with the strings of
+/// the timers that have moved. Equal keys have the same string, and different keys have different
+/// strings.
 public final class TimerKeyEncoder {
   /// Stands for the key of a moved timer, until the actor's code uses that key.
   public record Moved(String text) {
@@ -27,7 +28,8 @@ public final class TimerKeyEncoder {
 
   private TimerKeyEncoder() {}
 
-  /// {@return the text of a key; empty if only the key itself can tell whether another one equals it}
+  /// {@return the string of a key; empty if only the key itself can tell whether another one equals
+  /// it}
   public static Optional<String> text(@Nullable Object key) {
     return switch (key) {
       case null -> Optional.of("null");
@@ -54,7 +56,7 @@ public final class TimerKeyEncoder {
         || inPackage.equals("java.time");
   }
 
-  /// The length keeps a text with commas apart from several parts.
+  /// The length keeps a string with commas apart from several parts.
   private static Optional<String> plain(Class<?> type, String value) {
     return Optional.of(type.getName() + "/" + value.length() + "/" + value);
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// What one system records for tools: its last crashes, and on demand its load.
+/// Records diagnostics of one system for tools: its last crashes, and on demand its load.
 ///
 /// *Threading*: any thread.
 public final class DiagnosticsRecorder {

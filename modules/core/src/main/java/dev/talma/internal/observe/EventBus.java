@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the events of one system to the actors that have subscribed.
+/// Publishes the [SystemEvent]s of one system to the actors that have subscribed.
 public final class EventBus {
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
@@ -23,7 +23,8 @@ public final class EventBus {
     private final ActorCell<?> subscriber;
     private volatile boolean over;
 
-    /// The types of the events that the subscriber has caused while it was handling an event.
+    /// The types of the events that the subscriber has caused while it was handling an event, one
+    /// [bit][TelemetryListenerChain#bit] for each type.
     private volatile int caused;
 
     private Subscription(Class<? extends SystemEvent> type, ActorCell<?> subscriber) {
@@ -38,7 +39,7 @@ public final class EventBus {
       }
     }
 
-    /// Called when the subscriber has ended.
+    /// Removes the subscription, because the subscriber has ended.
     @Override
     public void accept(ExitReason reason) {
       remove();
@@ -57,13 +58,14 @@ public final class EventBus {
       subscriber.relations().offEnd(this);
     }
 
-    /// Called when the subscriber restarts or ends. After a restart, the subscriber does not get
-    /// the events that still wait in its mailbox.
+    /// Cancels the subscription, because the subscriber restarts or ends. After a restart, the
+    /// subscriber does not get the events that still wait in its mailbox.
     void endWithRun() {
       over = true;
       cancel();
     }
 
+    /// Whether the run that has subscribed is over, so that its waiting events have to be dropped.
     public boolean isOver() {
       return over;
     }
@@ -73,6 +75,8 @@ public final class EventBus {
     }
   }
 
+  /// Subscribes an actor to the events of a type, until the subscription is cancelled or the actor
+  /// ends.
   Subscription subscribe(Class<? extends SystemEvent> type, ActorCell<?> subscriber) {
     StackReserve.require();
     Subscription subscription = new Subscription(type, subscriber);
@@ -88,10 +92,11 @@ public final class EventBus {
     publish(event, null);
   }
 
-  /// Sends an event to its subscribers.
+  /// Sends an event to its subscribers. To prevent feedback loops, an echo does not go to the
+  /// subscribers that have caused events of its type: see [TelemetryListenerChain].
   ///
-  /// @param cause the trail of the message that the event is about; used if the current thread has
-  ///   no trail
+  /// @param cause the listener chain of the message that the event is about; used if the current
+  ///   thread has no listener chain
   public void publish(SystemEvent event, @Nullable TelemetryListenerChain cause) {
     if (!isHeard()) {
       return;

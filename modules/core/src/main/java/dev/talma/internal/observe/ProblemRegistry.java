@@ -22,7 +22,8 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// The [Problems] and the gauges of one system.
+/// Keeps the current [Problems] and the gauges of one system. Logs when a problem begins and when
+/// it ends.
 ///
 /// *Threading*: any thread. The log and the metrics are called without the lock of this object. The
 /// built-in kinds have their time series from the start, so a shared thread that reports one calls
@@ -71,7 +72,8 @@ public final class ProblemRegistry implements Problems {
     this.time = time;
   }
 
-  /// Gives all gauges to the metrics, also the later ones.
+  /// Registers all existing gauges with the metrics. Later gauges are registered when they are
+  /// created.
   public void begin(Telemetry telemetry) {
     Problem.Kind.builtIn().forEach(kind -> series(PRESENT, kind.name()));
     Consumer<Series> add = series -> telemetry.report(series::addTo);
@@ -108,7 +110,8 @@ public final class ProblemRegistry implements Problems {
     }
   }
 
-  /// {@return whether the log needs a line}
+  /// Adds or updates a problem. {@return whether to log it: it is new, or has a cause for the first
+  /// time}
   private boolean put(Problem.Kind kind, String subject, String detail, boolean hasCause) {
     Key key = new Key(kind.name(), Objects.requireNonNull(subject, "subject"));
     Series count = series(PRESENT, kind.name());
@@ -151,6 +154,8 @@ public final class ProblemRegistry implements Problems {
     series(gauge, subject).source = value;
   }
 
+  /// {@return the time series of a gauge for a subject, which is created and registered on first
+  /// use}
   private Series series(Gauge gauge, String subject) {
     Series made = new Series(gauge, subject);
     Consumer<Series> add;

@@ -65,13 +65,13 @@ public final class SystemCounters {
     stopped.increment();
   }
 
-  /// Called when an actor begins its last steps, see `LifecycleTermination`.
+  /// Called when an actor begins its termination, see `LifecycleTermination`.
   public void dying() {
     dying.increment();
   }
 
-  /// Called when the actor has done its last steps: all monitors, linked actors and callbacks have
-  /// been told.
+  /// Called when the actor has completed its termination: all monitors, linked actors and callbacks
+  /// have been told.
   public void gone() {
     gone.increment();
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommitWaits {
   private CommitWaits() {}
 
-  /// Waits until the outputs of all ended steps are sent.
+  /// Waits until the outputs of all ended units of work are sent.
   ///
   /// @param ask its timeout ends the wait; null if there is no timeout
   /// @return false if the timeout is over or the thread is interrupted

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// An actor system as its `DurableSystem` sees it.
+/// The [SystemHost] through which a `DurableSystem` reaches its actor system.
 public record DurableSystemHost(LocalSystem system) implements SystemHost, References {
 
   @Override

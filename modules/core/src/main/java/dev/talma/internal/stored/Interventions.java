@@ -31,8 +31,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out an [Intervention], and records it. All but parked work, lanes and erasure is left to
-/// the [Operable] of the type.
+/// Executes an operator's [Intervention], and records it in the [ActionLog]. This class handles
+/// parked work, retry lanes and erasure itself, and delegates all other operations to the
+/// [Operable] of the type. Methods that return an `Optional<String>` return the reason for a
+/// rejection, or empty on success.
 public final class Interventions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final int LONGEST_TEXT = 8_000;
@@ -166,13 +168,14 @@ public final class Interventions {
     return isDone ? Optional.empty() : Optional.of(refusal);
   }
 
-  // --- the record
+  // --- the action log
 
   private Optional<StoreAdmin> admin() {
     return system.settings().store().flatMap(Store::admin);
   }
 
-  /// The id begins with the real time, because the clock of a test may stand still.
+  /// Creates an entry whose outcome is still unknown. Its id begins with the real time, because the
+  /// clock of a test may stand still.
   private ActionLog.Entry entry(ActorId actor, String verb, String what, Operable.Before before) {
     return new ActionLog.Entry(
         ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) + "-" + UUID.randomUUID(),
@@ -197,7 +200,10 @@ public final class Interventions {
     return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "…" : text;
   }
 
-  /// The entries are stored first, so no crash leaves a change without one.
+  /// Runs a change, and records it with its outcome, if the store has an action log.
+  ///
+  /// *Invariant*: the entries are stored before the change begins, so no crash leaves a change
+  /// without an entry.
   private Optional<String> recorded(
       List<ActionLog.Entry> entries, ActorId owner, Supplier<Optional<String>> change) {
     ActionLog log = admin().flatMap(StoreAdmin::actions).orElse(null);
@@ -215,14 +221,15 @@ public final class Interventions {
     }
   }
 
-  /// The entry of an erasure gets no text that could have the name of its actor.
+  /// Stores the outcome in the entries. The entry of an erasure does not get the reason for a
+  /// rejection, which could contain the name of the erased actor.
   private static void settle(
       ActionLog log, List<ActionLog.Entry> entries, Optional<String> refusal) {
     try {
       for (ActionLog.Entry entry : entries) {
         log.settle(entry, refusal.map(why -> entry.what().isEmpty() ? "" : cut(why)));
       }
-    } catch (StoreException outage) { // the caller must still hear the outcome
+    } catch (StoreException outage) { // the caller must still get the outcome
       LOG.debug("The outcome of an operator's action is not recorded", outage);
     }
   }

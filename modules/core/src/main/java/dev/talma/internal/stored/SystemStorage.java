@@ -54,7 +54,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The [Storage] of one system. The runtime reaches the store only through this class.
+/// The [Storage] of one system, and the facade of its [DurableSystem]. The runtime reaches the
+/// store only through this class.
 public final class SystemStorage implements Storage {
   final LocalSystem system;
   private final Store store;
@@ -68,7 +69,8 @@ public final class SystemStorage implements Storage {
   public final Optional<InstanceWatcher> instanceWatcher;
   private final Optional<Instances> instances;
 
-  /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
+  /// The codecs, and the calls that still wait for one. A codec that the store has rejected is
+  /// requested again at the next call.
   private final Map<Values, CompletableFuture<ValueCodec<?>>> codecs = new ConcurrentHashMap<>();
 
   private record Values(String owner, String storedAs, ValueType<?> type) {}
@@ -104,7 +106,7 @@ public final class SystemStorage implements Storage {
   }
 
   /// See [Storage#of]. A node of a cluster and a system of the testkit wrap the local system; a
-  /// reference that they make leads to it.
+  /// reference that such a wrapper creates leads to the local system.
   public static Storage of(ActorSystem any) {
     Objects.requireNonNull(any, "system");
     if (any instanceof LocalSystem local) {
@@ -139,6 +141,8 @@ public final class SystemStorage implements Storage {
     return transactions;
   }
 
+  /// {@return the cached codec for values of a type} The first call gets the codec from the store,
+  /// which may reject the type.
   @SuppressWarnings("unchecked") // the key has the type
   private <T> ValueCodec<T> compared(ActorType<?> owner, String storedAs, ValueType<T> type) {
     var key = new Values(owner.name(), storedAs, type);
@@ -215,6 +219,8 @@ public final class SystemStorage implements Storage {
     }
   }
 
+  /// Waits for a call of the store. A durable actor waits through its committer; any other caller
+  /// waits at most for the ask timeout.
   private <T> T resultOf(CompletableFuture<T> call) {
     try {
       if (call.isDone()) {
@@ -244,7 +250,8 @@ public final class SystemStorage implements Storage {
 
   // --- for the runtime
 
-  /// Begins to load the data of a durable actor that has not started yet. {@return its gate}
+  /// Begins to load the data of a durable actor that has not started yet. {@return the
+  /// [DurableEffectGate] for the actor}
   public EffectGate load(
       ActorRuntime<?> cell, ActorType<?> type, String name, @Nullable ClusterLeaseGate lease) {
     eviction.look();
@@ -257,15 +264,20 @@ public final class SystemStorage implements Storage {
     return DurableEffectGate.of(sender) != null;
   }
 
+  /// Registers a durable type with the store. Before that, starts the [InstanceWatcher], if there
+  /// is one.
   public void learn(ActorType<?> type) {
     instanceWatcher.ifPresent(InstanceWatcher::begin);
     durable.learn(type);
   }
 
+  /// Throws if the store has no indexes, events and inbox, which a feature needs.
   void requireData(String feature) {
     durable.writer.adapter.requireData(feature);
   }
 
+  /// Starts the actors of a type that have stored work, at once and then regularly. Also publishes
+  /// the SQL calls of the type, unless this node does not run the type.
   public void startDueActors(ActorType<?> type) {
     durable.jobs.add(type);
     if (system.extension().map(node -> node.runs(type)).orElse(true)) {
@@ -273,6 +285,8 @@ public final class SystemStorage implements Storage {
     }
   }
 
+  /// Waits until the SQL calls of the types so far are published or rejected, unless the store is
+  /// down.
   public void awaitSqlCalls() {
     durable.sql.await();
   }
@@ -296,29 +310,34 @@ public final class SystemStorage implements Storage {
     return durable.admission.bounds(type);
   }
 
+  /// {@return advice for an operator, if a retry of a type waits for its retry lane}
   public Optional<String> laneAdvice(String type) {
     return durable.admission.laneAdvice(type);
   }
 
+  /// Starts the retries of a type that wait for a retry lane.
   void releaseRetries(String type) {
     durable.admission.shared.releaseRetries(type);
   }
 
+  /// Updates the gauges of the concurrency limits of a type.
   public void publishBounds(String type) {
     ConcurrencyLimitGauges.publish(system.problems(), bounds(type));
   }
 
+  /// Whether another process may have begun a message or a reminder.
   public boolean isOld(DurableWork work) {
     return durable.admission.isOld(work);
   }
 
-  /// Whether the load of an actor was refused, because another instance holds it.
+  /// Whether the load of an actor was rejected, because another instance holds it.
   public static boolean wasLeftToHolder(ActorCell<?> cell) {
     DurableActor actor = DurableEffectGate.of(cell);
     return actor != null && actor.committer().isHeldElsewhere();
   }
 
-  /// Passes the messages of an actor that [was left to its holder][#wasLeftToHolder] on to that holder.
+  /// Relays the messages of an actor [whose load was rejected][#wasLeftToHolder] to the instance
+  /// that holds the actor.
   public static void relay(ActorCell<?> cell, @Nullable Envelope messages) {
     Objects.requireNonNull(cell.system().storageIfAny())
         .instanceWatcher
@@ -337,14 +356,17 @@ public final class SystemStorage implements Storage {
             .containsKey(actor);
   }
 
+  /// Searches at once for due actors, and for those that a crashed process has left unfinished.
   public void ownersChanged() {
     durable.jobs.searchAfterCrash();
   }
 
+  /// Tells the poller of the store's inbox that a transaction may have added a message.
   public void expectInbox() {
     durable.jobs.expectInbox();
   }
 
+  /// Calls the store on the calling thread.
   <T> T callNow(Function<Store, T> call) {
     return durable.callNow(call);
   }
@@ -353,6 +375,8 @@ public final class SystemStorage implements Storage {
     return durable.parkedWork();
   }
 
+  /// {@return a value that remains the same as long as the store works and answers within a second;
+  /// empty while it does not}
   OptionalLong health() {
     return durable.writer.health();
   }
@@ -361,6 +385,7 @@ public final class SystemStorage implements Storage {
     return durable.writer.fails();
   }
 
+  /// Begins to close the store. See [#awaitClosed].
   public void close() {
     instanceWatcher.ifPresent(InstanceWatcher::close);
     durable.close();
