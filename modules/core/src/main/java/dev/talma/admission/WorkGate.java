@@ -38,7 +38,7 @@ public interface WorkGate {
   /// Waits until the code of an item may run. An interrupt does not end the wait.
   ///
   /// @param item the item
-  /// @return its turn; empty if the item is [gone][Demand#GONE], or has to make way for a request
+  /// @return its permit; empty if the item is [gone][Demand#GONE], or has to make way for a request
   /// @throws IllegalStateException if the item has ended the process too often, and must not run
   Optional<Turn> enter(Item item);
 
@@ -78,7 +78,7 @@ public interface WorkGate {
     int waiting();
   }
 
-  /// A stored message, a reminder, or an attempt of a step.
+  /// A stored message, a reminder, or an attempt of a workflow's step.
   interface Item {
     /// {@return the name of its actor}
     String name();
@@ -95,8 +95,8 @@ public interface WorkGate {
     /// {@return who waits for the item now} Any thread calls this.
     Demand demand();
 
-    /// {@return whether its actor takes the item in the middle of another message} No bound holds such
-    /// an item back, because the other message may have a turn.
+    /// {@return whether its actor takes the item in the middle of another message} No bound holds
+    /// such an item back, because the other message may hold a permit.
     default boolean isNested() {
       return false;
     }
@@ -137,25 +137,26 @@ public interface WorkGate {
   enum Demand {
     /// Nobody waits.
     NONE,
-    /// A caller waits for the result. The item gets the next turn.
+    /// A caller waits for the result. The item gets the next permit.
     RESULT,
     /// The request of a caller waits behind the item, which runs at once.
     REQUEST,
-    /// An actor waits, which may have a turn itself. Nothing holds the item back.
+    /// An actor waits, which may hold a permit itself. Nothing holds the item back.
     ACTOR,
     /// The item must not run any more, because its actor ends.
     GONE
   }
 
-  /// The right of an item to run.
+  /// The permit of an item to run, from the concurrency limiter of its type.
   interface Turn {
     /// {@return whether the store has a mark that counts this attempt if the process ends}
     boolean isMarked();
 
-    /// Ends the turn, but keeps the mark: storing the result can end the process, too.
+    /// Releases the permit, but keeps the crash marker: storing the result can end the process,
+    /// too.
     void leave();
 
-    /// Ends the turn, and takes back the mark. Further calls do nothing.
+    /// Releases the permit, and deletes the crash marker. Further calls do nothing.
     void end();
   }
 }

@@ -36,7 +36,7 @@ public interface IndexStore {
   ///
   /// @param type the name of the actors' type
   /// @param index the name of the index
-  /// @param after the step begins after this name
+  /// @param after the scan begins after this name
   Scan scan(String type, String index, String after);
 
   /// Replaces the keys of actors, unless their states have changed since they were read. A store
@@ -77,10 +77,10 @@ public interface IndexStore {
   /// @param index the name of the index
   void markFilled(String type, String index);
 
-  /// One step through the names of a type.
+  /// The result of one scan through a range of the names of a type.
   ///
   /// @param stale the states whose keys are not current
-  /// @param last the name after which the next step begins; empty at the end
+  /// @param last the name after which the next scan begins; empty at the end
   record Scan(List<Stale> stale, Optional<String> last) {}
 
   /// A state whose keys are not current.

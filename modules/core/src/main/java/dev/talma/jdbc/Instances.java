@@ -37,10 +37,10 @@ public interface Instances {
     }
   }
 
-  /// A text between two instances. It can be lost.
+  /// A message between two instances, with its sender or receiver. It can be lost.
   ///
-  /// @param other the receiver of an outgoing letter, or the sender of an incoming one
-  /// @param life how much longer the letter counts
+  /// @param other the receiver of an outgoing envelope, or the sender of an incoming one
+  /// @param life how much longer the envelope is valid
   /// @param text the content
   record Letter(long other, Duration life, String text) {}
 
@@ -142,9 +142,9 @@ public interface Instances {
         .orElse(Set.of());
   }
 
-  /// Sends letters, and takes those for this instance.
+  /// Sends envelopes, and takes those for this instance.
   ///
-  /// @param outgoing the letters for other instances
-  /// @return the incoming letters, in the order of each sender
+  /// @param outgoing the envelopes for other instances
+  /// @return the incoming envelopes, in the order of each sender
   List<Letter> exchange(List<Letter> outgoing);
 }

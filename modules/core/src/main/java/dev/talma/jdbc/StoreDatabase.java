@@ -27,8 +27,8 @@ public interface StoreDatabase {
   /// @param now the current time
   Optional<String> oldSnapshot(Instant now);
 
-  /// {@return how many of the store's lanes may serve groups of actors at a time} More groups would be
-  /// smaller, and cost the server more for the same work.
+  /// {@return how many of the store's writer threads may serve groups of actors at a time} More
+  /// groups would be smaller, and cost the server more for the same work.
   int maxGroups();
 
   /// {@return the data source that the program has given to the store; empty for a file}

@@ -4,7 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.spi.BehaviourContext;
 import java.util.List;
 
-/// Chooses a routee for each message of one router. A choice has the state that a [Routing] needs
+/// Chooses a routee for each message of one router. A selector has the state that a [Routing] needs
 /// for one router.
 interface RouteeSelector<M> {
 

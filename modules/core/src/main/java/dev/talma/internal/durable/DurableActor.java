@@ -32,10 +32,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Leads the data of one durable actor through its runs and [CommitHooks].
+/// The [CommitHooks] of a durable actor: leads its data through its runs and units of work.
 ///
-/// During a step, the outputs are only collected. At its end, [Committer] stores them with the new
-/// state, and then sends them. If a step crashes, its outputs are dropped, and the state does not
+/// During a unit, the outputs are only collected. At its end, [Committer] stores them with the new
+/// state, and then sends them. If a unit crashes, its outputs are dropped, and the state does not
 /// change.
 ///
 /// *Threading*: only the actor, unless a comment says otherwise.
@@ -208,8 +208,8 @@ public final class DurableActor implements CommitHooks {
     return stateSource == null ? null : Objects.requireNonNull(stateSource.get(), "the state");
   }
 
-  /// The next run continues after the last complete step. If the store has refused a step, the next
-  /// run begins with the stored data.
+  /// The next run continues after the last complete unit of work. If the store has rejected a unit,
+  /// the next run begins with the stored data.
   @Override
   public @Nullable Object lastState() {
     return data().state.present();
@@ -352,7 +352,7 @@ public final class DurableActor implements CommitHooks {
     return lanes().enter(work, isNested, committer());
   }
 
-  /// Runs a task when the present step is stored, or is lost.
+  /// Runs a task when the current unit of work is stored, or is lost.
   public void afterCommit(Runnable task) {
     outputs().unit().outputs.add(new AfterCommit(task));
   }
@@ -406,7 +406,7 @@ public final class DurableActor implements CommitHooks {
     return true;
   }
 
-  // --- the end of a step
+  // --- the end of a unit of work
 
   @Override
   public void endStep() {

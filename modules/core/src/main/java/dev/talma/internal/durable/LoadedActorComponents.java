@@ -29,8 +29,8 @@ import dev.talma.remote.AskFailure;
 import dev.talma.spi.TimeSource;
 import java.util.concurrent.CompletionException;
 
-/// One load of an actor's data, which makes this actor their owner. This class builds the objects
-/// that last until the next load, and gives each of them what it needs.
+/// Builds the components of a durable actor that last from one load of its data until the next
+/// load, and gives each of them what it needs. The load makes this actor the owner of the data.
 final class LoadedActorComponents implements Committer.Owner {
   final Committer committer;
   final Outbox outbox;
@@ -57,8 +57,8 @@ final class LoadedActorComponents implements Committer.Owner {
     committer.load();
   }
 
-  /// Reads the loaded data, sets the alarms of the reminders, and sends the stored messages. Only
-  /// the actor calls this.
+  /// Reads the loaded data, sets the wall-clock timers of the reminders, and sends the stored
+  /// messages. Only the actor calls this.
   ActorData read() {
     StoreWriter.Data data = committer.loaded();
     var self = new LoadedActorInfo(id, type, actor, data.translator(), system.host.time());

@@ -2,7 +2,7 @@ package dev.talma.internal.work;
 
 import dev.talma.remote.AskFailure;
 
-/// A task of the runtime that runs when a step is stored, or is lost.
+/// A task of the runtime that runs when a unit of work is stored, or is lost.
 ///
 /// @param task it must not wait
 public record AfterCommit(Runnable task) implements OutputAwaitingCommit {

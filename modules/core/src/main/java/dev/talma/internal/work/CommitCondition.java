@@ -4,9 +4,9 @@ package dev.talma.internal.work;
 public enum CommitCondition {
   /// The stored state is known.
   LOADED,
-  /// Few enough steps and outputs wait for the store.
+  /// Few enough units of work and outputs wait for the store.
   ROOM,
-  /// All steps are stored, and their outputs are sent.
+  /// All units of work are stored, and their outputs are sent.
   SETTLED,
   /// The store has answered the question of the actor.
   ANSWERED

@@ -4,8 +4,9 @@ import dev.talma.ExitReason;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Follows the runs of an actor and their *steps*. Usually, a step is the handling of one message.
-/// A blocking ask and a selective receive end a step early. Each default suits an actor that keeps
+/// The hooks through which the runtime reports the runs of an actor and their *units of work*. A
+/// unit of work is what a durable actor stores as a whole: usually the handling of one message. A
+/// blocking ask and a selective receive end a unit early. Each default suits an actor that keeps
 /// nothing, so the runtime makes the same calls for all actors.
 ///
 /// *Threading*: only the actor, unless a comment says otherwise.
@@ -33,7 +34,7 @@ public interface CommitHooks {
     return false;
   }
 
-  /// Whether steps still have to be stored, or their outputs are being sent.
+  /// Whether units of work still have to be stored, or their outputs are being sent.
   default boolean isBusy() {
     return false;
   }
@@ -59,11 +60,11 @@ public interface CommitHooks {
   /// @param work null if the message cannot come again
   default void handled(@Nullable DurableWork work) {}
 
-  /// Ends a step: the actor has handled a message, or waits in the middle of one.
+  /// Ends a unit of work: the actor has handled a message, or waits in the middle of one.
   default void endStep() {}
 
-  /// Throws an exception if an earlier step was refused. If another actor owns the state now, ends
-  /// the run. {@return whether the actor may go on}
+  /// Throws an exception if an earlier unit of work was rejected. If another actor owns the state
+  /// now, ends the run. {@return whether the actor may continue}
   default boolean requireStored() {
     return true;
   }
@@ -77,12 +78,13 @@ public interface CommitHooks {
     return OptionalLong.empty();
   }
 
-  /// Whether the next actor of the name would go on where this one is, once its steps are stored.
+  /// Whether the next actor of the name would continue where this one is, once its units of work
+  /// are stored.
   default boolean isReplaceable() {
     return false;
   }
 
-  /// Called before a loop waits, with whether it has to stay in memory until it wakes.
+  /// Sets whether a loop has to stay in memory until it wakes. Called before the loop waits.
   default void stays(boolean value) {}
 
   /// {@return the last value of [#stays(boolean)]} Any thread may call this.
@@ -90,7 +92,7 @@ public interface CommitHooks {
     return false;
   }
 
-  /// Whether the earlier steps have left no work that needs this actor soon.
+  /// Whether the earlier units of work have left no work that needs this actor soon.
   default boolean isAtRest() {
     return true;
   }
@@ -103,7 +105,8 @@ public interface CommitHooks {
     return true;
   }
 
-  /// Called when the code of the actor has thrown an exception, or was killed. Discards the step.
+  /// Called when the code of the actor has thrown an exception, or was killed. Discards the unit of
+  /// work.
   ///
   /// @param isInterrupted whether a shutdown, a move or a kill has ended the code
   default void abort(Throwable thrown, boolean isInterrupted) {}
@@ -111,7 +114,7 @@ public interface CommitHooks {
   /// Called if a handler goes on after [#abort].
   default void resume() {}
 
-  /// Fails the asks whose replies were discarded with their steps.
+  /// Fails the asks whose replies were discarded with their units of work.
   ///
   /// @param reason why the run has ended
   default void tellDropped(ExitReason reason) {}
@@ -122,7 +125,8 @@ public interface CommitHooks {
   /// Called before the actor restarts.
   default void prepareRestart() {}
 
-  /// {@return the state after the last step, without counting as a read; null if there is none}
+  /// {@return the state after the last unit of work, without counting as a read; null if there is
+  /// none}
   default @Nullable Object lastState() {
     return null;
   }

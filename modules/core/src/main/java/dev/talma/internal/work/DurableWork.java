@@ -21,24 +21,25 @@ public abstract sealed class DurableWork {
 
   private int asks;
 
-  /// Whether a step of this attempt has stored effects, and so has marked the work as begun.
+  /// Whether a unit of work of this attempt has stored effects, and so has marked the work as
+  /// begun.
   public boolean isBegun;
 
-  /// Whether a step has completed the work, or its attempt has failed.
+  /// Whether a unit of work has completed the work, or its attempt has failed.
   public boolean isFinished;
 
-  /// The right to run, while the actor handles a message or a reminder. Any thread may end it.
+  /// The permit to run, while the actor handles a message or a reminder. Any thread may release it.
   public WorkGate.@Nullable Turn turn;
 
-  /// The place of a retried reminder in its lane. It ends with the turn.
+  /// The place of a retried reminder in its retry lane. It is released with the permit.
   public RetryGate.Running lane = RetryGate.Running.NONE;
 
-  /// The position of the work among those that wait for a turn; 0 until it has had to wait.
+  /// The position of the work among those that wait for a permit; 0 until it has had to wait.
   public long position;
 
   private DurableWork() {}
 
-  /// Ends the turn of work that has not succeeded.
+  /// Releases the permit of work that has not succeeded.
   public final void endTurn() {
     WorkGate.Turn own = turn;
     if (own != null) {

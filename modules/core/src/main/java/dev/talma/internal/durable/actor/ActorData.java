@@ -25,8 +25,9 @@ public final class ActorData {
   private final @Nullable EmittedEvents events;
   private final @Nullable StoredRows rows;
 
-  /// The data of the program come first, because the other parts need [UnitOfWorkParticipant.End#hasEffects()].
-  /// The reminders come last, because handled work changes them.
+  /// The data of the program come first, because the other parts need
+  /// [UnitOfWorkParticipant.End#hasEffects()]. The reminders come last, because handled work
+  /// changes them.
   private final List<UnitOfWorkParticipant> parts;
 
   public ActorData(
@@ -130,14 +131,15 @@ public final class ActorData {
     return new ReminderOperations(actor, reminders, state, isStarting);
   }
 
-  /// Whether the last step has left the [mark][Journal#markWork].
+  /// The [flag `has_work`][Journal#markWork], as the last unit of work has left it.
   public boolean hasWork() {
     return journal != null && journal.hasWork();
   }
 
-  /// Moves the changes of all parts into a step; [UnitOfWorkParticipant.End] has the parameters.
+  /// Moves the changes of all parts into a unit of work; [UnitOfWorkParticipant.End] has the
+  /// parameters.
   ///
-  /// @return whether the step has anything to store or to send
+  /// @return whether the unit has anything to store or to send
   public boolean endStep(
       UnitOfWork unit, @Nullable Object present, List<DurableWork> inHand, boolean isComplete) {
     if (rows != null) {
@@ -168,7 +170,8 @@ public final class ActorData {
     return Stream.concat(incoming.finished().stream(), inHand.stream()).toList();
   }
 
-  /// Discards the present step. {@return an internal step with the failed attempts of its work}
+  /// Discards the current unit of work. {@return an internal unit with the failed attempts of its
+  /// work}
   ///
   /// @param isBlameless whether the attempts do not count
   public UnitOfWork abort(Throwable thrown, boolean isBlameless) {
@@ -182,7 +185,8 @@ public final class ActorData {
     return attempts;
   }
 
-  /// Takes back what the present step has done to the state, the rows, the journal and the events.
+  /// Takes back what the current unit of work has done to the state, the rows, the journal and the
+  /// events.
   public void discardChanges() {
     parts.subList(0, parts.indexOf(requests)).forEach(UnitOfWorkParticipant::discardStep);
   }

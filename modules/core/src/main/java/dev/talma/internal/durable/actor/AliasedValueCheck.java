@@ -23,7 +23,7 @@ final class AliasedValueCheck {
     ofState.forEach(this.ofState::add);
   }
 
-  /// Adds a value that a step has changed or written.
+  /// Adds a value that a unit of work has changed or written.
   void add(TrackedRowValue value) {
     partsOf(value)
         .forEach(part -> owners.computeIfAbsent(part, _ -> new ArrayList<>(1)).add(value));

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
-/// The stored text of a calendar reminder: its schedule, around the text of its message. So each
-/// store can keep such a reminder, and code that knows no schedules cannot take it for a plain one.
+/// Writes and reads the stored text of a calendar reminder: its schedule, around the text of its
+/// message. So each store can keep such a reminder, and code that knows no schedules cannot take it
+/// for a plain one.
 public final class CalendarReminderCodec {
   /// Null until the first calendar reminder is read.
   private static volatile @Nullable List<Schedule.Reader> readers;

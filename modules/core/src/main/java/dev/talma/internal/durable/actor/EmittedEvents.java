@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The events of a durable actor. Only the events of the present step are in memory.
+/// The events of a durable actor. Only the events of the current unit of work are in memory.
 ///
 /// *Threading*: only the actor.
 public final class EmittedEvents implements UnitOfWorkParticipant {
@@ -18,10 +18,10 @@ public final class EmittedEvents implements UnitOfWorkParticipant {
   private final TimeSource time;
   private final StoreWriter.Events loaded;
 
-  /// The number of the last event after the last step.
+  /// The number of the last event after the last unit of work.
   private long last;
 
-  // The present step.
+  // The current unit of work.
   private final List<Event<String>> emitted = new ArrayList<>(2);
   private boolean deletes;
 

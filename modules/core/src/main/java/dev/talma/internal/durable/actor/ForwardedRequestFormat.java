@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The store keeps a [ForwardedRequest] as a further field in the JSON of
-/// [dev.talma.durable.RequestNote#request()]. Older nodes ignore that field.
+/// The stored format of a forwarded request. The store keeps a [ForwardedRequest] as a further
+/// field in the JSON of [dev.talma.durable.RequestNote#request()]. Older nodes ignore that field.
 public record ForwardedRequestFormat(
     Function<String, @Nullable ActorType<?>> types, BlockingStoreReader reader) {
   private static final String BEGIN = "{\"forwarded as\":\"";

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives each id of a request one outcome.
 ///
-/// A request is stored with its reply, in the step that replies. If an earlier step stores effects
-/// that may belong to the request, that step stores the id without a reply. A request that ends
-/// without a reply and without effects leaves no trace, so its asker can repeat it.
+/// A request is stored with its reply, in the unit of work that replies. If an earlier unit stores
+/// effects that may belong to the request, that unit stores the id without a reply. A request that
+/// ends without a reply and without effects leaves no trace, so its asker can repeat it.
 ///
 /// *Threading*: only the actor.
 public final class IdempotentRequests implements UnitOfWorkParticipant {
@@ -49,10 +49,10 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
 
   private int purgeAt = PURGE_AT;
 
-  /// The first reply to each request in the present step.
+  /// The first reply to each request in the current unit of work.
   private Map<DurableWork.Request, Object> replies = Collections.emptyMap();
 
-  /// The requests that the present step has deferred or forwarded.
+  /// The requests that the current unit of work has deferred or forwarded.
   private List<DurableWork.Request> postponed = Collections.emptyList();
 
   public IdempotentRequests(
@@ -176,7 +176,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
         cause == null ? new ReusedIdException(text) : new IllegalArgumentException(text, cause));
   }
 
-  // --- the present step
+  // --- the current unit of work
 
   /// Called when the actor replies to a request, or fails it. Ignores the request of another actor,
   /// or of an earlier run.
@@ -202,7 +202,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
     UnitOfWork unit = end.unit();
     List<DurableWork> own = end.own();
     boolean changes = end.hasEffects();
-    // whether the step has other outputs that must not be repeated
+    // whether the unit of work has other outputs that must not be repeated
     boolean tells =
         !own.isEmpty() && !unit.outputs.stream().allMatch(OutputAwaitingCommit::isRepeatable);
     for (DurableWork.Request request : postponed) {
@@ -216,7 +216,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
             request,
             "",
             Optional.empty(),
-            unit); // an earlier step has stored it without its forward
+            unit); // an earlier unit of work has stored it without its forward
       }
     }
     postponed.clear();
@@ -314,7 +314,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
     unrecorded.remove(request);
   }
 
-  /// Called when a step has crashed. The asks that it has replied to fail.
+  /// Called when a unit of work has crashed. The asks that it has replied to fail.
   @Override
   public void discardStep() {
     replies.keySet().forEach(this::forget);

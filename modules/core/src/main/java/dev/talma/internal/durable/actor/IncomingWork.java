@@ -12,7 +12,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
-/// Admits the [DurableWork] in the mailbox of an actor, and notes in each step how far it is handled.
+/// Admits the [DurableWork] in the mailbox of an actor, and notes in each unit of work how far it
+/// is handled.
 ///
 /// *Threading*: only the actor.
 public final class IncomingWork implements UnitOfWorkParticipant {
@@ -22,7 +23,7 @@ public final class IncomingWork implements UnitOfWorkParticipant {
   private final IdempotentRequests requests;
   private final Reminders reminders;
 
-  /// The work that the present step has handled completely.
+  /// The work that the current unit of work has handled completely.
   private List<DurableWork> finished = Collections.emptyList();
 
   IncomingWork(
@@ -71,7 +72,7 @@ public final class IncomingWork implements UnitOfWorkParticipant {
     finished.add(work);
   }
 
-  /// Fails the attempt of a message, although the present step is stored.
+  /// Fails the attempt of a message, although the current unit of work is stored.
   public void reject(DurableWork.Message message, RuntimeException cause) {
     if (!message.isFinished) {
       message.isFinished = true;
@@ -117,7 +118,7 @@ public final class IncomingWork implements UnitOfWorkParticipant {
     }
   }
 
-  /// Called for the work of a step that was discarded.
+  /// Called for the work that a discarded unit of work has handled.
   ///
   /// @param isBlameless whether the attempt does not count
   /// @param unit gets the failed attempt of a reminder

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The calls of a program for its reminders.
+/// The operations that a program calls on its reminders.
 ///
 /// *Threading*: only the actor.
 public final class ReminderOperations {
@@ -68,7 +68,8 @@ public final class ReminderOperations {
     return new Context.Reminder<>(timer.key(), timer.due(), timer.period(), entry.message());
   }
 
-  /// {@return a message that later steps cannot change, even if it contains a list of the state}
+  /// {@return a message that later units of work cannot change, even if it contains a list of the
+  /// state}
   private Object detached(Object message) {
     return state.canChangeInPlace() ? actor.translator().copyMessage(message) : message;
   }

@@ -64,7 +64,8 @@ public final class ReminderProblems {
     this.host = host;
   }
 
-  /// Called when an alarm begins to wait for its reminder, or finds that it has to wait longer.
+  /// Called when a wall-clock timer begins to wait for its reminder, or finds that it has to wait
+  /// longer.
   void look(ActorId actor, WallClockTimer alarm) {
     ReminderEntry entry = alarm.work.entry;
     Instant now = host.time().now();
@@ -92,7 +93,7 @@ public final class ReminderProblems {
     return open.computeIfAbsent(key, _ -> new Evidence(host.time().nanoTime()));
   }
 
-  /// Called with the alarms of an actor that ends.
+  /// Called with the wall-clock timers of an actor that ends.
   void ended(Collection<WallClockTimer> alarms) {
     if (!hasProblems) {
       return;

@@ -48,7 +48,7 @@ public final class ReminderRetries {
     this.log = log;
   }
 
-  /// Adds an attempt whose step the store has refused to the step that is stored instead.
+  /// Adds an attempt whose unit of work the store has rejected to the unit that is stored instead.
   public void refused(DurableWork.Reminder work, Throwable refusal, UnitOfWork unit) {
     ReminderEntry entry = ((DueReminder) work).entry;
     Optional<StoredTimer> next =
@@ -58,7 +58,8 @@ public final class ReminderRetries {
     }
   }
 
-  /// Adds a failed attempt to a step. {@return the entry that takes the place of the failed one}
+  /// Adds a failed attempt to a unit of work. {@return the entry that takes the place of the failed
+  /// one}
   Optional<ReminderEntry> afterFailure(
       ReminderEntry entry, RetryDecision.Cause cause, Throwable thrown, UnitOfWork unit) {
     Instant now = time.now();

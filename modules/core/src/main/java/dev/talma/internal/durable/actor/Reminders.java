@@ -42,15 +42,15 @@ public final class Reminders implements UnitOfWorkParticipant {
   private final ReminderProblems problems;
   private final TimeSource time;
 
-  /// All entries, by their slots, with the changes of the present step.
+  /// All entries, by their slots, with the changes of the current unit of work.
   private Map<String, ReminderEntry> entries = Collections.emptyMap();
 
   private NavigableSet<ReminderEntry> byTime = Collections.emptyNavigableSet();
 
-  /// For each slot that the present step has changed, its entry before the step.
+  /// For each slot that the current unit of work has changed, its entry before the unit.
   private Map<String, Optional<ReminderEntry>> before = Collections.emptyMap();
 
-  /// For each slot, the message that is wanted, and the alarm that delivers it.
+  /// For each slot, the message that is wanted, and the wall-clock timer that delivers it.
   private Map<String, WallClockTimer> alarms = Collections.emptyMap();
 
   /// The reminders that have stored a part of their effects, and are not finished.
@@ -69,7 +69,8 @@ public final class Reminders implements UnitOfWorkParticipant {
     this.time = actor.time();
   }
 
-  /// Reads the loaded reminders, and sets their alarms. Due reminders come before all messages.
+  /// Reads the loaded reminders, and sets their wall-clock timers. Due reminders come before all
+  /// messages.
   ///
   /// @param internal gets the reminders that the former actor has left partly done
   public void load(StoreWriter.Data data, UnitOfWork internal) {
@@ -156,7 +157,7 @@ public final class Reminders implements UnitOfWorkParticipant {
     return entry != null && entry.timer() == work.entry.timer() ? entry : null;
   }
 
-  /// Adds a completely handled reminder to a step.
+  /// Adds a completely handled reminder to a unit of work.
   void complete(DueReminder work, UnitOfWork unit) {
     StoredFailure marker = begun.remove(work);
     if (marker == null) {
@@ -167,7 +168,7 @@ public final class Reminders implements UnitOfWorkParticipant {
     }
   }
 
-  /// Marks a reminder as partly done, because a step stores a first part of its effects.
+  /// Marks a reminder as partly done, because a unit of work stores a first part of its effects.
   void begin(DueReminder work, UnitOfWork unit) {
     StoredFailure marker = StoredFailureFactory.begun(retries.failureOf(work.entry), time.now());
     begun = LazyCollections.writable(begun);
@@ -185,7 +186,7 @@ public final class Reminders implements UnitOfWorkParticipant {
     }
   }
 
-  /// Called when the handler has not finished a reminder, and its step was discarded.
+  /// Called when the handler has not finished a reminder, and its unit of work was discarded.
   void failed(DueReminder work, Throwable thrown, boolean isInterrupted, UnitOfWork unit) {
     StoredFailure marker = begun.remove(work);
     ReminderEntry entry = present(work);
@@ -207,8 +208,8 @@ public final class Reminders implements UnitOfWorkParticipant {
     }
   }
 
-  /// Parks a due reminder that the actor has not begun to handle. The other changes of the present
-  /// step stay in that step.
+  /// Parks a due reminder that the actor has not begun to handle. The other changes of the current
+  /// unit of work stay in that unit.
   public void park(DurableWork.Reminder work, FinalRefusal why, UnitOfWork unit) {
     ReminderEntry entry = present((DueReminder) work);
     if (entry == null) {
@@ -222,7 +223,7 @@ public final class Reminders implements UnitOfWorkParticipant {
     unit.wake = wake();
   }
 
-  /// Moves the next attempt of a due reminder, between two steps.
+  /// Moves the next attempt of a due reminder, between two units of work.
   public void postpone(DurableWork.Reminder work, Instant until, UnitOfWork unit) {
     ReminderEntry entry = present((DueReminder) work);
     if (entry == null) {
@@ -258,7 +259,7 @@ public final class Reminders implements UnitOfWorkParticipant {
         .forEach(WallClockTimer::ring);
   }
 
-  /// Sets a reminder between two steps, unless the actor has one with this key.
+  /// Sets a reminder between two units of work, unless the actor has one with this key.
   public void addIfAbsent(String key, Instant due, Object message, UnitOfWork unit) {
     String text = actor.translator().writeMessage(message);
     var entry = new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), message);
@@ -278,9 +279,9 @@ public final class Reminders implements UnitOfWorkParticipant {
     arm(entry, false);
   }
 
-  // --- steps
+  // --- units of work
 
-  /// Whether the present step has changed a stored timer.
+  /// Whether the current unit of work has changed a stored timer.
   boolean hasChanged() {
     for (var each : before.entrySet()) {
       if (timerOf(each.getValue().orElse(null)) != timerOf(entries.get(each.getKey()))) {
@@ -299,7 +300,7 @@ public final class Reminders implements UnitOfWorkParticipant {
     endStep(end.unit());
   }
 
-  /// Adds the changes to a step that ends, and sets their alarms.
+  /// Adds the changes to a unit of work that ends, and sets their wall-clock timers.
   void endStep(UnitOfWork unit) {
     before.forEach((slot, former) -> endStep(slot, former.orElse(null), entries.get(slot), unit));
     before.clear();
@@ -312,7 +313,7 @@ public final class Reminders implements UnitOfWorkParticipant {
       if (!either.isReleased()) {
         unit.timers.put(either.timer().key(), Optional.ofNullable(timerOf(entry)));
       }
-      if (former != null) { // unless this step parks the reminder, or marks it as begun
+      if (former != null) { // unless this unit of work parks the reminder, or marks it as begun
         former
             .failure()
             .ifPresent(failure -> unit.failures.putIfAbsent(failure.id(), Optional.empty()));

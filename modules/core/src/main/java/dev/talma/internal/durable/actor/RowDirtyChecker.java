@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Finds the values of one stored map that the program has changed in place.
 ///
 /// A value that reports its changes is held weakly, and costs nothing until it changes. Any other
-/// changeable value is held strongly, and each step compares it with its copy. These values are
-/// [released][#releaseAll()] at the end of their message. With change tracking, [some][#shrink()]
-/// outlast it: the newest ones, and those that the program seems to keep.
+/// mutable value is held strongly, and each unit of work compares it with its copy. These values
+/// are [released][#releaseAll()] at the end of their message. With change tracking,
+/// [some][#shrink()] outlast it: the newest ones, and those that the program seems to keep.
 ///
 /// *Threading*: only the actor.
 final class RowDirtyChecker {
@@ -27,8 +27,8 @@ final class RowDirtyChecker {
   private static final long KEPT_BYTES = 8 << 20;
   private static final long NEW_BYTES = 1 << 20;
 
-  /// After so many comparisons that have found no kept value, only the [#FEW] newest values stay. An
-  /// actor that keeps none should not pay at each step.
+  /// After so many comparisons that have found no kept value, only the [#FEW] newest values stay.
+  /// An actor that keeps none should not pay at each unit of work.
   private static final int PATIENCE = 1_000_000;
 
   private static final int FEW = 16;

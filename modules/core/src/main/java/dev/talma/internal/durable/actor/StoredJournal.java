@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The journal of a durable actor. Only the entries of the present step are in memory.
+/// The journal of a durable actor. Only the entries of the current unit of work are in memory.
 ///
 /// *Threading*: only the actor.
 public final class StoredJournal implements Journal, UnitOfWorkParticipant {
@@ -27,10 +27,10 @@ public final class StoredJournal implements Journal, UnitOfWorkParticipant {
   private final BlockingStoreReader reader;
   private final InputIndexKeys inputKeys;
 
-  /// The head after the last step.
+  /// The head after the last unit of work.
   private JournalHead head;
 
-  // The present step.
+  // The current unit of work.
   private final List<JournalEntry> appended = new ArrayList<>(2);
   private boolean clears;
   private Map<String, Set<String>> keys = Map.of();
@@ -117,7 +117,7 @@ public final class StoredJournal implements Journal, UnitOfWorkParticipant {
     ended = Optional.of(time);
   }
 
-  /// Whether the last step has left the mark.
+  /// The flag `has_work`, as the last unit of work has left it. That unit may not be stored yet.
   boolean hasWork() {
     return head.hasWork();
   }

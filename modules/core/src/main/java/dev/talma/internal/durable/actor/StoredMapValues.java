@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /// One stored map of an actor. This class converts between values and their JSON.
 ///
-/// A value belongs to its row until its message ends. For so long, a step stores its changes in
-/// place: see [RowDirtyChecker]. A later change only causes a warning: see [LateMutationCheck]. With the
-/// deprecated change tracking, the value belongs to its row until the row is replaced or removed.
+/// A value belongs to its row until its message ends. For so long, a unit of work stores its
+/// changes in place: see [RowDirtyChecker]. A later change only causes a warning: see
+/// [LateMutationCheck]. With the deprecated change tracking, the value belongs to its row until the
+/// row is replaced or removed.
 ///
 /// *Threading*: only the actor.
 final class StoredMapValues<V> implements StoredMap<V> {
@@ -36,7 +37,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
   private Translator translator;
   private final RowDirtyChecker held = new RowDirtyChecker();
 
-  /// The changeable values that the present step has written.
+  /// The mutable values that the current unit of work has written.
   private Set<TrackedRowValue> written = new HashSet<>();
 
   /// The result of [#findChanges()].
@@ -239,7 +240,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
     return !changed.isEmpty() && !changed.stream().allMatch(this::isCurrent);
   }
 
-  /// {@return the values that the present step has changed or written}
+  /// {@return the values that the current unit of work has changed or written}
   Stream<TrackedRowValue> touched() {
     return Stream.concat(changed.stream(), written.stream()).distinct().filter(held::isLive);
   }
@@ -300,7 +301,8 @@ final class StoredMapValues<V> implements StoredMap<V> {
     }
   }
 
-  /// The changes of a discarded step stay in its values, so a further change of these is refused.
+  /// The changes of a discarded unit of work stay in its values, so a further change of these is
+  /// rejected.
   void discardStep() {
     written.addAll(changed);
     written.addAll(held.changed());

@@ -25,7 +25,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The stored maps of a durable actor, as JSON. Only the changes of the present step are here.
+/// The stored maps of a durable actor, as JSON. Only the changes of the current unit of work are
+/// here.
 ///
 /// *Threading*: only the actor.
 public final class StoredRows implements UnitOfWorkParticipant {
@@ -221,7 +222,7 @@ public final class StoredRows implements UnitOfWorkParticipant {
     type.rows().forEach(rows -> present.clear(rows.name()));
   }
 
-  /// Called before any part ends its step, because a changed value may be refused.
+  /// Called before any part ends its unit of work, because a changed value may be rejected.
   ///
   /// @param nextState the state that the behaviour has now
   void putChangesInPlace(@Nullable Object nextState) {
@@ -236,8 +237,8 @@ public final class StoredRows implements UnitOfWorkParticipant {
     }
   }
 
-  /// Lets a read see each earlier change. The rest of the step may show that a change was meant for
-  /// another row, so its end checks that.
+  /// Lets a read see each earlier change. The rest of the unit of work may show that a change was
+  /// meant for another row, so its end checks that.
   void putChangesForRead() {
     hasPutForRead = true;
     putChanges(null);

@@ -17,14 +17,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The state of a durable actor, and the decision when a step has to write it.
+/// The state of a durable actor, and the decision when a unit of work has to write it.
 ///
 /// The program may change its state in place. So the store gets a copy, which is written later and
 /// in another thread. The copy also shows such a change, and takes it back after a crash.
 ///
 /// *Threading*: only the actor.
 public final class StoredState implements UnitOfWorkParticipant {
-  /// A step that changes nothing renews the expiry after this part of it has passed.
+  /// A unit of work that changes nothing renews the expiry after this part of it has passed.
   private static final int RENEWALS = 100;
 
   private final ActorType<?> type;
@@ -36,10 +36,10 @@ public final class StoredState implements UnitOfWorkParticipant {
   /// The snapshot of `state`; null if there is no state, or if its type cannot change in place.
   private Translator.@Nullable Snapshot snapshot;
 
-  /// Whether a step that has crashed may have changed `state` in place.
+  /// Whether a unit of work that has crashed may have changed `state` in place.
   private boolean isSpoiled;
 
-  /// The state after the last step; null if there is none.
+  /// The state after the last unit of work; null if there is none.
   private @Nullable Object state;
 
   /// Whether the store lacks `state`, and has to get it before an output can show it.
@@ -54,15 +54,15 @@ public final class StoredState implements UnitOfWorkParticipant {
   /// The state with which the behaviour would begin if there were no stored state.
   private @Nullable Object initial;
 
-  /// The state that the behaviour had at the end of the last step.
+  /// The state that the behaviour had at the end of the last unit of work.
   private @Nullable Object sampled;
 
-  /// The argument of the last `save` in the present step; null if there was none.
+  /// The argument of the last `save` in the current unit of work; null if there was none.
   private @Nullable Object saved;
 
   private boolean deletes;
 
-  /// Whether the present step changes rows.
+  /// Whether the current unit of work changes rows.
   private boolean hasRows;
 
   /// Whether a state was loaded, and the program has not looked at it.
@@ -114,7 +114,8 @@ public final class StoredState implements UnitOfWorkParticipant {
     }
   }
 
-  /// {@return the state after the last step, without counting as a read; null if there is none}
+  /// {@return the state after the last unit of work, without counting as a read; null if there is
+  /// none}
   public @Nullable Object present() {
     return state;
   }
@@ -137,7 +138,8 @@ public final class StoredState implements UnitOfWorkParticipant {
     return state == null || copy() != state || !type.rows().isEmpty();
   }
 
-  /// {@return a reply that later steps cannot change, even if it contains a list of the state}
+  /// {@return a reply that later units of work cannot change, even if it contains a list of the
+  /// state}
   public Object detached(Object request, Object reply) {
     return canChangeInPlace()
             && request instanceof Request<?, ?> typed
@@ -146,12 +148,12 @@ public final class StoredState implements UnitOfWorkParticipant {
         : reply;
   }
 
-  /// Whether the present step has changed the state in place.
+  /// Whether the current unit of work has changed the state in place.
   public boolean hasChangedInPlace() {
     return snapshot != null && !isSpoiled && snapshot.hasChanged();
   }
 
-  /// Lets the present step store its changes in place, even if it has no output.
+  /// Lets the current unit of work store its changes in place, even if it has no output.
   public void saveChangesInPlace() {
     if (saved == null && !deletes && hasChangedInPlace()) {
       saved = state;
@@ -184,7 +186,7 @@ public final class StoredState implements UnitOfWorkParticipant {
     return state != null || isDeleted || wasAskedFor;
   }
 
-  /// Whether the present step would leave a state if it ended now.
+  /// Whether the current unit of work would leave a state if it ended now.
   boolean isPresent() {
     return saved != null || (state != null && !deletes);
   }
@@ -245,15 +247,15 @@ public final class StoredState implements UnitOfWorkParticipant {
             .formatted(type.name(), expected.getName(), value.getClass().getName(), advice));
   }
 
-  /// Whether the behaviour has the state of the last step. If not, a handler has saved a state, has
-  /// stored it at an ask, and has crashed afterwards.
+  /// Whether the behaviour has the state of the last unit of work. If not, a handler has saved a
+  /// state, has stored it at an ask, and has crashed afterwards.
   public boolean agreesWith(Object present) {
     return present == state;
   }
 
   /// In the middle of a message, a saved state is newer than that of the behaviour, which gets its
-  /// next state only afterwards. If such a step confirms nothing, a change in place waits for the
-  /// end of the message, so that a handler that has only asked can run again.
+  /// next state only afterwards. If such a unit of work confirms nothing, a change in place waits
+  /// for the end of the message, so that a handler that has only asked can run again.
   ///
   /// @throws IllegalArgumentException if the state has the wrong class; nothing has changed then
   @Override
@@ -285,8 +287,8 @@ public final class StoredState implements UnitOfWorkParticipant {
     discardStep();
   }
 
-  /// Adds the unchanged state to a step, if the step can show a state that the store lacks, or that
-  /// may have expired there.
+  /// Adds the unchanged state to a unit of work, if the unit can show a state that the store lacks,
+  /// or that may have expired there.
   void secure(UnitOfWork unit, TimeSource time) {
     Optional<Duration> expiry = type.stateExpiry();
     if (unit.state == null && state != null && (unit.hasChange() || !unit.outputs.isEmpty())) {
@@ -322,12 +324,13 @@ public final class StoredState implements UnitOfWorkParticipant {
     rollBack();
   }
 
-  /// Called when a step has crashed. No change in place counts until [#rollBack()].
+  /// Called when a unit of work has crashed. No change in place counts until [#rollBack()].
   void spoil() {
     isSpoiled = true;
   }
 
-  /// Takes back the changes in place since the last step. The state is another object afterwards.
+  /// Takes back the changes in place since the last unit of work. The state is another object
+  /// afterwards.
   public void rollBack() {
     isSpoiled = false;
     if (snapshot != null && snapshot.hasChanged()) {

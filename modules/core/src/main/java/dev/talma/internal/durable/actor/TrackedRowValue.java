@@ -30,7 +30,8 @@ final class TrackedRowValue implements Runnable {
   final String key;
   Row row;
 
-  /// The version of the row that the value has; -1 if it has changes of a step that has crashed.
+  /// The version of the row that the value has; -1 if it has changes of a unit of work that has
+  /// crashed.
   long version;
 
   private final Queue<TrackedRowValue> reports;
@@ -44,7 +45,8 @@ final class TrackedRowValue implements Runnable {
   /// Keeps the unknown fields of the row; null if it has none.
   Translator.@Nullable StateWriter writer;
 
-  /// About how many bytes the value and its copy take; 0 unless each step has to compare the two.
+  /// About how many bytes the value and its copy take; 0 unless each unit of work has to compare
+  /// the two.
   long weight;
 
   /// The length of the value's JSON.
@@ -59,7 +61,7 @@ final class TrackedRowValue implements Runnable {
   /// Whether the value has a part of a message, or a view of another collection.
   boolean isBorrowed;
 
-  /// Whether the present step has written this value of an earlier message without a `put`.
+  /// Whether the current unit of work has written this value of an earlier message without a `put`.
   boolean isPutImplied;
 
   /// How many elements the program's own collections had at the last write, if that was a `put`.

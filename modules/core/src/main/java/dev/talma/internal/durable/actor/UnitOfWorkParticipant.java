@@ -5,19 +5,20 @@ import dev.talma.internal.work.DurableWork;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A part of an actor's data that collects the changes of the present step.
+/// A part of an actor's data that takes part in each unit of work: it collects its changes until
+/// the current unit ends or is discarded.
 interface UnitOfWorkParticipant {
-  /// Moves the changes into a step that ends.
+  /// Moves the changes into a unit of work that ends.
   void endStep(End end);
 
-  /// Takes the changes back, because the step has crashed.
+  /// Rolls the changes back, because the unit of work has crashed.
   void discardStep();
 
-  /// A step that ends.
+  /// A unit of work that ends.
   ///
   /// @param present the state of the behaviour; null if there is none
   /// @param isComplete false if the actor is in the middle of a message
-  /// @param finished the work that the step has handled completely
+  /// @param finished the work that the unit has handled completely
   /// @param own that work, and the work that the actor is still handling
   record End(
       UnitOfWork unit,

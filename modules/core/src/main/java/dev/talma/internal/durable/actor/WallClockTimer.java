@@ -49,7 +49,7 @@ final class WallClockTimer {
     }
   }
 
-  /// {@return false if the message is due} The alarm then is over.
+  /// {@return false if the message is due} The timer then is over.
   @GuardedBy("this")
   private boolean setTimer() {
     cancel();

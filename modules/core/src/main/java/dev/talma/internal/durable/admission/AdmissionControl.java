@@ -102,7 +102,7 @@ public final class AdmissionControl {
     }
   }
 
-  /// This system sees neither the mailbox nor the slots of a receiver on another node.
+  /// This system sees neither the mailbox nor the permits of a receiver on another node.
   private boolean isInUnplannedQueue(StoredMessage message, boolean hasSuccessor) {
     TypeAdmission gate = gate(message.target().type());
     if (!host.isLocal(message.target())) {

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Shows the bounds of types as metrics. Each reason has a gauge, which is 0 while it sets no bound.
+/// Shows the concurrency limits of types as metrics. Each reason has a gauge, which is 0 while it
+/// sets no limit.
 public final class ConcurrencyLimitGauges {
   private static final Map<Bound.Reason, Gauge> BY_REASON =
       Map.of(

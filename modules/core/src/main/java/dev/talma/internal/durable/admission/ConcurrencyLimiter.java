@@ -18,8 +18,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the running items of one type, and lets items wait for which the [HeapCapacity], the type's
-/// setting or its [PoisonIsolationBudget] has no room. They continue in the order of their arrival.
+/// Limits how many items of one type run at a time, like a semaphore with a queue. An item needs a
+/// *permit* to run. It waits while the [HeapCapacity], the type's setting or its
+/// [PoisonIsolationBudget] allows no further item. The waiting items continue in the order of their
+/// arrival.
 ///
 /// *Threading*: any thread.
 final class ConcurrencyLimiter {
@@ -29,7 +31,7 @@ final class ConcurrencyLimiter {
   private final TypeAdmission gate;
   private final RunningItemCount all = new RunningItemCount();
 
-  /// The items without a turn, also those that wait for their [SuspectAttempt].
+  /// The items without a permit, also those that wait for their [SuspectAttempt].
   private volatile int waiting;
 
   // The lock of this object guards the fields below.
@@ -43,10 +45,11 @@ final class ConcurrencyLimiter {
 
   private int ticks;
 
-  /// When an item has last got a slot of `withMaxRunning` after a wait.
+  /// When an item has last received the last permit that `withMaxRunning` allows, after a wait.
   private Instant lastSlotAfterWait = Instant.MIN;
 
-  /// The items of one kind. They are measured apart, because a small step says nothing about the next one.
+  /// The items of one kind. They are measured apart, because a small item says nothing about one of
+  /// another kind.
   ///
   /// @param aside the places that wait for the limit of this kind, and so have left the queue
   private record Line(RunningItemCount count, SequencedSet<Place> aside) {
@@ -131,7 +134,7 @@ final class ConcurrencyLimiter {
     return line.count.turns < limit(line.count);
   }
 
-  /// Callers have some further turns, so that long items cannot keep them all waiting.
+  /// Callers have some further permits, so that long items cannot keep them all waiting.
   private boolean hasRoomForCaller(Line line) {
     return Stream.of(all, line.count)
         .allMatch(it -> it.turns - it.turns / 8 - HeapCapacity.FEW < limit(it));
@@ -191,7 +194,7 @@ final class ConcurrencyLimiter {
     queue.add(place);
   }
 
-  /// An item from its arrival to the end of its turn.
+  /// An item from its arrival until it releases its permit.
   private final class Place implements Turn {
     private final Item item;
     private final String kind;
@@ -199,7 +202,7 @@ final class ConcurrencyLimiter {
     private final Thread thread = Thread.currentThread();
     private volatile boolean isDecided;
 
-    // The lock of the turns guards these fields.
+    // The lock of the limiter guards these fields.
     private long position;
     private boolean hasTurn;
     private boolean isInCode;
@@ -214,7 +217,7 @@ final class ConcurrencyLimiter {
       return suspectAttempt != null && suspectAttempt.isAlone();
     }
 
-    /// {@return whether the item has its turn}
+    /// {@return whether the item has its permit}
     boolean await() {
       synchronized (ConcurrencyLimiter.this) {
         addWaiting(1);

@@ -73,7 +73,7 @@ public record HeapCapacity(long heap, long used, int types) {
 
   /// {@return how many actors may be loading for one source}
   ///
-  /// @param waiting how many actors have loaded, and wait for their turn
+  /// @param waiting how many actors have loaded, and wait for a permit
   /// @param held the bytes of the actors that stay in memory for their unconfirmed messages. The more
   ///   these are, the fewer senders start, and at last none
   /// @param hasQueue whether an actor without room leaves again, as a queued workflow does

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Runs the [RetryLaneQueue] of one type: this class has the lock and the clock, and sends the invitations.
+/// Runs the [RetryLaneQueue] of one type: this class has the lock and the clock, and sends the
+/// invitations.
 ///
 /// *Threading*: any thread. An invitation is sent outside of the lock.
 final class RetryLaneScheduler implements RetryGate {

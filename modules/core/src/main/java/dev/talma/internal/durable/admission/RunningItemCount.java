@@ -9,7 +9,7 @@ final class RunningItemCount {
   /// After this time in its code, an item is taken to have its memory.
   private static final long SETTLE_NANOS = 250_000_000;
 
-  /// How many items have a turn.
+  /// How many items have a permit.
   int turns;
 
   /// How many of these have woken, and so have begun their code.
@@ -20,7 +20,8 @@ final class RunningItemCount {
   private int latest;
   private long sampled;
 
-  /// A sample expires in real time. Otherwise, a test clock that moves in large steps would expire each one.
+  /// A sample expires in real time. Otherwise, a test clock that moves in large increments would
+  /// expire each one.
   private long expiry;
 
   // The last collection, and the items that it has measured.
@@ -36,7 +37,7 @@ final class RunningItemCount {
     latest = Math.min(latest, inCode.addAndGet(begun));
   }
 
-  /// {@return how many items of the group may have a turn}
+  /// {@return how many items of the group may have a permit}
   int limit(AdmissionControl.Reading reading) {
     if (sampled == 0 || reading.time() - sampled > SETTLE_NANOS) {
       long realTime = System.nanoTime();

@@ -14,12 +14,13 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/// One attempt of an item that may have ended a process: see [PoisonMessageDetector].
+/// One attempt of an item that is suspected of being a poison message, because it may have ended a
+/// process: see [PoisonMessageDetector].
 ///
 /// A death sets an item aside only if it was the one suspect that ran. So only one suspect of the
 /// process runs alone at a time, and if another one has to start beside it, neither is blamed.
 ///
-/// *Threading*: the thread of the item; any thread may end the trial, or clear the item.
+/// *Threading*: the thread of the item; any thread may end the attempt, or clear the item.
 final class SuspectAttempt {
   /// How long an item that runs alone waits for the end of the running items.
   private static final long DRAIN_NANOS = 5_000_000_000L;
@@ -161,7 +162,8 @@ final class SuspectAttempt {
         : crashes.lower(own, isOverdue() ? 1 : PoisonMessageDetector.ALONE);
   }
 
-  /// Takes back the mark, and frees the place.
+  /// Deletes the item's crash marker, and releases its place among the suspects that run in
+  /// isolation.
   synchronized void clear() {
     String own = key;
     Place held = place;

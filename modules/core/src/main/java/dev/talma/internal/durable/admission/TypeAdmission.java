@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The admission control of one type: the [ActorStartWindow]s of its actors, its [RetryLaneScheduler], its [ConcurrencyLimiter] and
-/// its [PoisonMessageDetector].
+/// The admission control of one type: the [ActorStartWindow]s of its actors, its
+/// [RetryLaneScheduler], its [ConcurrencyLimiter] and its [PoisonMessageDetector].
 ///
 /// *Threading*: any thread.
 public final class TypeAdmission implements WorkGate {
 
-  /// What an actor takes on its way to its turn, with its thread, and without its data.
+  /// What an actor takes until it has its permit, with its thread, and without its data.
   private static final long STARTING_BYTES = 12_000;
 
   public final ActorStartWindow due;
@@ -110,7 +110,7 @@ public final class TypeAdmission implements WorkGate {
         || deliveries.isUsed();
   }
 
-  // --- turns
+  // --- permits
 
   @Override
   public RetryGate retries() {
@@ -140,7 +140,8 @@ public final class TypeAdmission implements WorkGate {
     admission.ticker.start();
   }
 
-  /// {@return the type's `withMaxRunning`} For a workflow type, it counts functions, and not turns.
+  /// {@return the type's `withMaxRunning`} For a workflow type, it counts functions, and not
+  /// permits.
   int maxRunning(boolean ofFunctions) {
     ActorType<?> known = settings;
     if (known == null) {
@@ -152,15 +153,15 @@ public final class TypeAdmission implements WorkGate {
         : known.maxRunning().orElse(Integer.MAX_VALUE);
   }
 
-  /// Whether all slots of `withMaxRunning` are in use. The program has asked for the queue behind them,
-  /// so that queue is no problem.
+  /// Whether all permits of `withMaxRunning` are in use. The program has asked for the queue behind
+  /// them, so that queue is no problem.
   public boolean isAtMaxRunning() {
     FunctionQueue queue = functions;
     return !limiter.isBelowSetting() || (queue != null && queue.running() >= maxRunning(true));
   }
 
-  /// Whether the queue behind `withMaxRunning` has moved at or after a time. Work that hangs in all
-  /// slots does not move it.
+  /// Whether the queue behind `withMaxRunning` has moved at or after a time. Work that holds all
+  /// permits and hangs does not move it.
   boolean hasQueueMovedSince(Instant time) {
     return !limiter.lastSlotAfterWait().isBefore(time);
   }
@@ -176,7 +177,8 @@ public final class TypeAdmission implements WorkGate {
     lanes.invite();
     FunctionQueue queue = functions;
     boolean hasFunctions = queue != null && queue.waiting() > 0;
-    // Not `turns.waiting()`: that also counts an item for the moment in which it takes a free turn.
+    // Not `limiter.waiting()`: that also counts an item for the moment in which it takes a free
+    // permit.
     boolean isBehind =
         (limiter.queued() > 0 && limiter.isBelowSetting())
             || crashes.isolation.waiting() > 0

@@ -8,26 +8,26 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The steps of an actor that are not stored yet. This class only decides which of them form the
-/// next batch.
+/// Queues the units of work of an actor that are not stored yet, and decides which of them form the
+/// next batch. This class stores nothing itself.
 final class CommitBatcher {
   static final int MOST_WAITING = 1_000;
 
   private final Deque<UnitOfWork> queue = new ArrayDeque<>(1);
 
-  /// The steps of the batch that is being stored; empty if there is none.
+  /// The units of work of the batch that is being stored; empty if there is none.
   private List<UnitOfWork> storing = List.of();
 
-  /// The greatest number of steps in the next batch.
+  /// The greatest number of units of work in the next batch.
   private int limit = Integer.MAX_VALUE;
 
-  /// Whether the queue has a step that must not wait for a later one.
+  /// Whether the queue has a unit of work that must not wait for a later one.
   private boolean isUrgent;
 
-  /// The steps of `storing` as one step.
+  /// The units of work of `storing`, merged into one.
   private @Nullable UnitOfWork batch;
 
-  /// The sum of the weights of the steps whose outputs are not sent yet.
+  /// The sum of the weights of the units of work whose outputs are not sent yet.
   private int weight;
 
   boolean hasRoom() {
@@ -42,8 +42,8 @@ final class CommitBatcher {
     return !storing.isEmpty();
   }
 
-  /// Adds a step, which waits until [#flush()] is called. Steps without stored work are merged, so
-  /// that only the last of their states stays in memory.
+  /// Adds a unit of work, which waits until [#flush()] is called. Units without stored work are
+  /// merged, so that only the last of their states stays in memory.
   void add(UnitOfWork unit) {
     weight += unit.weight();
     UnitOfWork last = queue.peekLast();
@@ -66,7 +66,7 @@ final class CommitBatcher {
     return isUrgent && !isStoring();
   }
 
-  /// {@return the next batch as one step} Call this only if a batch [is due][#isDue()].
+  /// {@return the next batch as one unit of work} Call this only if a batch [is due][#isDue()].
   UnitOfWork begin() {
     storing = new ArrayList<>();
     while (storing.size() < limit && !queue.isEmpty()) {
@@ -103,7 +103,7 @@ final class CommitBatcher {
 
   /// Takes the batch back, so that the next batch is its first half.
   ///
-  /// @return false if the batch is a single step; nothing has changed then
+  /// @return false if the batch is a single unit of work; nothing has changed then
   boolean halve() {
     if (storing.size() == 1) {
       return false;
@@ -115,7 +115,7 @@ final class CommitBatcher {
     return true;
   }
 
-  /// {@return all steps, which this object forgets}
+  /// {@return all units of work, which this object forgets}
   List<UnitOfWork> clear() {
     List<UnitOfWork> all = Stream.concat(storing.stream(), queue.stream()).toList();
     storing = List.of();

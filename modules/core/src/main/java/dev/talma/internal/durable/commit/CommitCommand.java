@@ -17,13 +17,13 @@ public sealed interface CommitCommand {
   /// Send the outputs of a stored batch. Only the sender gets this command, which keeps the order.
   record Release(UnitOfWork batch) implements CommitCommand {}
 
-  /// Send the outputs of a step that needs no store. Only the actor gets this command.
+  /// Send the outputs of a unit of work that needs no store. Only the actor gets this command.
   record Bypass(UnitOfWork unit) implements CommitCommand {}
 
-  /// Count a failed attempt for the work of a refused step.
+  /// Count a failed attempt for the messages and reminders of a rejected unit of work.
   record Blame(UnitOfWork refused, Throwable why) implements CommitCommand {}
 
-  /// Discard the outputs of an internal step that is not stored.
+  /// Discard the outputs of an internal unit of work that is not stored.
   record Abandon(UnitOfWork unit) implements CommitCommand {}
 
   /// Discard outputs of the actor's code.
@@ -32,10 +32,10 @@ public sealed interface CommitCommand {
   record Discard(List<OutputAwaitingCommit> outputs, ExitReason reason, boolean isLost)
       implements CommitCommand {}
 
-  /// Let the actor end its run, because no further step is stored.
+  /// Let the actor end its run, because no further unit of work is stored.
   record EndRun() implements CommitCommand {}
 
-  /// Set the timer for the steps that wait for a later step.
+  /// Set the timer for the units of work that wait for a later unit.
   record StartTimer() implements CommitCommand {}
 
   /// End the wait of the actor.

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 public sealed interface CommitEvent {
   // --- from the actor and its outbox
 
-  /// A step has ended.
+  /// A unit of work has ended.
   ///
-  /// @param mayWait whether the step may wait a moment, to share the commit of a later step
+  /// @param mayWait whether the unit may wait a moment, to share the commit of a later unit
   record StepEnded(UnitOfWork unit, boolean mayWait) implements CommitEvent {}
 
-  /// A step has crashed. Its outputs never leave.
+  /// A unit of work has crashed. Its outputs are never sent.
   record StepCrashed(List<OutputAwaitingCommit> outputs) implements CommitEvent {}
 
   /// The actor waits for a condition. This replaces its earlier wait.
@@ -26,7 +26,7 @@ public sealed interface CommitEvent {
 
   record ReadEnded() implements CommitEvent {}
 
-  /// The actor was killed. Its ended steps are still stored.
+  /// The actor was killed. Its ended units of work are still stored.
   record Killed() implements CommitEvent {}
 
   /// A run has ended, so the askers can learn why their replies were dropped.
@@ -60,7 +60,7 @@ public sealed interface CommitEvent {
 
   /// The result of [CommitCommand.Blame].
   ///
-  /// @param attempts the step that stores the failed attempts
+  /// @param attempts the unit of work that stores the failed attempts
   record Blamed(UnitOfWork attempts, Throwable why) implements CommitEvent {}
 
   /// The result of [CommitCommand.StartTimer].

@@ -10,24 +10,25 @@ import org.jspecify.annotations.Nullable;
 /// The commits of one actor, from one load of its state on, as a state machine. The same events
 /// always give the same commands, and this class runs none of them.
 ///
-/// One *batch* of steps is stored at a time. All steps that end meanwhile share the next batch. If
-/// the store refuses a batch with stored work, the batch is halved until the refused step is alone.
-/// So only the attempt of that step counts as failed.
+/// One *batch* of units of work is stored at a time. All units that end meanwhile share the next
+/// batch. If the store rejects a batch with stored work, the batch is halved until the rejected
+/// unit is alone. So only the attempt of that unit counts as failed.
 ///
-/// - No output leaves before its step is stored, and outputs leave in their order.
+/// - No output is sent before its unit is stored, and outputs are sent in their order.
 /// - Each output is either released or discarded, once.
-/// - After a refused step, no later step is stored.
+/// - After a rejected unit, no later unit is stored.
 ///
 /// *Threading*: one event at a time.
 public final class CommitState {
-  /// The limit for the steps and outputs that wait for the store: see [CommitCondition#ROOM].
+  /// The limit for the units of work and outputs that wait for the store: see
+  /// [CommitCondition#ROOM].
   public static final int MOST_WAITING = CommitBatcher.MOST_WAITING;
 
   private enum Phase {
     LOADING,
     OPEN,
-    /// The failed attempts of a refused step are being stored. Before that is done, the actor must
-    /// not load its state again.
+    /// The failed attempts of a rejected unit of work are being stored. Before that is done, the
+    /// actor must not load its state again.
     REFUSING,
     FAILED,
     LOST
@@ -36,7 +37,7 @@ public final class CommitState {
   private final boolean isShared;
   private final CommitBatcher batcher = new CommitBatcher();
 
-  /// Outputs that never leave, because their step has crashed or was not stored.
+  /// Outputs that are never sent, because their unit of work has crashed or was not stored.
   private final List<OutputAwaitingCommit> dropped = new ArrayList<>();
 
   private Phase phase = Phase.LOADING;
@@ -52,8 +53,8 @@ public final class CommitState {
   private boolean hasTimer;
   private int reads;
 
-  /// @param isShared whether another process may take the state over. If so, even a step without a
-  ///   change has to ask the store
+  /// @param isShared whether another process may take the state over. If so, even a unit of work
+  ///   without a change has to ask the store
   public CommitState(boolean isShared) {
     this.isShared = isShared;
   }
@@ -210,7 +211,7 @@ public final class CommitState {
         };
   }
 
-  /// Whether no step waits for the store, and no output is being sent.
+  /// Whether no unit of work waits for the store, and no output is being sent.
   public boolean isSettled() {
     return batcher.isEmpty() && !hasSender;
   }
@@ -220,7 +221,7 @@ public final class CommitState {
     return phase == Phase.LOADING || batcher.isStoring() || reads > 0;
   }
 
-  /// Whether no further step is stored.
+  /// Whether no further unit of work is stored.
   public boolean isOver() {
     return phase == Phase.FAILED || isLost();
   }
@@ -230,7 +231,7 @@ public final class CommitState {
     return phase == Phase.LOST;
   }
 
-  /// {@return why the load or a step has failed; null if none has}
+  /// {@return why the load or a unit of work has failed; null if none has}
   public @Nullable Throwable failure() {
     return phase == Phase.FAILED ? cause : null;
   }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The changes that one or more steps make to the stored maps of an actor.
+/// The changes that one or more units of work make to the stored maps of an actor.
 ///
 /// *Threading*: one thread at a time.
 public final class RowChanges {
@@ -178,7 +178,7 @@ public final class RowChanges {
     return new Slice(changes.clearing != null, writes, limit);
   }
 
-  /// {@return what these changes count for the limit of waiting steps}
+  /// {@return what these changes count for the limit of waiting units of work}
   public int weight() {
     long size = 0;
     for (OfMap changes : maps.values()) {

@@ -20,12 +20,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Changes and outputs of one actor that are stored as a whole. Most steps are the handling of one
-/// message. The actor's code has no part in an *internal* step, such as a confirmation.
+/// The changes and outputs of one actor that are stored atomically. Most units of work are the
+/// handling of one message. The actor's code has no part in an *internal* unit, such as a
+/// confirmation.
 ///
-/// *Threading*: one thread fills a step, and then gives it to [CommitState].
+/// *Threading*: one thread fills a unit, and then gives it to [CommitState].
 public final class UnitOfWork {
-  /// The value of [#state] if the step deletes the stored state.
+  /// The value of [#state] if the unit of work deletes the stored state.
   public static final Object DELETED = new Object();
 
   public final List<OutputAwaitingCommit> outputs = new ArrayList<>();
@@ -33,7 +34,7 @@ public final class UnitOfWork {
   /// The new state; null if the state stays.
   public @Nullable Object state;
 
-  /// Whether an earlier part of this step has deleted the state, with its unknown fields.
+  /// Whether an earlier part of this unit of work has deleted the state, with its unknown fields.
   public boolean followsDeletion;
 
   /// The changed timers, by key; empty for a deleted timer.
@@ -56,7 +57,7 @@ public final class UnitOfWork {
   /// The keys of the first entry that `journal` adds or deletes, as in `Remarks.keys()`.
   public Map<String, Set<String>> inputKeys = Map.of();
 
-  /// When the actor has ended with the label of `journal`; null if this step marks no end.
+  /// When the actor has ended with the label of `journal`; null if this unit of work marks no end.
   public @Nullable Instant ended;
 
   /// The change of the events; null if they stay.
@@ -65,22 +66,23 @@ public final class UnitOfWork {
   /// The changes of the stored maps; null if they stay.
   public @Nullable RowChanges rows;
 
-  /// The sum of the [weights][RowChanges#weight()] of the steps in `rows`.
+  /// The sum of the [weights][RowChanges#weight()] of the units of work in `rows`.
   public int weightOfRows;
 
-  /// The ids of the messages that this step moves from the inbox to the outbox.
+  /// The ids of the messages that this unit of work moves from the inbox to the outbox.
   public List<Long> taken = List.of();
 
-  /// The messages and reminders whose attempt fails if the store refuses this step.
+  /// The messages and reminders whose attempt fails if the store rejects this unit of work.
   public final List<DurableWork> works = new ArrayList<>();
 
-  /// When the first reminder is due after this step; null if the step knows nothing of reminders.
+  /// When the first reminder is due after this unit of work; null if the unit knows nothing of
+  /// reminders.
   public @Nullable Wake wake;
 
-  /// Whether the step is written even if it changes nothing else than the wake-up time.
+  /// Whether the unit of work is written even if it changes nothing else than the wake-up time.
   public boolean isForced;
 
-  /// How many steps of the actor's code this object contains; 0 for an internal step.
+  /// How many units of work of the actor's code were merged into this one; 0 for an internal unit.
   public int count;
 
   /// When the first reminder is due.
@@ -93,7 +95,7 @@ public final class UnitOfWork {
   /// @param isFirst false if the store has an entry with this id, which has to be replaced
   public record Receipt(StoredReply reply, Optional<RequestNote> note, boolean isFirst) {}
 
-  /// {@return an internal step with one output}
+  /// {@return an internal unit of work with one output}
   public static UnitOfWork of(OutputAwaitingCommit output) {
     UnitOfWork unit = new UnitOfWork();
     unit.outputs.add(output);
@@ -115,7 +117,7 @@ public final class UnitOfWork {
     failures.put(failure.id(), Optional.empty());
   }
 
-  /// Adds the contents of a later step.
+  /// Adds the contents of a later unit of work.
   public void append(UnitOfWork later) {
     outputs.addAll(later.outputs);
     followsDeletion |= state == DELETED || later.followsDeletion;
@@ -165,12 +167,12 @@ public final class UnitOfWork {
         || !failures.isEmpty();
   }
 
-  /// Whether this step has handled stored messages, and only their senders wait for it.
+  /// Whether this unit of work has handled stored messages, and only their senders wait for it.
   public boolean onlyConfirms() {
     return !outputs.isEmpty() && outputs.stream().allMatch(OutputAwaitingCommit::isConfirmation);
   }
 
-  /// {@return what this step counts for the limit of waiting steps and outputs}
+  /// {@return what this unit of work counts for the limit of waiting units and outputs}
   int weight() {
     return outputs.size() + count + weightOfRows;
   }
@@ -195,7 +197,7 @@ public final class UnitOfWork {
             Stream.concat(earlier.events().stream(), later.events().stream()).toList());
   }
 
-  /// {@return the parts of this step that only some stores keep}
+  /// {@return the parts of this unit of work that only some stores keep}
   public Attachments attachments() {
     Attachments some =
         rows == null ? Attachments.none() : Attachments.none().withRows(rows.updates());

@@ -1,4 +1,5 @@
-/// Decides when the steps of an actor are stored, and when their outputs leave; not exported.
+/// Decides when the units of work of an actor are stored, and when their outputs are sent; not
+/// exported.
 ///
 /// [CommitState] turns each [CommitEvent] into [CommitCommand]s. This package has no lock, clock,
 /// thread or store.

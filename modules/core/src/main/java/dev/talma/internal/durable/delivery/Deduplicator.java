@@ -47,7 +47,7 @@ public final class Deduplicator {
     this(actor, new HandledIds(), OutputAwaitingCommit::release);
   }
 
-  /// @param answer sends an answer that depends on the actor's earlier steps
+  /// @param answer sends an answer that depends on the actor's earlier units of work
   public Deduplicator(Object actor, HandledIds handled, Consumer<OutputAwaitingCommit> answer) {
     this.actor = actor;
     this.handled = handled;
@@ -111,14 +111,14 @@ public final class Deduplicator {
     return !message.isOver();
   }
 
-  /// Adds a completely handled message to a step.
+  /// Adds a completely handled message to a unit of work.
   public void complete(DurableWork.Message message, UnitOfWork unit, Instant now) {
     admitted.remove(message.id());
     record(message, COMPLETE, unit, now);
     unit.outputs.add(new Confirmation(message));
   }
 
-  /// Marks a message as partly done, because a step stores a first part of its effects.
+  /// Marks a message as partly done, because a unit of work stores a first part of its effects.
   public void begin(DurableWork.Message message, UnitOfWork unit, Instant now) {
     record(message, Integer.toString(message.header().retries()), unit, now);
   }
@@ -157,7 +157,7 @@ public final class Deduplicator {
     answer.accept(message.decide(why));
   }
 
-  /// Confirms a message when its step is stored.
+  /// Confirms a message when its unit of work is stored.
   record Confirmation(DurableWork.Message message) implements OutputAwaitingCommit {
     @Override
     public boolean isConfirmation() {

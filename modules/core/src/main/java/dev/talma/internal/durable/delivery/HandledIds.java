@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: only the actor.
 public final class HandledIds {
-  /// At least the number of steps that can wait for the store, because the store does not know
-  /// their ids yet.
+  /// At least the number of units of work that can wait for the store, because the store does not
+  /// know their ids yet.
   private static final int MOST_RECENT = CommitState.MOST_WAITING;
 
   /// How many ids of waiting work share one question to the store.

@@ -56,7 +56,7 @@ public final class Outbox {
   @GuardedBy("this")
   private @Nullable Committer committer;
 
-  /// Makes the couriers for messages that are read from the store; null before the first load.
+  /// Makes the transports for messages that are read from the store; null before the first load.
   @GuardedBy("this")
   private @Nullable Function<ActorId, StoredMessageTransport> transports;
 
@@ -430,7 +430,7 @@ public final class Outbox {
     if (entry.failure == null) {
       admission.delivered(entry.stored, hasSuccessor);
     }
-    if (to != null && entry.message == null) { // a loaded message: no step may follow
+    if (to != null && entry.message == null) { // a loaded message: no unit may follow
       to.addInternal(internal);
     } else if (to != null) {
       to.addConfirmation(internal);

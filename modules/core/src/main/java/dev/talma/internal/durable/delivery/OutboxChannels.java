@@ -25,8 +25,8 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The [channels][OutboxChannel] of one sender. This class decides which of its stored messages are in
-/// memory, and which page is read next; the [Outbox] reads and sends.
+/// The [channels][OutboxChannel] of one sender. This class decides which of its stored messages are
+/// in memory, and which page is read next; the [Outbox] reads and sends.
 ///
 /// A *scan* reads the messages of all receivers, in the order of their numbers. It passes over the
 /// messages for a full channel, which later reads its *gap* itself. So a receiver that is stuck

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the outputs of the present step of an actor, and its messages for the [Outbox].
+/// Collects the outputs of the current unit of work of an actor, and its messages for the [Outbox].
 ///
 /// *Threading*: only the actor.
 public final class OutputBuffer {
@@ -43,7 +43,7 @@ public final class OutputBuffer {
   private final TimeSource time;
   private final DurabilityLogging log;
 
-  /// Null between two steps, because an idle actor needs none.
+  /// Null between two units of work, because an idle actor needs none.
   private @Nullable UnitOfWork unit;
 
   public OutputBuffer(
@@ -63,7 +63,7 @@ public final class OutputBuffer {
     this.log = log;
   }
 
-  /// {@return the present step}
+  /// {@return the current unit of work}
   public UnitOfWork unit() {
     if (unit == null) {
       unit = new UnitOfWork();
@@ -71,27 +71,27 @@ public final class OutputBuffer {
     return unit;
   }
 
-  /// Called after a step that has nothing to store or to send.
+  /// Called after a unit of work that has nothing to store or to send.
   public void dropEmpty() {
     if (unit != null && unit.works.isEmpty() && unit.taken.isEmpty() && unit.wake == null) {
       unit = null;
     }
   }
 
-  /// Begins the next step. {@return the former one}
+  /// Begins the next unit of work. {@return the former one}
   public UnitOfWork take() {
     UnitOfWork former = unit();
     unit = null;
     return former;
   }
 
-  /// Ends a step that has only a reply of the runtime. Such a reply shows nothing of the state, so
-  /// an actor that has deleted its state does not store a new one for it.
+  /// Ends a unit of work that has only a reply of the runtime. Such a reply shows nothing of the
+  /// state, so an actor that has deleted its state does not store a new one for it.
   public void endInternalStep() {
     committer.addInternal(take());
   }
 
-  /// Adds an output to the present step.
+  /// Adds an output to the current unit of work.
   ///
   /// @param behind the output must not overtake the stored messages to this actor; null for none
   public void buffer(@Nullable ActorId behind, OutputAwaitingCommit output) {
@@ -124,9 +124,9 @@ public final class OutputBuffer {
     }
   }
 
-  /// Stores a message to a named actor with the present step.
+  /// Stores a message to a named actor with the current unit of work.
   ///
-  /// @param needsCopy whether a later step can change a part of the message in place
+  /// @param needsCopy whether a later unit can change a part of the message in place
   /// @return false if the message belongs to this process, and so is not stored: it contains a
   ///   reference to an actor without a name, or the receiver's protocol has no text
   /// @throws IllegalArgumentException if a value in the message cannot be stored
@@ -151,7 +151,7 @@ public final class OutputBuffer {
   }
 
   /// Writes a message at once. So the `send` itself fails if a message cannot be stored, and the
-  /// step stays whole. The first message to a type waits for the store.
+  /// unit of work stays whole. The first message to a type waits for the store.
   private Optional<String> write(ActorId to, ActorType<?> receiver, Object message) {
     Translator writes;
     try {
@@ -181,7 +181,7 @@ public final class OutputBuffer {
     }
   }
 
-  /// Adds a parked message to a step, so that it comes again.
+  /// Adds a parked message to a unit of work, so that it comes again.
   public void retry(StoredFailure again, UnitOfWork with) {
     var message =
         new StoredMessage(again.number(), again.receiver(), again.origin(), again.message());

@@ -45,6 +45,6 @@ public interface ActorHost {
   /// Blocks until `DurableActor.has` is true. An interrupt does not end the wait.
   void await(CommitCondition condition);
 
-  /// {@return a courier for a message that was loaded from the store} Any thread may call this.
+  /// {@return a transport for a message that was loaded from the store} Any thread may call this.
   StoredMessageTransport courier(ActorId to);
 }

@@ -30,13 +30,14 @@ public final class BlockingStoreReader {
     this.writer = writer;
   }
 
-  /// Calls the store when all ended steps of the actor are stored.
+  /// Calls the store when all ended units of work of the actor are stored.
   public <T> T afterCommits(Function<Store, T> call) {
     actor.await(CommitCondition.SETTLED);
     return read(call);
   }
 
-  /// As [#afterCommits], but throws an exception if the store has refused one of these steps.
+  /// As [#afterCommits], but throws an exception if the store has rejected one of these units of
+  /// work.
   public <T> T ownWrites(Function<Store, T> call) {
     awaitOwnWrites();
     return read(call);

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /// Runs the commands of one [CommitState]: this class has the lock, the timer and the threads, and
 /// calls the store.
 ///
-/// *Threading*: any thread adds steps. A thread of the [StoreWriter] reports the results. A virtual
-/// thread sends the outputs, because a send may have to wait for room in a mailbox.
+/// *Threading*: any thread adds units of work. A thread of the [StoreWriter] reports the results. A
+/// virtual thread sends the outputs, because a send may have to wait for room in a mailbox.
 public final class Committer {
-  /// How long a step may wait for a later step whose commit it can share. This is real time, as the
-  /// time of a commit is.
+  /// How long a unit of work may wait for a later unit whose commit it can share. This is real
+  /// time, as the time of a commit is.
   private static final Duration SHARING = Duration.ofMillis(100);
 
   /// What a durable actor with an empty state takes, between a handler and a loop.
@@ -77,9 +77,9 @@ public final class Committer {
     /// Called when new messages are stored, before the outputs of their batch are released.
     void stored(int messages);
 
-    /// Counts a failed attempt of work whose step the store has refused.
+    /// Counts a failed attempt of work whose unit of work the store has rejected.
     ///
-    /// @param attempts the step that is stored instead
+    /// @param attempts the unit that is stored instead
     void blame(DurableWork work, Throwable refusal, UnitOfWork attempts);
   }
 
@@ -155,12 +155,13 @@ public final class Committer {
     }
   }
 
-  /// Call this only when the condition [CommitCondition#LOADED] is true, and the load has not failed.
+  /// Call this only when the condition [CommitCondition#LOADED] is true, and the load has not
+  /// failed.
   public StoreWriter.Data loaded() {
     return Objects.requireNonNull(loaded);
   }
 
-  /// Called when the actor has read the loaded state and reminders, before its first step.
+  /// Called when the actor has read the loaded state and reminders, before its first unit of work.
   public void begin(UnitOfWork.Wake reminder, Translator.@Nullable StateWriter stateWriter) {
     StoreWriter.Data data = loaded();
     epoch = data.stored().epoch();
@@ -252,9 +253,9 @@ public final class Committer {
     }
   }
 
-  // --- steps
+  // --- units of work
 
-  /// Adds a step of the actor's code. In a crowded store, it may wait for the next step.
+  /// Adds a unit of work of the actor's code. In a congested store, it may wait for the next unit.
   public void add(UnitOfWork unit) {
     if (unit.rows != null) {
       rows().ended(unit.rows);
@@ -263,26 +264,27 @@ public final class Committer {
     boolean _ = run(new CommitEvent.StepEnded(unit, mayWait), true);
   }
 
-  /// Adds an internal step. The calling thread runs no code of the program.
+  /// Adds an internal unit of work. The calling thread runs no code of the program.
   public void addInternal(UnitOfWork unit) {
     report(new CommitEvent.StepEnded(unit, false));
   }
 
-  /// Adds the confirmation of a message. It has no commit of its own, if a step follows soon.
+  /// Adds the confirmation of a message. It has no commit of its own, if a unit of work follows
+  /// soon.
   public void addConfirmation(UnitOfWork unit) {
     report(new CommitEvent.StepEnded(unit, true));
   }
 
-  /// Lets a shared store confirm that the actor still owns its state, before [CommitCondition#SETTLED] is
-  /// true. An earlier batch is not enough: the store may have accepted it before another actor
-  /// loaded the state.
+  /// Lets a shared store confirm that the actor still owns its state, before
+  /// [CommitCondition#SETTLED] is true. An earlier batch is not enough: the store may have accepted
+  /// it before another actor loaded the state.
   public void checkOwner() {
     if (writer.isShared()) {
       addInternal(new UnitOfWork());
     }
   }
 
-  /// Called when a step has crashed. Its outputs are never sent.
+  /// Called when a unit of work has crashed. Its outputs are never sent.
   public void drop(List<OutputAwaitingCommit> outputs) {
     report(new CommitEvent.StepCrashed(outputs));
   }

@@ -3,14 +3,16 @@ package dev.talma.internal.durable.io;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/// Remembers how many actors have waited for the store together in the last second. The actors that
-/// one commit has woken come back one after the other, and an idle store would commit them a few at a
-/// time. Each commit takes CPU time from those actors, above all in a new JVM. So after a crowd, the
-/// store waits for a quarter as many actors, as long as they keep coming and the cores are busy.
+/// Delays a group commit until more actors have joined it, like PostgreSQL's `commit_delay`. This
+/// class remembers the largest *burst* of the last second: how many actors have waited for the
+/// store together. The actors that one commit has woken come back one after the other, and an idle
+/// store would commit them a few at a time. Each commit takes CPU time from those actors, above all
+/// in a new JVM. So after a burst, the store waits for a quarter as many actors, as long as they
+/// keep coming and the cores are busy.
 ///
 /// *Threading*: guarded by the [StoreQueue].
 final class GroupCommitDelay {
-  /// Fewer actors are no crowd.
+  /// Fewer actors are no burst.
   static final int SMALLEST = 16;
 
   /// The store stops waiting if no actor has come for this time.
@@ -19,10 +21,10 @@ final class GroupCommitDelay {
   /// How soon a waiting store looks again whether the cores are busy.
   static final long LOOK_AGAIN = Duration.ofMillis(1).toNanos();
 
-  /// The crowd is the larger one of two periods, so it is forgotten within a second.
+  /// The larger burst of two periods counts, so a burst is forgotten within a second.
   private static final long PERIOD = Duration.ofMillis(500).toNanos();
 
-  /// After so many groups in a row that are smaller than awaited, the crowd has gone.
+  /// After so many groups in a row that are smaller than awaited, the burst is over.
   private static final int SMALL_GROUPS = 4;
 
   private final BooleanSupplier areCoresBusy;
@@ -51,7 +53,7 @@ final class GroupCommitDelay {
     lastArrival = now;
   }
 
-  /// Called when the store takes a group. The cores may be busy with other work than a crowd.
+  /// Called when the store takes a group. The cores may be busy with other work than a burst.
   void onGroup(int actors) {
     smallGroups = actors < awaited() ? smallGroups + 1 : 0;
     if (smallGroups == SMALL_GROUPS) {
@@ -61,7 +63,7 @@ final class GroupCommitDelay {
     }
   }
 
-  /// {@return the number of actors that the store waits for; 0 if there is no crowd}
+  /// {@return the number of actors that the store waits for; 0 if there is no burst}
   int awaited() {
     int size = Math.max(inThisPeriod, inLastPeriod);
     return size < SMALLEST ? 0 : size / 4;

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class LegacyStoreAdapter implements Store {
   private final Store store;
 
-  /// The failures of each owner, by id. Only the lane of an owner uses its map.
+  /// The failures of each owner, by id. Only the writer thread that serves an owner uses its map.
   private final Map<ActorId, Map<String, StoredFailure>> failures = new ConcurrentHashMap<>();
 
   LegacyStoreAdapter(Store store) {

@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/// Reads the rows of one actor as its ended steps have left them, without waiting for their
+/// Reads the rows of one actor as its ended units of work have left them, without waiting for their
 /// commits.
 ///
 /// A read looks at the unstored changes first, and at the store afterwards. A change is forgotten
 /// only when it is stored, so one of the two has it. If another actor owns the rows by now, a read
-/// can see its changes. No output shows them, because the store refuses each further step.
+/// can see its changes. No output shows them, because the store rejects each further unit.
 ///
 /// *Threading*: only the actor, but any thread calls [#stored].
 public final class RowReader {
@@ -73,7 +73,7 @@ public final class RowReader {
     try {
       return committer.answerTo(question);
     } catch (ActorStoppingException ending) {
-      committer.requireStored(); // names the cause, if the store has refused an earlier step
+      committer.requireStored(); // names the cause, if the store has rejected an earlier unit
       throw ending;
     } catch (CompletionException failed) {
       throw failed.getCause() instanceof RuntimeException known ? known : failed;

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// Repeats the calls of a store while it fails. Several threads call the store, one for each lane,
-/// and an outage affects all of them. So only the first thread that fails and the last thread that
-/// works again tell the [StoreHealth]. This class also knows which actors are blocked.
+/// Repeats the calls of a store while it fails. Several writer threads call the store, and an
+/// outage affects all of them. So only the first thread that fails and the last thread that works
+/// again tell the [StoreHealth]. This class also knows which actors are blocked.
 ///
 /// *Threading*: any thread.
 final class StoreOutageRetry {
@@ -33,7 +33,7 @@ final class StoreOutageRetry {
   /// Whether the system has closed. A call is not repeated then.
   volatile boolean isClosing;
 
-  /// The number of lanes whose calls fail.
+  /// The number of writer threads whose calls fail.
   @GuardedBy("this")
   private int failing;
 

@@ -35,9 +35,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Calls the store of one system, in threads of its own: one for each [lane][Store#lanes()]. Tasks
-/// that arrive during the calls are collected for the next call. In this way, many actors share one
-/// commit (*group commit*), without a timer.
+/// Calls the store of one system, in *writer threads* of its own: as many as [Store#lanes()] says.
+/// Tasks that arrive during the calls are collected for the next call. In this way, many actors
+/// share one commit (*group commit*), without a timer.
 ///
 /// The futures complete on these threads, so their callbacks must neither wait nor call code of the
 /// program.
@@ -54,7 +54,7 @@ public final class StoreWriter {
   /// A call that takes longer is logged, unless it was logged as an outage.
   private static final long VERY_SLOW = Duration.ofSeconds(10).toNanos();
 
-  /// With more actors in the queue, the store is [crowded][#isCrowded()].
+  /// With more actors in the queue, the store is [congested][#isCrowded()].
   private static final int CROWD = 100;
 
   /// With more characters, a change costs as much as dozens of small ones.
@@ -74,10 +74,10 @@ public final class StoreWriter {
   private final StoreQueue queue;
   private final List<Lane> lanes = new ArrayList<>();
 
-  /// How many lanes have their threads.
+  /// How many writer threads have been started.
   private volatile int started;
 
-  /// The number of actors with steps that are not stored yet, plus one until [#close()].
+  /// The number of actors with units of work that are not stored yet, plus one until [#close()].
   private final AtomicInteger users = new AtomicInteger(1);
 
   private final AtomicInteger open;
@@ -184,7 +184,7 @@ public final class StoreWriter {
     return add(actor, new StoreTask.Load(actor, type, new CompletableFuture<>())).result();
   }
 
-  /// Fails a load with an [ActorStoppingException], if it has not begun and the store is crowded.
+  /// Fails a load with an [ActorStoppingException], if it has not begun and the store is congested.
   void withdrawLoad(ActorId actor) {
     StoreTask load = isCrowded() ? queue.removeLoad(actor) : null;
     if (load != null) {
@@ -293,7 +293,7 @@ public final class StoreWriter {
 
   // --- the end
 
-  /// Called when an actor has steps to store. The store stays open until [#endWork()].
+  /// Called when an actor has units of work to store. The store stays open until [#endWork()].
   public void beginWork() {
     users.incrementAndGet();
   }
@@ -305,7 +305,8 @@ public final class StoreWriter {
     }
   }
 
-  /// Closes the store when all steps are stored. From now on, failed calls are not repeated.
+  /// Closes the store when all units of work are stored. From now on, failed calls are not
+  /// repeated.
   public void close() {
     outage.isClosing = true;
     endWork();
@@ -319,8 +320,8 @@ public final class StoreWriter {
     return closed.await(nanos, TimeUnit.NANOSECONDS);
   }
 
-  /// Waits only if all steps are stored, and the store is waiting for its last background calls.
-  /// Those waits have their own limits, which a short shutdown timeout must not cut off.
+  /// Waits only if all units of work are stored, and the store is waiting for its last background
+  /// calls. Those waits have their own limits, which a short shutdown timeout must not cut off.
   ///
   /// @param timedOut the [System#nanoTime()] at which that timeout has ended
   public boolean awaitLastCalls(long timedOut) throws InterruptedException {

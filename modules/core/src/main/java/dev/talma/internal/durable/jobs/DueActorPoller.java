@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 
-/// Starts the actors of one type whose wake-up time has come, as far as their `ActorStartWindow` has room.
-/// Each node starts its own actors.
+/// Starts the actors of one type whose wake-up time has come, as far as their `ActorStartWindow`
+/// has room. Each node starts its own actors.
 ///
 /// An actor that has done its work gets a new wake-up time, and so leaves the front of the store's
 /// list. This class reads that front again and again, and starts the actors that are new in it. The

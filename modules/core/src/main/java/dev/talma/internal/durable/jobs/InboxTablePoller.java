@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// these messages into its own outbox: see `OutputBuffer.takeInbox()`.
 ///
 /// A commit of the program cannot be observed, so this class polls: often while this process sends
-/// or finds messages, and otherwise with the searches of [MaintenanceScheduler]. If other programs may send
-/// by SQL, the polls never pause for long. The pauses also follow the clock of a test. The age of a
-/// message and [#ATTENTION] are real time, as the times of transactions are.
+/// or finds messages, and otherwise with the searches of [MaintenanceScheduler]. If other programs
+/// may send by SQL, the polls never pause for long. The pauses also follow the clock of a test. The
+/// age of a message and [#ATTENTION] are real time, as the times of transactions are.
 ///
 /// *Threading*: any thread may call [#expect()]; one thread at a time runs [#run()].
 final class InboxTablePoller {

@@ -33,10 +33,10 @@ final class IndexBackfill {
   /// How long nodes without a new index may run beside the nodes that have it.
   private static final Duration DEPLOY = Duration.ofDays(1);
 
-  /// How many pages one step of the comparison reads, while all keys are right.
+  /// How many pages one round of the comparison reads, while all keys are right.
   private static final int PAGES = 5;
 
-  /// How often a step is repeated while its rows change.
+  /// How often a scan is repeated while its rows change.
   private static final int TRIES = 5;
 
   /// The pause after a comparison, as a multiple of the real time that it has taken.
@@ -90,7 +90,9 @@ final class IndexBackfill {
     }
   }
 
-  /// Compares the next pages. A wrong key is seldom alone, so all further states follow it at once.
+  /// Compares the states of the next pages with their stored keys, and repairs wrong keys. After
+  /// the first wrong key, checks all remaining states without a pause, because further keys are
+  /// then probably wrong, too.
   private void compare() {
     Function<String, Object> reads = reader();
     boolean hasWrong = false;

@@ -21,10 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Regularly runs a [DueActorPoller] for each durable type, the [StoreCleanup] and the [StoreMonitor]. The
-/// search starts the actors that have to run even if they get no message: those with a due
-/// reminder, and those whose messages are not confirmed. The [InboxTablePoller] and each [IndexBackfill] run
-/// at the same times.
+/// Regularly runs a [DueActorPoller] for each durable type, the [StoreCleanup] and the
+/// [StoreMonitor]. The poller starts the actors that have to run even if they get no message: those
+/// with a due reminder, and those whose messages are not confirmed. The [InboxTablePoller] and each
+/// [IndexBackfill] run at the same times.
 ///
 /// *Threading*: any thread.
 public final class MaintenanceScheduler {

@@ -99,7 +99,7 @@ class CommitModelTest {
     }
   }
 
-  /// The one output of a step, with all that the model knows of this step.
+  /// The one output of a unit of work, with all that the model knows of this unit.
   private static final class Effect implements OutputAwaitingCommit {
     int number;
     boolean changes;
@@ -312,7 +312,7 @@ class CommitModelTest {
           effect.number > (effect.isInternal ? lastInternal : lastReleased),
           "an output is overtaken");
       lastInternal = Math.max(lastInternal, effect.number);
-      if (!effect.isInternal) { // an internal step of another thread may overtake a bypass
+      if (!effect.isInternal) { // an internal unit of another thread may overtake a bypass
         lastReleased = effect.number;
       }
     }

@@ -22,7 +22,7 @@ class SharedCommitTest {
   }
 
   @Test
-  void deletionSharesTheCommitOfTheNextStep() {
+  void deletionSharesTheCommitOfTheNextUnitOfWork() {
     var next = new UnitOfWork();
     next.state = "paid";
     UnitOfWork batch = writtenAfter(new CommitEvent.StepEnded(next, false));
@@ -33,7 +33,7 @@ class SharedCommitTest {
   }
 
   @Test
-  void deletionGetsItsOwnCommitIfNoStepFollows() {
+  void deletionGetsItsOwnCommitIfNoUnitOfWorkFollows() {
     assertEquals(List.of(7L), writtenAfter(new CommitEvent.TimerFired()).confirmed);
   }
 

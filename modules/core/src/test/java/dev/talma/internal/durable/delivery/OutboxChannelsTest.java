@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs the decisions of [OutboxChannels] against a model of the store and the receivers, with a tiny
-/// budget and a random order of events.
+/// Runs the decisions of [OutboxChannels] against a model of the store and the receivers, with a
+/// tiny budget and a random order of events.
 class OutboxChannelsTest {
   private static final ActorId STUCK = new ActorId("t", "0");
 

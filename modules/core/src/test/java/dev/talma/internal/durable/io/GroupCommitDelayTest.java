@@ -33,7 +33,7 @@ class GroupCommitDelayTest {
 
   @Test
   @Tag("OV-13")
-  void storeWaitsForAQuarterOfTheCrowd() {
+  void storeWaitsForAQuarterOfTheBurst() {
     commitDelay.onArrival(200, now);
     for (int i = 0; i < 50; i++) {
       assertEquals(50, nextGroup(MILLI / 10));
@@ -42,7 +42,7 @@ class GroupCommitDelayTest {
 
   @Test
   @Tag("OV-13")
-  void fifteenActorsAreNoCrowd() {
+  void fifteenActorsAreNoBurst() {
     commitDelay.onArrival(15, now);
     assertEquals(1, nextGroup(MILLI / 10));
     commitDelay.onArrival(16, now);
@@ -59,7 +59,7 @@ class GroupCommitDelayTest {
 
   @Test
   @Tag("OV-13")
-  void singleCallerOnABusyNodeWaitsOnlyFourTimesAfterACrowd() {
+  void singleCallerOnABusyNodeWaitsOnlyFourTimesAfterABurst() {
     commitDelay.onArrival(200, now);
     for (int i = 0; i < 100; i++) {
       assertEquals(1, nextGroup(10 * MILLI));
@@ -69,7 +69,7 @@ class GroupCommitDelayTest {
 
   @Test
   @Tag("OV-13")
-  void crowdIsForgottenAfterFourSmallerGroupsInARow() {
+  void burstIsForgottenAfterFourSmallerGroupsInARow() {
     commitDelay.onArrival(200, now);
     for (int actors : new int[] {49, 8, 1, 50, 49, 8, 1}) {
       commitDelay.onGroup(actors);
@@ -91,7 +91,7 @@ class GroupCommitDelayTest {
   @ParameterizedTest
   @ValueSource(longs = {-1_200, -1, 0, 499, 500, 12_345})
   @Tag("OV-13")
-  void crowdIsForgottenAfterASecondAlsoIfSingleActorsKeepComing(long beginMillis) {
+  void burstIsForgottenAfterASecondAlsoIfSingleActorsKeepComing(long beginMillis) {
     for (int pause : new int[] {10, 1_000}) {
       now = beginMillis * MILLI;
       commitDelay.onArrival(200, now);

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Fills and checks the [indexes over the inputs of workflows][InputIndexes] in memory. [MemoryActorData]
-/// deletes these keys with their input, so all stored keys are current.
+/// Fills and checks the [indexes over the inputs of workflows][InputIndexes] in memory.
+/// [MemoryActorData] deletes these keys with their input, so all stored keys are current.
 record MemoryInputKeys(MemoryIndexes ofStates) implements IndexStore {
   /// {@return the keys of a workflow, by the names of their indexes}
   static Map<String, Set<String>> of(MemoryActorData rows) {

@@ -96,7 +96,7 @@ public record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
       }
       sender.apply(each.getValue(), ctx);
       position = each.getKey();
-      ctx.save(position); // in case that the code for a later event ends the step early
+      ctx.save(position); // in case that the code for a later event ends the unit of work early
     }
     return page.end();
   }

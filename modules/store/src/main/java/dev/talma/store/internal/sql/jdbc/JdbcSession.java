@@ -69,7 +69,7 @@ public abstract class JdbcSession {
   /// @param limit the longest time for one statement, unless the user has set a limit
   public abstract void begin(Mode mode, Duration limit) throws SQLException;
 
-  /// Ends a call that has worked.
+  /// Commits the transaction of a call that has succeeded, if the call has begun one.
   public abstract void commit() throws SQLException;
 
   /// Lets the call end only when all data that it has read are as safe as a confirmed commit. A

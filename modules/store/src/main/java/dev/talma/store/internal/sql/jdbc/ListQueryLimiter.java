@@ -4,7 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
-/// Decides which lists of programs and operators may run, in the order of their arrival.
+/// Limits how many listing queries (*lists*) of programs and operators run at a time. They start in
+/// the order of their arrival.
 ///
 /// Lists get at most half of the store's connections. A pool that is too small must not stop commits, so a
 /// third list runs only while the store holds two further connections for commits. With a setting of

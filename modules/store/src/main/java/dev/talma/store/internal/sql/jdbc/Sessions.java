@@ -101,9 +101,9 @@ public final class Sessions implements AutoCloseable {
     return inTurnOfLists(() -> show(what, work));
   }
 
-  /// Makes a call that can read many rows. The lists of programs and operators [take turns][ListQueryLimiter],
-  /// so that commits continue. Talma's own reads come from the threads of the store, and
-  /// need no turn.
+  /// Makes a call that can read many rows. The [ListQueryLimiter] limits how many such calls of
+  /// programs and operators run at a time, so that commits continue. Talma's own reads come from
+  /// the threads of the store, and are not limited.
   public <T> T inTurnOfLists(Supplier<T> call) {
     if (isThreadOfStore()) {
       return call.get();

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The open connections of a store: one for each [lane][SqlDialect#lanes()] at most.
+/// The pool of a store's open connections: at most [SqlDialect#lanes()].
 ///
 /// The transactions of a program may hold its whole pool while they wait for actors. So the store
 /// never gives back its last connection, and a call takes whichever comes first: a new connection,
@@ -78,7 +78,7 @@ public final class StoreConnectionPool {
     this.shortage = new PoolExhaustionCheck(dialect.lanes(), dialect::isPoolTooSmall);
   }
 
-  /// Waits until a list may run. The caller has to call [#endList()].
+  /// Blocks until a listing query may use a connection. The caller has to call [#endList()].
   void beginList() {
     CompletableFuture<Boolean> turn;
     synchronized (this) {

@@ -336,7 +336,8 @@ public final class PostgresSession extends JdbcSession {
     return isWatched() ? WalRewindDetector.QUERY + "; commit" : "commit";
   }
 
-  /// Called after a commit. Passes on the result of [WalRewindDetector#QUERY], if it is the present result of a statement.
+  /// Called after a commit. Passes on the result of [WalRewindDetector#QUERY], if it is the present
+  /// result of a statement.
   private void watch(PreparedStatement statement, boolean hasRows) throws SQLException {
     boolean isCancelled = hasStandby && CommitWarnings.of(statement).isPresent();
     mayBeUnsafe |= isCancelled;

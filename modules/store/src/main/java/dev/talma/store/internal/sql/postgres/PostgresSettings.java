@@ -46,8 +46,8 @@ record PostgresSettings(
           + " then set_config('synchronous_commit', 'on', true) end";
 
   /// Each statement of the store is written to follow an index. With statistics or a kept plan from
-  /// the time when a table was small, the server would read the whole table instead. A disabled step
-  /// looks expensive enough for the JIT compiler, which takes longer than the statement.
+  /// the time when a table was small, the server would read the whole table instead. A disabled
+  /// plan node looks expensive enough for the JIT compiler, which takes longer than the statement.
   private static final String FOLLOW_INDEXES =
       Stream.of("enable_seqscan", "enable_bitmapscan", "enable_hashjoin", "enable_mergejoin", "jit")
           .map("set_config('%s', 'off', true), "::formatted)

@@ -70,8 +70,8 @@ public final class ChangeRows {
 
   /// Writes a group of changes. {@return the outcome for each actor}
   ///
-  /// @param checksBatches whether the ids of [batches][EventRows] are checked step by step. That takes
-  ///   further round trips, so the mode must be [JdbcSession.Mode#WRITE]
+  /// @param checksBatches whether the ids of [batches][EventRows] are checked by separate
+  ///   statements. That takes further round trips, so the mode must be [JdbcSession.Mode#WRITE]
   public static Map<ActorId, Outcome> write(
       JdbcSession session, List<Entry> entries, boolean checksBatches) throws SQLException {
     Set<ActorId> accepted = HashSet.newHashSet(entries.size());

@@ -23,10 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /// index finds expired states and empty rows. Format 1 has written empty rows without a lease; a
 /// slow *sweep* through all names gives them one.
 public final class ExpiredRowCleaner {
-  /// The number of rows that one step of the sweep reads, after a step that has found rows.
+  /// The number of rows that one batch of the sweep reads, after a batch that has found rows.
   private static final int SWEPT = 50_000;
 
-  /// The same after other steps.
+  /// The same after other batches.
   private static final int SAMPLED = 1_000;
 
   private static final Duration BETWEEN_SWEEPS = Duration.ofDays(1);
@@ -118,8 +118,8 @@ public final class ExpiredRowCleaner {
   /// How far the sweep of a type has come.
   ///
   /// @param after the last name that was read
-  /// @param next the earliest time of the next step
-  /// @param rows how many rows that step reads
+  /// @param next the earliest time of the next batch
+  /// @param rows how many rows that batch reads
   private record Sweep(String after, Instant next, int rows) {}
 
   private final Sessions sessions;
@@ -231,7 +231,7 @@ public final class ExpiredRowCleaner {
     return rows.values.size();
   }
 
-  /// Takes one step of a sweep. {@return whether it has found rows, and has not reached the end}
+  /// Runs one batch of a sweep. {@return whether it has found rows, and has not reached the end}
   private boolean sweep(String type, Instant now) {
     Sweep sweep = sweeps.getOrDefault(type, new Sweep("", now, SAMPLED));
     if (now.isBefore(sweep.next)) {

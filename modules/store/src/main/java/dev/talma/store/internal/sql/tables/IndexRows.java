@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// actor they are current; after a repair, also for which revision. A process must load an actor to
 /// change it, and that changes the epoch. So a change that keeps the keys writes neither table.
 public final class IndexRows implements IndexStore {
-  /// How many rows one step of a scan reads, and how many of them one repair locks.
+  /// How many rows one call of a scan reads, and how many of them one repair locks.
   private static final int SCANNED = 2_000;
 
   static final int REPAIRED = 200;
@@ -152,7 +152,7 @@ public final class IndexRows implements IndexStore {
             }
           }
         };
-    // Small steps while the states are stale, because their texts are read then.
+    // Small pages while the states are stale, because their texts are read then.
     session.read(SCAN, reader, index, type, ColumnText.write(after), REPAIRED);
     int wanted = REPAIRED;
     if (stale.isEmpty() && names.size() == wanted) {

@@ -3,7 +3,7 @@ package dev.talma.store.internal.sql.tables;
 import java.time.Duration;
 
 /// Decides whether another instance is dead. Only the time in which this instance has reached the
-/// database counts, because an outage silences all instances.
+/// database counts, because an outage stops the heartbeats of all instances.
 ///
 /// @param beat identifies the last heartbeat of the other instance
 /// @param watched for how long no further heartbeat has come
@@ -17,7 +17,7 @@ record InstanceLiveness(long beat, Duration watched, boolean isDoubtful) {
   /// Instances that know of each other have four heartbeats in this time.
   private static final Duration NOTICEABLE = Duration.ofSeconds(1);
 
-  /// {@return the silence after a heartbeat that is seen for the first time}
+  /// {@return the liveness after a heartbeat that is seen for the first time}
   ///
   /// @param age how old the heartbeat is, by the clock of the database
   static InstanceLiveness after(long beat, Duration age, boolean followsOutage) {
@@ -25,7 +25,7 @@ record InstanceLiveness(long beat, Duration watched, boolean isDoubtful) {
         beat, followsOutage || age.isNegative() ? Duration.ZERO : age, followsOutage);
   }
 
-  /// {@return the silence at the next look}
+  /// {@return the liveness at the next check, if no further heartbeat has come}
   InstanceLiveness longer(Duration sinceLastLook, boolean followsOutage) {
     return new InstanceLiveness(
         beat,

@@ -29,8 +29,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The tables `talma_instance` and `talma_relay` of PostgreSQL. An instance counts as alive while it
-/// has a row. It deletes that row when it closes, and other instances do so after its [InstanceLiveness].
+/// The tables `talma_instance` and `talma_relay` of PostgreSQL. An instance counts as alive while
+/// it has a row. It deletes that row when it closes, and other instances do so when
+/// [InstanceLiveness] says that it is dead.
 ///
 /// A row with a negative id only announces a cluster node. No holder has such an id, and the
 /// heartbeats of all releases skip these rows.

@@ -14,9 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Lets the poll of a queue go on from where it was. While a dump holds a snapshot, PostgreSQL keeps
 /// all finished rows of the queue, and a poll from the start would read them each time.
 ///
-/// No row at or below the *floor* waits, or will ever wait. Transactions commit in another order
-/// than they take their ids. But a transaction locks the table before it takes an id. So the ids up
-/// to the value of the sequence are final when the transactions that held such a lock have ended.
+/// No row at or below the *low watermark* waits, or will ever wait. Transactions commit in another
+/// order than they take their ids. But a transaction locks the table before it takes an id. So the
+/// ids up to the value of the sequence are final when the transactions that held such a lock have
+/// ended.
 ///
 /// *Threading*: any thread. Each state is correct by itself, so a lost update only costs time.
 final class PollLowWatermark {
