@@ -6,33 +6,36 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// The part of a node that agrees with the other nodes on a [View]. There is one implementation for
-/// each kind of engine. All times are nanoseconds on the clock of the node.
+/// The membership protocol of one node: it agrees with the other nodes on a [View]. There is one
+/// implementation for each kind of *engine*, the backend that stores the [MembershipTable]. An
+/// implementation is a state machine that gets events through these methods, and acts through a
+/// [Port]. All times are nanoseconds on the clock of the node.
 ///
 /// A lost message does no harm, because every node regularly sends its state again.
 ///
 /// *Threading*: only one thread at a time may call the methods.
 public interface Agreement {
 
-  /// Changes what this node says about itself.
+  /// Changes the [NodeReport] of this node. The next renewal carries the new report to the engine.
   void say(UnaryOperator<NodeReport> change, long now);
 
-  /// Called when there is a session with another node.
+  /// Registers a peer with which a session has opened.
   ///
   /// @param mayJoin whether the actor types of the other node fit those of this node
   void connected(NodeId peer, boolean mayJoin, long now);
 
-  /// Called when there is no session with another node any more.
+  /// Forgets a peer with which this node has no session any more.
   void disconnected(NodeId peer, long now);
 
-  /// Called when a message has arrived.
+  /// Handles a message from the agreement of another node.
   void received(NodeId from, AgreementMessage message, long now);
 
-  /// Called several times in each [period][AgreementSettings#period()].
+  /// Does the periodic work that is due, such as the renewal of the lease. The caller has to call
+  /// this method several times in each [period][AgreementSettings#period()].
   void tick(long now);
 
-  /// Returns whether the engine has lately stored a renewal of this node. If so, the engine can
-  /// also remove dead members.
+  /// Returns whether the engine has stored a renewal that this node made within the last half of a
+  /// lease. If so, the engine can also remove dead members.
   boolean reachesEngine(long now);
 
   /// {@return the members of which this node does not know yet whether they use its engine}
@@ -40,41 +43,42 @@ public interface Agreement {
     return Set.of();
   }
 
-  /// Carries out the decisions of an agreement.
+  /// The outputs of an agreement, and its access to the network, the seeds and the wall clock.
   interface Port {
     /// Sends a message to another node. The message may be lost.
     void send(NodeId to, AgreementMessage message);
 
-    /// Called when this node follows another view. If the view does not contain this node, the
+    /// Makes a new view the current view of this node. If the view does not contain this node, the
     /// named actors of this node have to stop.
     void follow(View view);
 
-    /// Called when the end of this node's lease has changed.
+    /// Reports the new time at which the lease of this node expires. It is the current time if the
+    /// agreement ends the lease at once.
     void leaseEnds(long time);
 
-    /// Called when this node has to end.
+    /// Reports an error because of which this node has to shut down.
     ///
     /// @param why the reason, and what to do
     void refused(String why);
 
-    /// Called, perhaps repeatedly, when a peer belongs to a cluster of the same name with another
-    /// engine or database.
+    /// Reports a *foreign peer*: one that belongs to a cluster of the same name with another engine
+    /// or database. The same peer may be reported repeatedly.
     void metStranger(NodeId peer);
 
-    /// Ends the session with a stranger.
+    /// Closes the session with a foreign peer.
     void disconnect(NodeId peer);
 
     /// Returns whether a connection to the advertised address of a peer has led to this peer. If
     /// not, this call may begin an attempt.
     boolean hasReached(NodeId peer, Address address);
 
-    /// Called when this node creates a cluster, although it cannot exclude that the former cluster
-    /// still runs.
+    /// Warns of a possible split brain: this node creates a cluster, although it cannot exclude
+    /// that the former cluster still runs.
     ///
     /// @param absent the names of the former voters that this node does not reach
     void foundsWithout(List<String> absent);
 
-    /// Called when a majority of the seeds creates no cluster, because the former one may still
+    /// Warns that a majority of the seeds creates no cluster, because the former cluster may still
     /// run.
     ///
     /// @param absent the names of the former voters that this node does not reach
@@ -83,7 +87,7 @@ public interface Agreement {
     /// {@return the nodes at the addresses of the seeds}
     FoundingNodes founders();
 
-    /// {@return the present time in milliseconds since 1970}
+    /// {@return the current time in milliseconds since 1970}
     long wallClock();
   }
 }

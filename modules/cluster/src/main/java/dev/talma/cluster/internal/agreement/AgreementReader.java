@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Reads what a [AgreementWriter] has written.
+/// Reads what an [AgreementWriter] has written.
 public final class AgreementReader {
   /// The index of a phase is its code, which must never change.
   static final List<NodeReport.Phase> PHASES =

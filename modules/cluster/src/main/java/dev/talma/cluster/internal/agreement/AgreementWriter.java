@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Writes views, reports and commands as bytes. [AgreementReader] reads the fields in the same order.
-/// The name of each node occurs only once; where the node occurs again, a number stands for it.
+/// Writes views, reports and commands as bytes. [AgreementReader] reads the fields in the same
+/// order. The name of each node occurs only once; where the node occurs again, a number stands for
+/// it.
 ///
 /// PostgreSQL keeps views and reports in this format, so a change needs a new [StoredFormat].
 public final class AgreementWriter {
@@ -199,10 +200,10 @@ public final class AgreementWriter {
     }
   }
 
-  /// Writes the parts of a report that release 5 does not know, if it has any: the [arrivals with missing
-  /// shards][HandoffReceipt#missing()], and whether the node drains. They come last in a frame or a row, where
-  /// release 5 ignores them. A Raft group does not replicate them, because only its leader plans, and
-  /// each renewal repeats them.
+  /// Writes the parts of a report that release 5 does not know, if it has any: the
+  /// [receipts with missing shards][HandoffReceipt#missing()], and whether the node drains. They
+  /// come last in a frame or a row, where release 5 ignores them. A Raft group does not replicate
+  /// them, because only its leader plans, and each renewal repeats them.
   AgreementWriter extension(NodeReport report) {
     List<HandoffReceipt> partly = report.receipt().stream().filter(it -> !it.isComplete()).toList();
     return partly.isEmpty() && !report.drains()

@@ -6,13 +6,14 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Finds the peers that use another database, although their cluster has the same [ClusterIdentity]. One of
-/// the two databases is then a copy of the other, and lists members that never renew in it.
+/// Finds the peers that use another database, although their cluster has the same
+/// [ClusterIdentity]. One of the two databases is then a copy of the other, and lists members that
+/// never renew in it.
 ///
-/// A peer whose row does not change is either a *stranger*, or cannot reach the database. So this
-/// node asks it whether it has a lease. A lease that no renewal in this database explains comes
-/// from another database. Each piece of evidence is compared with a table that was read after it
-/// arrived.
+/// A peer whose row does not change either uses the other database, or cannot reach this one. So
+/// this node asks it whether it has a lease. A lease that no renewal in this database explains
+/// comes from another database. Each piece of evidence is compared with a table that was read after
+/// it arrived.
 final class CopiedDatabaseDetector {
   private final NodeId self;
   private final AgreementSettings agreementSettings;

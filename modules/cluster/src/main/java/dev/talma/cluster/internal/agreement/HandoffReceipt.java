@@ -4,7 +4,7 @@ import dev.talma.cluster.NodeId;
 import java.util.Objects;
 import java.util.Set;
 
-/// Says that a node has got the actors that another node had to hand over to it.
+/// Acknowledges that a node has received the actors that another node had to hand over to it.
 ///
 /// @param from the other node
 /// @param since the number of the view with which these moves have begun

@@ -31,8 +31,8 @@ public final class Hashes {
     return mix(mix(first) + second);
   }
 
-  /// The final step of SplitMix64 (G. Steele, D. Lea, C. Flood, OOPSLA 2014). If one bit of the
-  /// input changes, about half of the bits of the result change.
+  /// The final mixing function of SplitMix64 (G. Steele, D. Lea, C. Flood, OOPSLA 2014). If one bit
+  /// of the input changes, about half of the bits of the result change.
   private static long mix(long value) {
     long z = value + GOLDEN_RATIO;
     z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

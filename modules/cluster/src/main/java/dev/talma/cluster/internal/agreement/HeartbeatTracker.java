@@ -4,8 +4,8 @@ import dev.talma.cluster.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Remembers when the beat of each row has last changed. No engine has a clock, so each node
-/// measures the silence of the others by its own clock.
+/// Remembers when the heartbeat counter ([MemberRow#beat()]) of each row has last changed. No
+/// engine has a clock, so each node measures the silence of the others by its own clock.
 final class HeartbeatTracker {
   private record Seen(long beat, long at, boolean hasChanged) {}
 

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /// What each [Agreement] knows about its own node: its report, the view that it follows, and its
 /// lease.
 public final class LocalMemberState {
-  /// For a member, its lease ends an eighth earlier than for the [ViewPlanner]. So the clocks of the
-  /// nodes may run at slightly different speeds.
+  /// For a member, its lease ends an eighth earlier than for the [ViewPlanner]. So the clocks of
+  /// the nodes may run at slightly different speeds.
   private static final int MARGIN = 8;
 
   private final NodeId self;

@@ -5,18 +5,22 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// All that an engine keeps, as it was at one moment. So no report in a table is older than the
-/// reports from which the view was computed.
+/// An immutable snapshot of all that an engine (PostgreSQL, a Raft group, or memory) stores about a
+/// cluster: the view, and one row for each node.
+///
+/// *Invariant*: the view and the rows are of the same moment. So no report in a table is older than
+/// the reports from which the view was computed.
 ///
 /// @param view the newest view; it has the number 0 in a new cluster
-/// @param rows the rows of the members, and of the nodes that have lately wanted to be members
+/// @param rows the rows of the members, and of the nodes that have recently tried to join
 public record MembershipTable(View view, Map<NodeId, MemberRow> rows) {
   /// Copies the rows, and keeps their order.
   public MembershipTable {
     rows = Collections.unmodifiableMap(new LinkedHashMap<>(rows));
   }
 
-  /// {@return the table after a command}
+  /// {@return the table after a command} Each command is a conditional write, like a
+  /// compare-and-set. If its condition is false, the result equals this table.
   public MembershipTable after(TableCommand command) {
     Map<NodeId, MemberRow> next = new LinkedHashMap<>(rows);
     switch (command) {
@@ -42,7 +46,8 @@ public record MembershipTable(View view, Map<NodeId, MemberRow> rows) {
     return new MembershipTable(view, next);
   }
 
-  /// Returns whether a stored renewal has given its node a lease.
+  /// Returns whether a stored renewal has given its node a lease: the row contains this renewal or
+  /// a later one, and the node is a member that has not been revoked.
   public boolean grants(TableCommand.Renew renewal) {
     MemberRow row = rows.get(renewal.node());
     return row != null
@@ -50,7 +55,8 @@ public record MembershipTable(View view, Map<NodeId, MemberRow> rows) {
         && view.find(renewal.node()).filter(member -> member.since() > row.revoked()).isPresent();
   }
 
-  /// Returns whether a member without a vote has left, and is not revoked yet.
+  /// Returns whether a member that is no voter has reported that it has left the cluster, and the
+  /// [ViewPlanner] has not revoked it yet.
   public boolean awaitsRevocation(NodeId node) {
     MemberRow row = rows.get(node);
     return row != null

@@ -11,22 +11,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Computes the next view from a table, and from what the [ViewPlanner] has concluded.
+/// Computes the next view from the current view, and from what the [ViewPlanner] has concluded: the
+/// members, the holders of named leases, and, through [ShardRebalancer], the owners of the shards.
 final class NextViewBuilder {
   private final View now;
   private final Facts facts;
   private final long number;
   private final List<AgreedMember> members;
 
-  /// The highest token of the other clusters that the nodes have belonged to.
+  /// The highest fencing token of the other clusters that the nodes have belonged to.
   private final long foreignToken;
 
   private long lastToken;
 
-  /// All that the next view depends on, besides the present view and the queue for leases.
+  /// All that the next view depends on, besides the current view and the queue for named leases.
   ///
   /// @param reports the reports of the members, and of the nodes that may join
-  /// @param quiet the members that have not renewed lately; they get no named lease
+  /// @param quiet the members that have not renewed recently; they get no named lease
   /// @param lost the members to remove
   /// @param suspected the members that must not run durable actors
   /// @param isPartitioned whether some living members do not reach each other
@@ -49,10 +50,11 @@ final class NextViewBuilder {
     this.lastToken = Math.max(now.lastToken(), foreignToken);
   }
 
-  /// {@return the next view; empty if the present view is right}
+  /// {@return the next view; empty if the current view needs no change, or if no member other than
+  /// a client would remain}
   ///
-  /// @param queue the nodes that want leases
-  /// @param wallClock the present time in milliseconds since 1970
+  /// @param queue the nodes that want named leases
+  /// @param wallClock the current time in milliseconds since 1970
   static Optional<View> next(View now, Facts facts, LeaseQueue queue, long wallClock) {
     NextViewBuilder builder = new NextViewBuilder(now, facts);
     if (builder.members.stream().allMatch(AgreedMember::isClient)) {
@@ -83,6 +85,8 @@ final class NextViewBuilder {
 
   // --- members
 
+  /// {@return the members of the next view: the current members that are not lost, followed by the
+  /// nodes that join}
   private List<AgreedMember> members() {
     List<AgreedMember> all = new ArrayList<>();
     for (AgreedMember member : now.members()) {
@@ -116,6 +120,8 @@ final class NextViewBuilder {
     return List.copyOf(all);
   }
 
+  /// Returns whether a node can join beside a member: the two have different names, and a version
+  /// of the protocol in common.
   private static boolean admits(AgreedMember member, NodeId id, NodeCapabilities capabilities) {
     return !member.id().name().equals(id.name()) && member.fits(capabilities.versions());
   }
@@ -126,13 +132,16 @@ final class NextViewBuilder {
 
   // --- leases
 
-  /// A token is at least the present time. So the tokens also grow if all nodes restart, and the
-  /// engine has forgotten them.
+  /// {@return the named leases of the next view} A free lease goes to the first waiting member that
+  /// has renewed recently.
   ///
-  /// After a merge, external systems may have seen the token 900 of the other cluster, and would
-  /// reject the token 500 of a lease in this one for ever. So that lease gets the token 901, which
-  /// tells a leader to give it up; the holder of a lock keeps its lease until it closes it. A direct
-  /// grant to the next node would make two holders.
+  /// *Invariant*: each new fencing token is higher than all earlier ones, and is at least the
+  /// current time. So the tokens also grow if all nodes restart, and the engine has forgotten them.
+  ///
+  /// After a merge of two clusters, external systems may have seen the token 900 of the other
+  /// cluster, and would reject the token 500 of a lease in this one forever. So that lease gets the
+  /// token 901, which tells a leader to give it up; the holder of a lock keeps its lease until it
+  /// closes it. A direct grant to the next node would make two holders.
   private Map<String, LeaseGrant> leases(LeaseQueue queue, long wallClock) {
     Map<String, LeaseGrant> leases = new HashMap<>(now.leases());
     leases.entrySet().removeIf(each -> !isKept(each.getKey(), each.getValue()));
@@ -162,7 +171,9 @@ final class NextViewBuilder {
     return lastToken;
   }
 
-  /// The report is never older than the grant, because both come from one [MembershipTable].
+  /// Returns whether a grant remains in the next view: its holder is a member, and has not released
+  /// the lease. The report is never older than the grant, because both come from one
+  /// [MembershipTable].
   private boolean isKept(String name, LeaseGrant grant) {
     NodeReport holder = facts.reports().get(grant.holder());
     return isMember(grant.holder())

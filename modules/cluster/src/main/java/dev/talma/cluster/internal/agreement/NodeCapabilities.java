@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/// What a node offers to its cluster.
+/// What a node can do for its cluster, and how other nodes reach it.
 ///
 /// @param versions the versions of the protocol that the node knows
 /// @param address the address at which other nodes reach the node

@@ -7,7 +7,7 @@ import java.util.Set;
 /// What a node says about itself. A node repeats its report with each renewal, so a lost report
 /// does no harm.
 ///
-/// @param capabilities what the node offers; it never changes
+/// @param capabilities what the node can do; it never changes
 /// @param phase whether the node stays, is about to leave, or has left
 /// @param receipt the nodes from which this node has got all actors that had to move
 /// @param leases the named leases that the node wants, each with a ticket; a new ticket asks for a

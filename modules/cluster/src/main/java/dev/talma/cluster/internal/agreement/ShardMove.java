@@ -4,7 +4,8 @@ import dev.talma.cluster.NodeId;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The owner of a shard, if the shard does not simply belong to the node that the [ConsistentHashRing] names.
+/// The owner of a shard, if the shard does not simply belong to the node that the
+/// [ConsistentHashRing] names.
 ///
 /// @param owner the node that owns the shard
 /// @param from the node that still hands over the actors of the shard to the owner; empty if the

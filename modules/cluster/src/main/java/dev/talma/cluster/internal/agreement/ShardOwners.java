@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
 /// Says which node owns each named actor in one view. The names are divided into *shards* by their
-/// hash. A shard of a type belongs to the node that the [ConsistentHashRing] of its hosts names, unless the
-/// [ShardAllocation] contains a [ShardMove] for the shard.
+/// hash. A shard of a type belongs to the node that the [ConsistentHashRing] of its hosts names,
+/// unless the [ShardAllocation] contains a [ShardMove] for the shard.
 ///
 /// *Threading*: every thread may call every method.
 public final class ShardOwners {

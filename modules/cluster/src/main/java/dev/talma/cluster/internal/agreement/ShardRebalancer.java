@@ -12,17 +12,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Computes the next [ShardAllocation] of each actor type.
+/// Rebalances the shards: computes the next [ShardAllocation] of each actor type.
 ///
-/// If the [ConsistentHashRing] assigns a shard to another node than before, the shard begins to move: its new
-/// owner gets the actors from the former owner. The shard can move again only when the new owner
-/// has got all its actors. If the new owner is lost during the move, the former owner hands over
-/// the actors to another node. If the former owner is lost, the new owner goes on without the
-/// actors that it has not got.
+/// If the [ConsistentHashRing] assigns a shard to another node than before, the shard begins to
+/// move: its new owner gets the actors from the former owner. The shard can move again only when
+/// the new owner has got all its actors. If the new owner is lost during the move, the former owner
+/// hands over the actors to another node. If the former owner is lost, the new owner goes on
+/// without the actors that it has not got.
 ///
 /// For a fenced type, a suspected member counts as lost. The store refuses its later changes. In a
-/// [SplitBrainResolver], fenced types change their owners without a handoff, because a handoff waits for all
-/// members.
+/// network partition (see [SplitBrainResolver]), fenced types change their owners without a
+/// handoff, because a handoff waits for all members.
 final class ShardRebalancer {
   private final View now;
   private final List<AgreedMember> members;
@@ -100,9 +100,9 @@ final class ShardRebalancer {
     return known.computeIfAbsent(new Change(former, role, hosts, present), this::moved);
   }
 
-  /// {@return the members that get actors} A member that [drains][NodeReport#drains()] gets them only if all
-  /// do, because the results of their steps need an owner. In a partition, a drain moves no actor,
-  /// because there is no handoff.
+  /// {@return the members that get actors} A member that [drains][NodeReport#drains()] gets them
+  /// only if all do, because the results of their steps need an owner. In a partition, a drain
+  /// moves no actor, because there is no handoff.
   private List<NodeId> hosts(List<NodeId> able, @Nullable ShardAllocation former) {
     List<NodeId> before = former == null ? List.of() : former.hosts();
     List<NodeId> staying =
@@ -114,7 +114,9 @@ final class ShardRebalancer {
     return unchanged.isEmpty() ? able : unchanged;
   }
 
-  /// Each member may plan. One that does not know drains would move the actors back again and again.
+  /// Returns whether a member counts as draining. A drain counts only if all members, apart from
+  /// clients, speak protocol 6: any of them can become the planner, and an older one would undo the
+  /// moves again and again.
   private boolean drains(NodeId member) {
     NodeReport report = reports.get(member);
     return report != null

@@ -16,18 +16,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Agrees on views through a [ViewStore], which every node calls by itself. So no majority is
-/// needed, and any one node can go on alone.
+/// needed, and any one node can continue alone.
 ///
 /// - Each call renews the lease of this node, and reads the whole table.
-/// - The first member that is at work plans. If it does not, the others do, each a period later.
+/// - The first member that [can plan][ViewPlanner#isAtWork] writes the next view. If it does not,
+///   the others do, each a period later.
 /// - A node joins when a member has reached it at its address. If all members are lost, it admits
 ///   itself.
 /// - Messages only save time: a node tells the planner of a new report, and the planner tells the
-///   members of a new view. A node follows only the views that it has read itself, because the
-///   sender may be one of the [CopiedDatabaseDetector].
-/// - A client has no store. A member passes on its renewals.
+///   members of a new view.
+/// - A client has no store. A member forwards its renewals.
+///
+/// *Invariant*: a node follows only the views that it has read from the store itself, because the
+/// sender of a message may use a copy of the database (see [CopiedDatabaseDetector]).
 public final class StoreAgreement implements Agreement {
-  /// The greatest number of periods that a member waits for the members before it.
+  /// The greatest number of periods that a member waits for the members before it to plan.
   private static final int LAST_RANK = 4;
 
   /// For so many leases after its start, a node that is the only member counts as a newcomer.
@@ -53,7 +56,7 @@ public final class StoreAgreement implements Agreement {
   private List<TableCommand> planned = List.of();
   private Optional<NodeReport> storedReport = Optional.empty();
 
-  /// Since when the table has needed a change; empty if it is right.
+  /// Since when the table has needed a change; empty if it is up to date.
   private OptionalLong wrongSince = OptionalLong.empty();
 
   private long nextCall;
@@ -62,13 +65,15 @@ public final class StoreAgreement implements Agreement {
   private boolean hasFailed;
   private boolean hasEnded;
 
-  /// Calls the store without waiting.
+  /// Calls the store asynchronously.
   public interface Calls {
     /// Begins a call of [ViewStore#apply]. Later, the implementation calls [#answered] or
     /// [#failed].
     void begin(List<TableCommand> commands);
   }
 
+  /// A call of the store that is in flight. There is at most one, apart from that of [#finish].
+  ///
   /// @param known the view that this node followed when the call began
   private record Call(
       long asked,
@@ -143,6 +148,8 @@ public final class StoreAgreement implements Agreement {
 
   // --- calls
 
+  /// Calls the store without waiting for the period: at once, or after the call in flight. After a
+  /// failure, the call waits for [#tick].
   private void callSoon(long now) {
     isUrgent = true;
     if (!hasFailed) {
@@ -150,6 +157,8 @@ public final class StoreAgreement implements Agreement {
     }
   }
 
+  /// Sends the planned commands and the renewals to the store, unless a call is in flight, or the
+  /// agreement has ended.
   private void call(long now) {
     if (call != null || hasEnded) {
       return;
@@ -174,8 +183,8 @@ public final class StoreAgreement implements Agreement {
     store.begin(commands);
   }
 
-  /// Returns whether this node is a client that has reached no member for a lease. It lets its
-  /// lease end, because each move would wait for it.
+  /// Returns whether this node is a client that has reached no member for a lease. Such a client
+  /// lets its lease expire, because each move would wait for it.
   private boolean isUseless(long now) {
     boolean reachesMember =
         own.view().stream()
@@ -187,8 +196,9 @@ public final class StoreAgreement implements Agreement {
     return now - usefulAt > agreementSettings.lease().toNanos();
   }
 
-  /// Begins the last call, if this node has left, and the store does not know it yet. So the next
-  /// node need not wait for a lease, even if this node was the last member.
+  /// Stops the agreement. If this node has left the cluster, and the store does not know it yet,
+  /// this method begins a last call. So the next node need not wait for a lease, even if this node
+  /// was the last member.
   public void finish() {
     boolean isNews = !storedReport.equals(Optional.of(own.report()));
     if (!hasEnded && isNews && own.report().phase() == NodeReport.Phase.HAS_LEFT) {
@@ -197,13 +207,15 @@ public final class StoreAgreement implements Agreement {
     hasEnded = true;
   }
 
-  /// Called when a call has failed.
+  /// Records that the call in flight has failed. Until a call succeeds again, only [#tick] begins
+  /// further calls.
   public void failed() {
     call = null;
     hasFailed = true;
   }
 
-  /// Called when a call has succeeded.
+  /// Handles the table that the call in flight has read: follows its view, extends the lease if the
+  /// renewal was granted, answers the clients, and plans the next commands.
   public void answered(MembershipTable table, long now) {
     Call done = call;
     call = null;
@@ -233,6 +245,8 @@ public final class StoreAgreement implements Agreement {
     }
   }
 
+  /// Ends the membership of this node if the stored view is neither the known view nor a later view
+  /// of the same cluster, as after the restore of a backup. {@return whether that is so}
   private boolean hasGoneBack(Optional<View> known, View stored, long now) {
     if (known.isEmpty()
         || (known.get().identity().equals(stored.identity())
@@ -262,6 +276,8 @@ public final class StoreAgreement implements Agreement {
     }
   }
 
+  /// Gives a table to the planner, which is created at the first call. After a possible outage, the
+  /// other members get a grace period. {@return the planner}
   private ViewPlanner see(MembershipTable table, long now) {
     // A starting node cannot know whether an outage has just ended.
     boolean wasAway = planner == null || hasFailed || !reachesEngine(now);
@@ -289,6 +305,10 @@ public final class StoreAgreement implements Agreement {
 
   // --- planning
 
+  /// Plans the commands for the next call. A member that is not the first planner tells that
+  /// planner of a changed report, and plans only if the table remains outdated.
+  ///
+  /// @param stored the report of this node that the last call has stored
   private void plan(ViewPlanner present, MembershipTable table, NodeReport stored, long now) {
     List<AgreedMember> members = table.view().members();
     List<NodeId> atWork =
@@ -354,6 +374,8 @@ public final class StoreAgreement implements Agreement {
         && renew.renewal().report().capabilities().isClient();
   }
 
+  /// Reads the store soon if a peer announces a newer view. The announced view itself is not
+  /// trusted.
   private void decided(NodeId from, View view, long now) {
     copiedDatabaseDetector.claimsRow(from, now);
     if (view.number() > own.view().orElseThrow().number()) {
@@ -361,6 +383,10 @@ public final class StoreAgreement implements Agreement {
     }
   }
 
+  /// Handles a `Hello`. A client, or a peer that inquires about the lease, gets an answer if this
+  /// node has a lease. Any other sender has only seeds. If it belongs to no running cluster, it is
+  /// told that this cluster uses a database. Otherwise, this node ends its membership if it is a
+  /// newcomer, and reports a foreign peer if it is not.
   private void greeted(NodeId from, AgreementMessage.Hello hello, long now) {
     FoundingStatus foundingStatus = hello.foundingStatus();
     if (foundingStatus.isInquiry()) {

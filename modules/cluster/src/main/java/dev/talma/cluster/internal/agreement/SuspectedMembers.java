@@ -15,12 +15,13 @@ import java.util.Set;
 ///   overloaded node reports many members as silent, so one report counts only in a cluster of two.
 /// - *No store.* The suspect has not reached the store for three leases, although another member
 ///   does. The wait lets all members notice an outage of the whole store.
-/// - *Cut off.* The suspect is on the losing side of a [SplitBrainResolver].
+/// - *Cut off.* The suspect is on the losing side of a network partition, as [SplitBrainResolver]
+///   decides.
 ///
-/// The first two reasons count only with [AgreementSettings#fastFailover()]. A suspicion lasts until the
-/// suspect follows the view that contains it. So the suspect ends its former actors before it gets
-/// them back. It also lasts while a member cannot reach the suspect, because the handoff would wait
-/// for that.
+/// The first two reasons count only with [AgreementSettings#fastFailover()]. A suspicion lasts
+/// until the suspect follows the view that contains it. So the suspect ends its former actors
+/// before it gets them back. It also lasts while a member cannot reach the suspect, because the
+/// handoff would wait for that.
 final class SuspectedMembers {
   private static final int STORE_LEASES = 3;
 

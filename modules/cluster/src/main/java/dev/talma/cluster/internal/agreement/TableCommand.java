@@ -2,8 +2,8 @@ package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.NodeId;
 
-/// A change of a [MembershipTable]. Each command has a condition. So a command that arrives late or twice
-/// does no harm, and several nodes can plan at the same time.
+/// A change of a [MembershipTable]. Each command has a condition. So a command that arrives late or
+/// twice does no harm, and several nodes can plan at the same time.
 public sealed interface TableCommand {
 
   /// Writes the row of a node, unless the row has a later beat.

@@ -12,21 +12,23 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which commands bring a [MembershipTable] up to date. It is the same for all engines.
+/// Decides which commands bring a [MembershipTable] up to date: it detects failed members, revokes
+/// their leases, and proposes the next view. It is the same for all engines.
 ///
-/// *No member is removed before its lease has ended.* A lease begins when its node asks for it. The
-/// planner sees the beat of this renewal later. If it sees the same beat for the length of a lease,
-/// the lease has ended, and the planner revokes the member. This command fails if the node has
-/// renewed meanwhile. Afterwards, no renewal gives the member a lease, and the next view removes
-/// it.
+/// *Invariant*: no member is removed before its lease has ended. A lease begins when its node asks
+/// for it. Each renewal raises the node's heartbeat counter, [MemberRow#beat()], and the planner
+/// sees the new value later. If the planner sees the same value for the length of a lease, the
+/// lease has expired, and the planner revokes the member. This command is a compare-and-set on the
+/// counter, so it fails if the node has renewed meanwhile. Afterwards, no renewal gives the member
+/// a lease, and the next view removes it.
 ///
-/// Several planners do no harm, because each command has a condition.
+/// Several planners do no harm, because each command is a conditional write.
 public final class ViewPlanner {
-  /// The row of a node that is no member is deleted after this many leases of silence.
+  /// The row of a node that is no member is deleted after this many leases without a renewal.
   private static final int FORGET_LEASES = 10;
 
-  /// After an outage of a database, a pool or a name server can keep a living node away for so
-  /// long.
+  /// The grace period after an outage of a database. A connection pool or a name server can keep a
+  /// living node from reconnecting for this long.
   private static final long RETURN = Duration.ofSeconds(40).toNanos();
 
   private final long lease;
@@ -38,11 +40,11 @@ public final class ViewPlanner {
   /// When the last outage of the database ended; empty if there was none.
   private OptionalLong outageEnd = OptionalLong.empty();
 
-  /// Whether a member may still be on its way back after that outage.
+  /// Whether a member gets the grace period after that outage.
   private Predicate<AgreedMember> isAwaited = _ -> false;
 
-  /// The last question that needed no next view. The answer costs about a millisecond while actors
-  /// move.
+  /// The last input for which [NextViewBuilder] has found no change. It is cached, because the
+  /// computation costs about a millisecond while actors move.
   private @Nullable Question settled;
 
   private record Question(ClusterIdentity identity, long number, NextViewBuilder.Facts facts) {}
@@ -55,7 +57,8 @@ public final class ViewPlanner {
     saw(first, now);
   }
 
-  /// Called with each later table.
+  /// Makes a newer table the current one, and updates the queue for named leases, the heartbeats
+  /// and the suspicions from it. The planner has to get each later table.
   ///
   /// @param now a time after the table has arrived
   public void saw(MembershipTable next, long now) {
@@ -76,15 +79,16 @@ public final class ViewPlanner {
     suspects.saw(next, now);
   }
 
-  /// Called after the engine was not available. Silence before the given time does not count. This
-  /// only spares living members; safety does not depend on it.
+  /// Excuses the renewals that were missed before the given time, because the engine was not
+  /// available. This only keeps living members from being removed; safety does not depend on it.
   public void forgiveUntil(long time) {
     heartbeats.forgiveUntil(time);
   }
 
-  /// Called after an outage of a database. Some members get more time for their first renewal.
+  /// Begins the grace period after an outage of a database, in which some members get more time for
+  /// their first renewal.
   ///
-  /// @param awaited whether a member still seems to live
+  /// @param awaited whether a member still seems to live, and so gets the grace period
   void awaitReturn(Predicate<AgreedMember> awaited, long now) {
     outageEnd = OptionalLong.of(now);
     isAwaited = awaited;
@@ -100,8 +104,8 @@ public final class ViewPlanner {
     return heartbeats.hasChanged(node);
   }
 
-  /// Returns whether no renewal in the last table can have given a node a lease at a time, or
-  /// later.
+  /// Returns whether each lease that a node can have from a renewal in the current table had
+  /// expired by the given time.
   boolean hadNoLease(NodeId node, long time) {
     return heartbeats.age(node, time) >= leaseOf(node);
   }
@@ -116,7 +120,8 @@ public final class ViewPlanner {
     return heartbeats.age(node, now);
   }
 
-  /// Returns whether a member can be expected to plan.
+  /// Returns whether a member can be expected to plan: it is no client, is not revoked, has not
+  /// left, has not been silent for half a lease, and does not seem to be dead.
   boolean isAtWork(AgreedMember member, long now) {
     MemberRow row = table.rows().get(member.id());
     return row != null
@@ -133,6 +138,8 @@ public final class ViewPlanner {
     return row == null ? isSilent(member, now) : row.revoked() >= member.since();
   }
 
+  /// Returns whether a member has not renewed for the length of its lease, and is not within the
+  /// grace period after an outage.
   private boolean isSilent(AgreedMember member, long now) {
     long sinceOutage = now - outageEnd.orElse(now - RETURN);
     boolean mayReturn =
@@ -142,12 +149,14 @@ public final class ViewPlanner {
     return heartbeats.silence(member.id(), now) >= leaseOf(member.id()) && !mayReturn;
   }
 
-  /// {@return the commands that the last table needs; empty if it is right}
+  /// {@return the commands that bring the current table up to date; empty if it needs no change} If
+  /// a member has to be revoked, the result contains only revocations, and a later call proposes
+  /// the next view.
   ///
-  /// @param mayJoin whether a node that has renewed lately may become a member
-  /// @param voters the voters of the engine; a voter that has left stays a member until it has
+  /// @param mayJoin whether a node that has renewed recently may become a member
+  /// @param voters the voters of the engine; a voter that has left remains a member until it has
   ///   handed over its vote
-  /// @param wallClock the present time in milliseconds since 1970
+  /// @param wallClock the current time in milliseconds since 1970
   public List<TableCommand> plan(
       Predicate<NodeId> mayJoin, List<NodeId> voters, long now, long wallClock) {
     View view = table.view();

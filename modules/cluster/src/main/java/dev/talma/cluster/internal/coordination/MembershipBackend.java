@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/// Says where a node keeps the view of its cluster.
+/// The backend, or *engine*, in which a node keeps the view of its cluster.
 ///
 /// @param agreementSettings the settings of the agreement
 /// @param store the store that this node calls; empty if it has only seeds

@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/// Turns unanswered probes into [SuspicionReason#SILENT], and ends the suspicion when the member answers.
+/// Turns unanswered probes into [SuspicionReason#SILENT], and ends the suspicion when the member
+/// answers.
 ///
 /// After an unanswered probe, the member gets one more ping before it is suspected, because this
 /// node itself may have paused. After that, it gets pings until it answers. In a large cluster, its
-/// next regular probe would come much later. In a cluster of two, no other member can probe it, so a
-/// further ping takes the place of that step.
+/// next regular probe would come much later. In a cluster of two, no other member can probe it, so
+/// a further ping takes the place of the indirect probe.
 ///
 /// *Threading*: only the thread of [MembershipEventLoop] calls the methods.
 final class FailedProbeTracker {

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// The members that this node suspects of having failed. A listener gets all suspicions at each
-/// change. [SuspicionReason#REFUSED] is the stronger evidence, so it hides [SuspicionReason#SILENT].
+/// change. [SuspicionReason#REFUSED] is the stronger evidence, so it hides
+/// [SuspicionReason#SILENT].
 ///
 /// *Threading*: only the thread of [MembershipEventLoop] calls the methods, except [#listen].
 final class LocalSuspicions {

@@ -15,9 +15,9 @@ sealed interface MemberFrame {
   /// The published values of any member, which the nodes pass on by gossip.
   record Rumour(NodeId origin, VersionedNodeValues published) implements MemberFrame {}
 
-  /// A step of a SWIM probe.
+  /// One phase of a SWIM probe.
   ///
-  /// @param id is the same in all steps of a probe
+  /// @param id is the same in all phases of a probe
   /// @param from the node that gets the answer
   /// @param to the probed member
   /// @param issuer the node for which `from` probes; empty in a direct probe
@@ -25,13 +25,13 @@ sealed interface MemberFrame {
   record Probe(Step step, UUID id, NodeId from, NodeId to, Optional<NodeId> issuer, long version)
       implements MemberFrame {}
 
-  /// The steps of a probe.
+  /// The phases of a probe.
   enum Step {
     /// Asks the probed member for an answer.
     PING,
     /// Asks another member to probe for the sender.
     PING_REQUEST,
-    /// Answers one of the other steps.
+    /// Answers one of the other phases.
     ACK
   }
 }

@@ -31,7 +31,7 @@ final class MemberFrameCodec {
   private static final byte RUMOUR = 2;
   private static final byte PROBE = 3;
 
-  /// The steps of a probe, by their numbers on the wire.
+  /// The phases of a probe, by their numbers on the wire.
   private static final List<Step> STEPS = List.of(Step.PING, Step.PING_REQUEST, Step.ACK);
 
   private MemberFrameCodec() {}

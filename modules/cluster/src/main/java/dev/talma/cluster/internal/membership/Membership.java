@@ -39,7 +39,8 @@ import org.slf4j.LoggerFactory;
 /// A node first connects to its seeds. The seeds tell it the agreed view, which contains the
 /// addresses of all members.
 ///
-/// *Threading*: every thread may call the public methods. The thread of [MembershipEventLoop] does the work.
+/// *Threading*: every thread may call the public methods. The thread of [MembershipEventLoop] does
+/// the work.
 public final class Membership implements SessionListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
 

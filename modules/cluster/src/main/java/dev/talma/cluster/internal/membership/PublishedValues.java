@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 
 /// The values that this node and the other nodes have published.
 ///
-/// *Threading*: every thread may call [#of] and [#change]. Only the thread of [MembershipEventLoop] calls the
-/// other methods.
+/// *Threading*: every thread may call [#of] and [#change]. Only the thread of [MembershipEventLoop]
+/// calls the other methods.
 final class PublishedValues {
   /// The greatest size of all published keys and values of a node together, in bytes of UTF-8.
   private static final int MAX_BYTES = 4096;

@@ -7,8 +7,8 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.scheduler.Scheduler;
 
-/// Runs the tasks of ScaleCube on the thread of a [MembershipEventLoop]. So ScaleCube needs no threads of its own,
-/// and ends with the loop.
+/// Runs the tasks of ScaleCube on the thread of a [MembershipEventLoop]. So ScaleCube needs no
+/// threads of its own, and ends with the loop.
 final class ScaleCubeScheduler implements Scheduler, Scheduler.Worker {
   private final MembershipEventLoop loop;
 

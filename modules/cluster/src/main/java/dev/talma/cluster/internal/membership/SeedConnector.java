@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /// Opens sessions with the seeds, and never stops trying. So a new node finds the cluster, and
 /// nodes may start in any order.
 ///
-/// *Threading*: only the thread of [MembershipEventLoop] calls the methods, except [#founders()] and [#refusal()].
+/// *Threading*: only the thread of [MembershipEventLoop] calls the methods, except [#founders()]
+/// and [#refusal()].
 ///
 /// One timer serves all seeds, because there can be many seeds: each node may have all other nodes
 /// as its seeds.

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/// Keeps the [MembershipTable] of a cluster in two tables of PostgreSQL: one row for the view, and one row
-/// for each node.
+/// Keeps the [MembershipTable] of a cluster in two tables of PostgreSQL: one row for the view, and
+/// one row for each node.
 ///
 /// Each command is one statement in its own transaction. So a node that dies holds no lock, and the
 /// statements work through PgBouncer in transaction mode. They are not prepared, because older

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a node with seeds knows about clusters: whether its own cluster runs, and whether it should
-/// create a new one. [FoundingPolicy] has the rule; this class keeps the times.
+/// Tracks what a node with seeds has discovered about clusters: whether its own cluster runs, and
+/// whether it should create a new one. [FoundingPolicy] has the rule; this class keeps the times.
 final class ClusterDiscovery {
   /// A node gives up a new cluster if it has no view after so many leases.
   private static final int ATTEMPT_LEASES = 4;

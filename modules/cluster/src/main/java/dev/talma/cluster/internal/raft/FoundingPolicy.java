@@ -15,19 +15,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides whether some nodes may create a cluster together, and how long they wait before that.
+/// Decides whether a group of nodes may create (bootstrap) a cluster together, and how long the
+/// nodes wait before that.
 ///
-/// They need a majority of the seeds, or a majority of the former voters. So no other nodes can
-/// create a cluster at the same time. Besides, the former cluster must be unable to go on without
-/// them. A restarted node stands for the former voter with its name or address.
+/// *Invariant*: the group contains a majority of the seeds, or a majority of the former voters. So
+/// no other nodes can create a cluster at the same time.
 ///
-/// Nodes keep their votes only in memory. A restarted node does not know whether the former cluster
-/// has replaced it by other voters. So if these nodes reach no member of that cluster, two clusters
-/// can run until they meet.
+/// Besides, the former cluster must be unable to continue without the group. A restarted node
+/// counts as the former voter with its name or address.
+///
+/// The exception is a majority of the seeds that has restarted. Nodes keep their votes only in
+/// memory, so a restarted node does not know whether the former cluster has replaced it by other
+/// voters. If these nodes reach no member of that cluster, two clusters can run until they meet.
 final class FoundingPolicy {
   /// The result of [#decide].
   sealed interface Decision {
-    /// The nodes are too few, or a cluster is near.
+    /// The nodes are too few, or a peer has recently heard of a cluster that runs or is being
+    /// created.
     record No() implements Decision {}
 
     /// The nodes are a majority of the seeds, but the former cluster can run without them.
@@ -35,9 +39,9 @@ final class FoundingPolicy {
     /// @param absent the names of its voters that are not among the nodes
     record Wait(List<String> absent) implements Decision {}
 
-    /// The nodes may create a cluster, if they stay together for a time.
+    /// The nodes may create a cluster, if they remain connected for a time.
     ///
-    /// @param voters the nodes, in the order in which they try
+    /// @param voters the nodes, in the order in which they try to become the founder
     /// @param patience how long they wait for other nodes, in nanoseconds
     /// @param isSuccessor whether they know of a former cluster
     /// @param absent the names of the former voters, if these can run without the nodes
@@ -46,11 +50,11 @@ final class FoundingPolicy {
         implements Decision {}
   }
 
-  /// Restarted seeds wait so many leases for a cluster that can run without them.
+  /// Restarted seeds wait this many leases for a cluster that can run without them.
   private static final int DOUBTFUL_LEASES = 3;
 
-  /// Voters that have their quorum wait so many leases for an election. A new cluster would end the
-  /// actors in memory.
+  /// Voters that have their quorum wait this many leases for an election. A new cluster would end
+  /// the actors in memory.
   private static final int ELECTION_LEASES = 10;
 
   private static final Comparator<FoundingStatus.Known> AGE =
@@ -60,7 +64,10 @@ final class FoundingPolicy {
 
   private FoundingPolicy() {}
 
-  /// @param self this node, which is adrift
+  /// {@return whether this node and its peers may create a cluster}
+  ///
+  /// @param self this node, in the state [FoundingStatus.State#ADRIFT]: it has not heard of a
+  ///   running cluster recently
   /// @param peers the nodes with which this node has a session
   static Decision decide(
       FoundingStatus self,
@@ -136,19 +143,21 @@ final class FoundingPolicy {
     return lists.stream().flatMap(List::stream).anyMatch(node.self()::standsFor);
   }
 
+  /// {@return how many of the voters are among the nodes, or have been replaced by one of them}
   private static long present(List<FoundingStatus.Voter> nodes, List<FoundingStatus.Voter> voters) {
     return voters.stream()
         .filter(voter -> nodes.stream().anyMatch(n -> n.standsFor(voter)))
         .count();
   }
 
+  /// Returns whether the nodes represent a majority of the voters.
   private static boolean elects(
       List<FoundingStatus.Voter> nodes, List<FoundingStatus.Voter> voters) {
     return 2 * present(nodes, voters) > voters.size();
   }
 
-  /// Returns whether some voters cannot commit without some nodes. With four or six voters, a
-  /// leader of MicroRaft needs only half of them to commit.
+  /// Returns whether a Raft group of the voters has no quorum for a commit without the nodes. With
+  /// four or six voters, a leader of MicroRaft needs only half of them to commit.
   static boolean blocks(List<FoundingStatus.Voter> nodes, List<FoundingStatus.Voter> voters) {
     int quorum = voters.size() == 2 ? 2 : (voters.size() + 1) / 2;
     return voters.size() - present(nodes, voters) < quorum;

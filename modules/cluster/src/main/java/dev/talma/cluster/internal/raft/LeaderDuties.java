@@ -97,7 +97,7 @@ final class LeaderDuties {
               .whenComplete((_, failure) -> written(failure));
       return true;
     }
-    // The view names the voters first. A node learns from it that it has lost its seat.
+    // The view names the voters first. A node learns from it that it is no voter any more.
     View view = replica.table().view();
     if (isChanging || !mayChange || view.number() == 0 || !view.voters().equals(voters)) {
       return false;
@@ -120,9 +120,9 @@ final class LeaderDuties {
     hasFinished = true;
   }
 
-  /// The first view waits until each of the first voters has taken its seat. From then on, none of
-  /// them votes in a former cluster, or creates another one. If there was a former cluster, all of
-  /// them have to stay for a lease. By then, the leases of that cluster have ended.
+  /// The first view waits until each of the first voters has started its replica. From then on,
+  /// none of them votes in a former cluster, or creates another one. If there was a former cluster,
+  /// all of them have to stay for a lease. By then, the leases of that cluster have ended.
   private boolean mayBegin(long now) {
     MembershipTable table = replica.table();
     if (table.view().number() > 0) {

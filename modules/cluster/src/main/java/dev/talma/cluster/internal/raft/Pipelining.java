@@ -15,7 +15,7 @@ import java.util.Map;
 /// Saves round trips of a leader, which cost the leases on slow links.
 ///
 /// MicroRaft sends no entries to a follower while it waits for an answer, and a new leader first
-/// probes without entries. It also searches the log of a new seat backwards, one entry in each
+/// probes without entries. It also searches the log of a new replica backwards, one entry in each
 /// round trip. Raft lets a leader send any part of its log at any time, so the shortcuts here are
 /// safe.
 final class Pipelining {
@@ -52,7 +52,7 @@ final class Pipelining {
       FollowerState follower = leader.getFollowerState(seat);
       long next = follower.nextIndex();
       if (!state.isVotingMember(seat) && follower.matchIndex() == 0 && next > 1) {
-        follower.nextIndex(1); // a new seat has an empty log
+        follower.nextIndex(1); // a new replica has an empty log
         follower.resetRequestBackoff();
         raft.sendAppendEntriesRequest(seat);
       } else if (last > sent.getOrDefault(seat, 0L)

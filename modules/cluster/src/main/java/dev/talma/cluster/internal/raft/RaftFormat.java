@@ -42,7 +42,7 @@ final class RaftFormat {
           MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER,
           MembershipChangeMode.REMOVE_MEMBER);
 
-  /// A message for a seat.
+  /// A message for the replica with a [VoterId].
   record Packet(VoterId to, RaftMessage message) {}
 
   private RaftFormat() {}
@@ -222,7 +222,7 @@ final class RaftFormat {
     return in.upTo(Integer.MAX_VALUE);
   }
 
-  // --- seats
+  // --- voter ids
 
   private static AgreementWriter seat(RaftEndpoint endpoint, AgreementWriter out) {
     VoterId voterId = (VoterId) endpoint;

@@ -71,8 +71,8 @@ final class RaftReplica {
   private MembershipTable table;
   private long now;
 
-  /// @param first the first voters. A later voter needs only one seat here, which is not its own:
-  ///   it learns the voters from the log
+  /// @param first the first voters. A later voter needs only one id here, which is not its own: it
+  ///   learns the voters from the log
   RaftReplica(
       VoterId voterId,
       ClusterIdentity identity,
@@ -126,7 +126,7 @@ final class RaftReplica {
     return raft;
   }
 
-  /// Returns whether the group has removed this seat.
+  /// Returns whether the group has removed this replica.
   boolean isOver() {
     return raft.getStatus() == RaftNodeStatus.TERMINATED;
   }

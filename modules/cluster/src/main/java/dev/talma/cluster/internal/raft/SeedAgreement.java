@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// Agrees on views without a database. Some members, the *voters*, keep the table in a Raft group.
 ///
 /// - Each node sends its renewals to the leader. If that fails, it sends them to all voters, which
-///   pass them on. So a node that does not vote sends the same few messages in a cluster of any
+///   forward them. So a node that does not vote sends the same few messages in a cluster of any
 ///   size.
 /// - A node without a lease asks all nodes that it reaches for a running cluster. If there is none,
 ///   [ClusterDiscovery] decides when it creates one.
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A client uses this class with every engine, because it only sends renewals to members.
 public final class SeedAgreement implements Agreement {
-  /// A node that reaches no voter sends its renewals to so many other members.
+  /// A node that reaches no voter sends its renewals to at most this many other members.
   private static final int STAND_INS = 2;
 
   private final NodeId self;
@@ -55,13 +55,19 @@ public final class SeedAgreement implements Agreement {
   /// The nodes with which this node has a session, and whether each of them may join.
   private final Map<NodeId, Boolean> connected = new LinkedHashMap<>();
 
-  /// The clusters that this node has left for another one. It has ended their actors or has given
-  /// up their seats, so it can only come back as a new member.
+  /// The clusters that this node has left for another one. It has ended its actors or has given up
+  /// its vote in them, so it can only come back as a new member.
   private final Set<ClusterIdentity> former = new HashSet<>();
 
-  /// For each cluster, the serial number of the last seat of this node.
+  /// For each cluster, the serial number of the last [VoterId] to which a leader has appointed this
+  /// node.
+  ///
+  /// *Invariant*: this node never starts a second replica for an appointment, because that replica
+  /// would have forgotten its votes.
   private final Map<ClusterIdentity, Long> lastSeats = new HashMap<>();
 
+  /// The answers to the renewals that this node has written for itself as the leader. [#work]
+  /// handles them.
   private final Queue<AgreementMessage.Renewed> ownAnswers = new ArrayDeque<>();
   private @Nullable RaftReplica replica;
   private @Nullable LeaderDuties leader;
@@ -170,6 +176,8 @@ public final class SeedAgreement implements Agreement {
 
   // --- looking for a cluster
 
+  /// Sends a `Hello` to each connected node that is no member, or to all of them if this node has
+  /// no lease. The founder of a new cluster also repeats its invitation.
   private void greet(long now) {
     nextHello = now + agreementSettings.period();
     Optional<View> view = own.view().filter(_ -> own.hasLease(now));
@@ -184,6 +192,7 @@ public final class SeedAgreement implements Agreement {
     discovery.attempt().filter(_ -> !discovery.isAdrift(now)).ifPresent(this::invite);
   }
 
+  /// {@return how this node could take part in creating a cluster}
   private FoundingStatus standing(long now) {
     NodeReport report = own.report();
     FoundingStatus.State state;
@@ -227,6 +236,8 @@ public final class SeedAgreement implements Agreement {
         .toList();
   }
 
+  /// Leaves the current cluster, and starts a Raft replica as one of the first voters of a new
+  /// cluster.
   private void agree(AgreementMessage.Found found, long now) {
     leaveCluster();
     discovery.agreed(found, now);
@@ -244,6 +255,7 @@ public final class SeedAgreement implements Agreement {
     nextRenewal = now;
   }
 
+  /// Asks the other first voters to take part in a new cluster, if this node is its founder.
   private void invite(AgreementMessage.Found found) {
     if (found.identity().founder().equals(self)) {
       found.voters().stream()
@@ -268,6 +280,8 @@ public final class SeedAgreement implements Agreement {
     renewalCoalescer = new RenewalCoalescer();
   }
 
+  /// Handles the answer of a running cluster to a `Hello`: follows the view if the cluster is that
+  /// of this node, and otherwise may switch to that cluster.
   private void alive(AgreementMessage.Alive alive, long now) {
     if (now - alive.time() > agreementSettings.lease().toNanos()) {
       return; // the cluster may have stopped since then
@@ -277,7 +291,7 @@ public final class SeedAgreement implements Agreement {
       discovery.ranAt(alive.time());
       return;
     }
-    // A node leaves the answer's view out if this node follows it, but has agreed to a new cluster.
+    // The answer omits a view that this node follows, even if it has agreed to a new cluster since.
     Optional<View> other =
         alive.view().or(() -> own.view().filter(view -> view.identity().equals(alive.identity())));
     if (other.isPresent() && joins(other.get(), now)) {
@@ -288,6 +302,9 @@ public final class SeedAgreement implements Agreement {
     }
   }
 
+  /// Returns whether this node switches to another running cluster. It does so if that cluster is
+  /// older, or if this node has no running cluster. A cluster that this node has left must first
+  /// have removed this node.
   private boolean joins(View other, long now) {
     if (former.contains(other.identity())
         && (other.contains(self) || other.voters().contains(self))) {
@@ -300,6 +317,8 @@ public final class SeedAgreement implements Agreement {
 
   // --- renewals
 
+  /// Sends the next renewal to the leader, or to all connected voters if the answers are late. The
+  /// leader writes its own renewal directly.
   private void renew(long now) {
     boolean isLate = own.sinceStored(now) > agreementSettings.period() * 3 / 2;
     boolean isUrgent = changedAt.isPresent() || (isLate && !discovery.isAdrift(now));
@@ -339,7 +358,8 @@ public final class SeedAgreement implements Agreement {
     return Optional.ofNullable(replica).flatMap(RaftReplica::leader).map(VoterId::node);
   }
 
-  /// Stores a renewal, or passes it on. A renewal is passed on only once.
+  /// Stores a renewal if this node is the leader, and otherwise forwards it. A renewal is forwarded
+  /// only once.
   private void serve(NodeId from, AgreementMessage.Renew request) {
     NodeId asker = request.renewal().node();
     boolean isWelcome =
@@ -363,11 +383,13 @@ public final class SeedAgreement implements Agreement {
   private void store(NodeId from, AgreementMessage.Renew request) {
     RaftReplica present = Objects.requireNonNull(replica);
     if (present.table().awaitsRevocation(request.renewal().node())) {
-      return; // on slow links, a further beat would overtake each revocation
+      return; // on slow links, a further renewal would overtake each revocation
     }
     renewalCoalescer.add(from, request).ifPresent(first -> write(present, renewalCoalescer, first));
   }
 
+  /// Replicates a renewal. After the commit, it answers the senders. It also begins to write the
+  /// next waiting renewal of the same node, even after a failure.
   private void write(RaftReplica present, RenewalCoalescer all, RenewalCoalescer.Pending pending) {
     AgreementMessage.Renew request = pending.request();
     MemberRow row = present.table().rows().get(request.renewal().node());
@@ -397,6 +419,8 @@ public final class SeedAgreement implements Agreement {
     }
   }
 
+  /// Handles the answer to a renewal of this node: follows the view in it, and then extends the
+  /// lease if it was granted.
   private void renewed(AgreementMessage.Renewed answer, long now) {
     if (!isOwn(answer.identity())) {
       return;
@@ -414,6 +438,8 @@ public final class SeedAgreement implements Agreement {
 
   // --- views
 
+  /// Adopts a newer view of the cluster of this node. Drops the Raft replica if this node is no
+  /// longer a voter.
   private void follow(View next, long now) {
     Optional<View> last = own.view().filter(view -> view.identity().equals(next.identity()));
     if (!isOwn(next.identity()) || !own.follow(next, now)) {
@@ -430,7 +456,8 @@ public final class SeedAgreement implements Agreement {
     }
   }
 
-  /// A voter that is removed may never get this entry of the log, so it learns from the views.
+  /// Returns whether the next view shows that the appointment of this node as a voter has ended. A
+  /// removed voter may never get the log entry of its removal, so it learns from the views.
   private boolean hasLostSeat(VoterId voterId, Optional<View> last, View next) {
     boolean hasVoted =
         last.filter(view -> view.number() > voterId.view() && view.voters().contains(self))
@@ -442,7 +469,8 @@ public final class SeedAgreement implements Agreement {
 
   // --- Raft
 
-  /// Lets Raft and the leader work until they wait for a message or for a later time.
+  /// Runs the Raft replica and the [LeaderDuties] until they wait for a message or for a later
+  /// time.
   private void work(long now) {
     for (RaftReplica present = replica; present != null; present = replica) {
       present.run(now);
@@ -484,6 +512,8 @@ public final class SeedAgreement implements Agreement {
     return isDue && leader.work(now);
   }
 
+  /// Passes a Raft message to the replica that it is addressed to. If a leader addresses this node
+  /// with a newer [VoterId], that is an appointment, and this node first starts a new replica.
   private void raft(AgreementMessage.Raft message, long now) {
     if (!isOwn(message.identity()) || own.report().capabilities().isClient()) {
       return;
@@ -551,9 +581,9 @@ public final class SeedAgreement implements Agreement {
     work(now);
   }
 
-  /// Returns whether a node that is no member speaks for the engine or for another node, although
-  /// the engine answers. Without a lease, this node listens to it, because all members that it
-  /// knows may have been replaced.
+  /// Returns whether a message has to be ignored: a node that is neither a member nor a voter
+  /// speaks for the engine or for another node, although the engine answers. Without a lease, this
+  /// node accepts such a message, because all members that it knows may have been replaced.
   private boolean isUnfounded(NodeId from, AgreementMessage message, long now) {
     boolean speaksForOthers =
         switch (message) {

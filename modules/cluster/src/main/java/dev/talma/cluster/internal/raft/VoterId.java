@@ -4,8 +4,8 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.View;
 import io.microraft.RaftEndpoint;
 
-/// One appointment of a node as a voter. Raft needs voters that never forget their votes. So a node
-/// gets a new seat each time, and never takes a seat again that it has given up.
+/// Identifies one appointment of a node as a voter. Raft needs voters that never forget their
+/// votes. So a node gets a new id at each appointment, and never reuses an id that it has given up.
 ///
 /// @param node the node
 /// @param view the number of the view at the appointment; 1 for the first voters

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Decides which members vote, and the next step from the present voters to these members.
+/// Decides which members vote, and the next change from the present voters to these members.
 final class VoterSelection {
   /// With 5 voters, two of them may fail at the same time.
   private static final int MOST = 5;
@@ -21,10 +21,10 @@ final class VoterSelection {
 
   /// One change of the Raft group.
   sealed interface Step {
-    /// Gives a node a seat without a vote, so that it gets the log.
+    /// Adds a node as a learner, without a vote, so that it gets the log.
     record Appoint(NodeId node) implements Step {}
 
-    /// Gives a seat its vote, if it has the log.
+    /// Gives a learner its vote, if it has the log.
     record Promote(VoterId voterId) implements Step {}
 
     record Remove(VoterId voterId) implements Step {}
@@ -90,12 +90,12 @@ final class VoterSelection {
         .toList();
   }
 
-  /// {@return the next step; empty if the voters are right, or if a change is not safe now}
+  /// {@return the next change; empty if the voters are right, or if a change is not safe now}
   ///
   /// Dead voters go first, and all other changes wait until each voter is heard. Otherwise, a
   /// change could cost the quorum.
   ///
-  /// @param voterIds all seats, with and without a vote
+  /// @param voterIds all members of the Raft group, with and without a vote
   /// @param isHeard whether a node has renewed lately
   static Optional<Step> next(
       VoterId leader,

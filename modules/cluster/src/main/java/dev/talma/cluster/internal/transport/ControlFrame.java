@@ -1,7 +1,7 @@
 package dev.talma.cluster.internal.transport;
 
-/// A frame of [Session.TrafficClass#CONTROL]. If the frame is lost, nothing happens, because its sender
-/// expects lost messages.
+/// A frame of [Session.TrafficClass#CONTROL]. If the frame is lost, nothing happens, because its
+/// sender expects lost messages.
 ///
 /// @param bytes the kind of the frame, followed by its content
 @SuppressWarnings("ArrayRecordComponent") // never compared

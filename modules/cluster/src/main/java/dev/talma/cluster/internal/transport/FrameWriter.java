@@ -13,10 +13,10 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the frames of a session to its connection. This class copies many small frames into one
-/// buffer, and splits a long frame into several pieces. The sender pauses while the connection has
-/// no room. Pings, pongs and confirmations go first, then the frames of [Session.TrafficClass#CONTROL],
-/// then the frames of [Session.TrafficClass#MESSAGES]. This class keeps the frames of
-/// [Session.TrafficClass#MESSAGES] until the peer has confirmed them.
+/// buffer, and splits a long frame into several pieces. The writer pauses while the connection has
+/// no room. Pings, pongs and confirmations go first, then the frames of
+/// [Session.TrafficClass#CONTROL], then the frames of [Session.TrafficClass#MESSAGES]. This class
+/// keeps the frames of [Session.TrafficClass#MESSAGES] until the peer has confirmed them.
 ///
 /// *Threading*: only the event loop calls the methods, except [#confirmed()].
 final class FrameWriter {
@@ -71,7 +71,8 @@ final class FrameWriter {
     }
   }
 
-  /// @param controlFrames counts the pings, the pongs, and the frames of [Session.TrafficClass#CONTROL]
+  /// @param controlFrames counts the pings, the pongs, and the frames of
+  ///   [Session.TrafficClass#CONTROL]
   FrameWriter(
       Channel channel,
       boolean tls,
@@ -229,7 +230,8 @@ final class FrameWriter {
     return piece;
   }
 
-  /// {@return the frames of [Session.TrafficClass#MESSAGES] that the peer has not confirmed, in order}
+  /// {@return the frames of [Session.TrafficClass#MESSAGES] that the peer has not confirmed, in
+  /// order}
   List<Frame> unconfirmed() {
     return new ArrayList<>(unconfirmed);
   }

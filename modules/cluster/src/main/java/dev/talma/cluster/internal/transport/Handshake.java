@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each node sends a hello frame. The node that has opened the connection sends its hello frame
 /// first. If a node does not accept the hello frame of the other node, it answers with the reason.
-/// Then the *leader* of the two nodes ([SessionRegistry#leads]) decides whether they need this connection: it
-/// proposes a session, or refuses the connection. The other node accepts every proposal.
+/// Then the *leader* of the two nodes ([SessionRegistry#leads]) decides whether they need this
+/// connection: it proposes a session, or refuses the connection. The other node accepts every
+/// proposal.
 ///
 /// A proposal replaces a relayed session, and keeps all other connections out. So the leader
 /// decides only when it knows that the connection works in both directions: its own hello frame

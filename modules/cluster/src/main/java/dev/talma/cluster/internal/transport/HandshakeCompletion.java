@@ -5,16 +5,16 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /// The payload of the last frame that each node sends in the handshake. The two nodes know each
-/// other's [ProtocolVersions] by now. So this frame and all later frames are written in the newest version
-/// that both nodes know.
+/// other's [ProtocolVersions] by now. So this frame and all later frames are written in the newest
+/// version that both nodes know.
 ///
 /// @param pipe what the node knows from earlier sessions
-/// @param room how many frames of [Session.TrafficClass#MESSAGES], and how many bytes, the node sends
-///   without a confirmation
+/// @param room how many frames of [Session.TrafficClass#MESSAGES], and how many bytes, the node
+///   sends without a confirmation
 /// @param greeting further data of the node, which this package does not read
 @SuppressWarnings("ArrayRecordComponent") // never compared, and never changed
 record HandshakeCompletion(ChannelResumeState pipe, Room room, byte[] greeting) {
-  /// The length of the payload without the greeting.
+  /// The length of the payload without the further data.
   private static final int LENGTH = 3 * Long.BYTES + Integer.BYTES + Long.BYTES;
 
   /// The greatest length of the payload.

@@ -14,7 +14,7 @@ final class ListeningPort extends NioServerSocketChannel {
     return free;
   }
 
-  /// Runs on the thread of the selector, which deregisters and closes the socket in one step.
+  /// Runs on the thread of the selector, which deregisters and closes the socket in one operation.
   private void completeWhenFree(CompletableFuture<Void> free) {
     if (javaChannel().isRegistered() && !eventLoop().isShuttingDown()) {
       var _ = eventLoop().schedule(() -> completeWhenFree(free), 1, TimeUnit.MILLISECONDS);

@@ -16,7 +16,8 @@ import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
-/// Helper methods for connections that were opened by this node or by the peer.
+/// Helper methods for the Netty channels of connections that were opened by this node or by the
+/// peer.
 final class NettyChannels {
   private static final long REFUSAL_MILLIS = 300;
 
@@ -52,7 +53,7 @@ final class NettyChannels {
             .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
   }
 
-  /// Sends the reason for a refusal, and then closes the connection. The peer has 300 ms to close
+  /// Sends the reason for a rejection, and then closes the connection. The peer has 300 ms to close
   /// the connection first. If this node closed the connection at once, the peer might not get the
   /// reason.
   ///

@@ -249,7 +249,8 @@ public final class NettyNetwork implements Network {
         .orElse(CompletableFuture.completedFuture(true));
   }
 
-  /// {@return how many pings, pongs and frames of [Session.TrafficClass#CONTROL] this node has sent}
+  /// {@return how many pings, pongs and frames of [Session.TrafficClass#CONTROL] this node has
+  /// sent}
   public long controlFrames() {
     return scope.controlFrames().sum();
   }

@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The queue of frames that wait to be sent in one lane. Many threads add frames, but only the
-/// event loop removes frames.
+/// The queue of frames that wait to be sent in one traffic class. Many threads add frames, but only
+/// the event loop removes frames.
 ///
 /// One `long` counts the waiting frames (upper 24 bits) and their bytes (lower 40 bits). So one
 /// atomic operation checks both limits. A frame counts until [#release(int, long)] is called for

@@ -5,12 +5,12 @@ import dev.talma.cluster.NodeId;
 import java.time.Duration;
 
 /// A connection with another node (the *peer*), from the end of the handshake to the end of the
-/// connection. Frames of one lane arrive in the order of sending. If the connection is lost, a new
-/// connection with the same peer is a new session.
+/// connection. Frames of one traffic class arrive in the order of sending. If the connection is
+/// lost, a new connection with the same peer is a new session.
 ///
-/// The peer confirms each frame of [TrafficClass#MESSAGES] when it has handled the frame. Until then, the
-/// frame takes up room in the queue. When the session ends, [SessionListener#unconfirmed] gets the
-/// frames without confirmation.
+/// The peer confirms each frame of [TrafficClass#MESSAGES] when it has handled the frame. Until
+/// then, the frame takes up room in the queue. When the session ends, [SessionListener#unconfirmed]
+/// gets the frames without confirmation.
 ///
 /// *Threading*: every thread may call every method.
 public interface Session {
@@ -30,9 +30,9 @@ public interface Session {
     /// {@return the bytes to send, which must not change any more}
     byte[] bytes();
 
-    /// Called if a frame of [TrafficClass#MESSAGES] is lost, because the session has ended before the peer
-    /// has confirmed the frame. Called at most once. This method is not called for frames of
-    /// [TrafficClass#CONTROL].
+    /// Called if a frame of [TrafficClass#MESSAGES] is lost, because the session has ended before
+    /// the peer has confirmed the frame. Called at most once. This method is not called for frames
+    /// of [TrafficClass#CONTROL].
     void lost();
 
     /// Called instead of [#lost()] if the peer may have received this frame nevertheless.
@@ -73,7 +73,7 @@ public interface Session {
   /// Offers a frame without waiting. Frames that are offered before [SessionListener#opened] is
   /// called are sent after that call. {@return whether the frame was accepted}
   ///
-  /// @param trafficClass the lane of the frame
+  /// @param trafficClass the traffic class of the frame
   /// @param frame the frame
   /// @throws IllegalArgumentException if the frame is longer than both nodes allow
   Offer offer(TrafficClass trafficClass, Frame frame);
@@ -85,8 +85,8 @@ public interface Session {
     return true;
   }
 
-  /// Called when a frame of [TrafficClass#MESSAGES] was handled. The session then confirms the frame, alone
-  /// or together with others. Only one thread at a time may call this method.
+  /// Called when a frame of [TrafficClass#MESSAGES] was handled. The session then confirms the
+  /// frame, alone or together with others. Only one thread at a time may call this method.
   ///
   /// @param bytes the length of the frame
   void handled(int bytes);

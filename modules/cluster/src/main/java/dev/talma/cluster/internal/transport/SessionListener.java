@@ -36,22 +36,23 @@ public interface SessionListener {
   /// @param session the session
   void opened(Session session);
 
-  /// Called for each frame. If the frame belongs to [TrafficClass#MESSAGES], the listener has to call
-  /// [Session#handled(int)] when it has handled the frame.
+  /// Called for each frame. If the frame belongs to [TrafficClass#MESSAGES], the listener has to
+  /// call [Session#handled(int)] when it has handled the frame.
   ///
   /// @param session the session
-  /// @param trafficClass the lane of the frame
+  /// @param trafficClass the traffic class of the frame
   /// @param frame the bytes of the frame; valid only during the call
   void received(Session session, TrafficClass trafficClass, ByteBuf frame);
 
-  /// Called when the session has room again, after it has refused a frame of [TrafficClass#MESSAGES].
+  /// Called when the session has room again, after it has refused a frame of
+  /// [TrafficClass#MESSAGES].
   ///
   /// @param session the session
   default void hasRoom(Session session) {}
 
-  /// Called when a session has ended, with the frames of [TrafficClass#MESSAGES] that the peer has not
-  /// confirmed. The peer may have received some of them. {@return true if the listener keeps these
-  /// frames; otherwise, [Session.Frame#lost()] is called for each of them}
+  /// Called when a session has ended, with the frames of [TrafficClass#MESSAGES] that the peer has
+  /// not confirmed. The peer may have received some of them. {@return true if the listener keeps
+  /// these frames; otherwise, [Session.Frame#lost()] is called for each of them}
   ///
   /// @param session the session
   /// @param frames the frames, in the order of sending

@@ -53,7 +53,7 @@ final class TlsHandlerFactory {
 
   private SslHandler handler(SslHandler handler) {
     handler.setHandshakeTimeoutMillis(settings.times().handshake().toMillis());
-    handler.setWrapDataSize(0); // Sender has combined small frames already
+    handler.setWrapDataSize(0); // FrameWriter has combined small frames already
     return handler;
   }
 

@@ -64,8 +64,8 @@ final class SimulatedActors {
     boolean runs;
     boolean handles;
 
-    /// The step with which the actor leaves this node. `part` is the number of the part of this
-    /// step in which the actor was sent; 0 before that.
+    /// The transfer with which the actor leaves this node. `part` is the number of the part of this
+    /// transfer in which the actor was sent; 0 before that.
     @Nullable ShardTransfer transfer;
 
     int part;
@@ -239,7 +239,7 @@ final class SimulatedActors {
       case Frame.Answer(SimulatedDurableActors.Request request) -> durable.answered(request);
       case Frame.State(String key, long count) -> {
         Activation activation = activation(key);
-        activation.moved.clear(); // a former owner may have been lost in the middle of its step
+        activation.moved.clear(); // a former owner may have been lost in the middle of its transfer
         activation.count = count;
       }
       case Frame.Letter(Note note, boolean moved) -> {

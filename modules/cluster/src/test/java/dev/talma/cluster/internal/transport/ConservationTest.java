@@ -20,8 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Many threads send frames while the session is closed. Each frame of [TrafficClass#MESSAGES] must be
-/// refused, must arrive, or must be reported as lost before the end of the session.
+/// Many threads send frames while the session is closed. Each frame of [TrafficClass#MESSAGES] must
+/// be refused, must arrive, or must be reported as lost before the end of the session.
 /// `-Dtalma.seed=N` repeats a run.
 @Tag("long")
 @Tag("soak")
