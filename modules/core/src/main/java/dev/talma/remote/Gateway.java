@@ -188,12 +188,13 @@ public interface Gateway {
   RoutableEnvelope signal(
       RoutableEnvelope.Kind kind, Optional<ActorRef<?>> from, Optional<ExitReason> reason);
 
-  /// Delivers a parcel to an actor of this system, without waiting. A full mailbox drops a message,
-  /// even with `Overflow.BLOCK`.
+  /// Delivers an envelope to an actor of this system, without waiting. A full mailbox drops a
+  /// message, even with `Overflow.BLOCK`.
   ///
   /// @param target the actor
-  /// @param envelope a parcel from another node, or a parcel that was on its way to another node
-  /// @return false if the actor has ended; then the caller still has the parcel
+  /// @param envelope an envelope from another node, or an envelope that was on its way to another
+  ///   node
+  /// @return false if the actor has ended; then the caller still has the envelope
   boolean deliver(ActorRef<?> target, RoutableEnvelope envelope);
 
   /// {@return whether the next actor with the same name has to get the messages that came too late

@@ -21,9 +21,9 @@ public interface Handle<M> {
   /// @param reason the exit reason
   void tell(ExitReason reason);
 
-  /// As [#tell(ExitReason)], but in two steps: this method removes the watchers, and the returned
-  /// task tells them. So the caller can hold the lock of this object for the first step, and
-  /// release the lock before the second step.
+  /// As [#tell(ExitReason)], but in two phases: this method removes the watchers, and the returned
+  /// task tells them. So the caller can hold the lock of this object for the first phase, and
+  /// release the lock before the second phase.
   ///
   /// @param reason the exit reason
   /// @return the task that tells the removed watchers

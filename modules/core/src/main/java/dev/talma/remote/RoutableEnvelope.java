@@ -6,11 +6,11 @@ import dev.talma.observation.DeadLetter;
 import java.util.Map;
 import java.util.Optional;
 
-/// A message or signal to or from an actor on another node. The code that has the parcel must send
-/// it, deliver it, or [report it][#undeliverable] as undeliverable.
+/// A message or signal to or from an actor on another node. The code that has the envelope must
+/// send it, deliver it, or [report it][#undeliverable] as undeliverable.
 public interface RoutableEnvelope {
 
-  /// The kinds of parcels.
+  /// The kinds of envelopes.
   enum Kind {
     /// A message of the actor's protocol.
     MESSAGE,
@@ -33,12 +33,12 @@ public interface RoutableEnvelope {
     }
   }
 
-  /// {@return the kind of this parcel}
+  /// {@return the kind of this envelope}
   Kind kind();
 
   /// {@return the message}
   ///
-  /// @throws IllegalStateException if the parcel is a signal
+  /// @throws IllegalStateException if the envelope is a signal
   Object message();
 
   /// {@return the sender of the message, if it is an actor; for a link, unlink or exit, the linked
@@ -55,31 +55,31 @@ public interface RoutableEnvelope {
 
   /// {@return the reason of a stop or exit}
   ///
-  /// @throws IllegalStateException if the parcel has another kind
+  /// @throws IllegalStateException if the envelope has another kind
   ExitReason reason();
 
-  /// Delivers the parcel to another actor, with its sender and its ask.
+  /// Delivers the envelope to another actor, with its sender and its ask.
   ///
   /// @param target an actor on this or another node
   /// @return false if the target is on this node and has ended; then the caller still has the
-  ///   parcel
+  ///   envelope
   boolean passOn(ActorRef<?> target);
 
-  /// Call this when a parcel from another node was sent to the next node, and does not wait on this
-  /// node any more. Further calls have no effect.
+  /// Call this when an envelope from another node was sent to the next node, and does not wait on
+  /// this node any more. Further calls have no effect.
   void taken();
 
-  /// Reports that no actor will handle the parcel: its message becomes a dead letter, and its ask
+  /// Reports that no actor will handle the envelope: its message becomes a dead letter, and its ask
   /// fails.
   ///
-  /// @param target the actor to which the parcel was sent
+  /// @param target the actor to which the envelope was sent
   /// @param reason the reason for the dead letter
   /// @param failure the failure for the asker
   void undeliverable(ActorRef<?> target, DeadLetter.Reason reason, AskFailure failure);
 
   /// As [#undeliverable], if the ask already has an outcome.
   ///
-  /// @param target the actor to which the parcel was sent
+  /// @param target the actor to which the envelope was sent
   /// @param reason the reason for the dead letter
   void deadLetter(ActorRef<?> target, DeadLetter.Reason reason);
 

@@ -11,11 +11,11 @@ import java.util.Optional;
 public interface Route {
 
   /// Sends a message or a signal to the actor. If this method returns, the route takes care of the
-  /// parcel. If this method throws an exception, the parcel was not sent, and the caller still has
-  /// it.
+  /// envelope. If this method throws an exception, the envelope was not sent, and the caller still
+  /// has it.
   ///
   /// @param envelope the message or signal
-  /// @throws dev.talma.TalmaException if the parcel cannot be sent
+  /// @throws dev.talma.TalmaException if the envelope cannot be sent
   void carry(RoutableEnvelope envelope);
 
   /// {@return a new claim on the room in the connection, for a stream that the actor reads}

@@ -24,14 +24,15 @@ public final class InboundFlowControl {
   private final AtomicInteger busy;
   private final Consumer<NodeMessage.Busy> tell;
 
-  /// The actors that have got messages. Only the [InboundFrameExecutor] of the other node uses this field.
+  /// The actors that have got messages. Only the [InboundFrameExecutor] of the other node uses this
+  /// field.
   private final Map<RemoteTarget, Backlog> backlogs = new HashMap<>();
 
   private int next = MANY;
 
   /// @param limit how many bytes may wait for one actor, if no other actor is busy
   /// @param busy the number of busy actors; all links of this node share this counter
-  /// @param tell sends a note to the other node, without blocking
+  /// @param tell sends a node message to the other node, without blocking
   public InboundFlowControl(long limit, AtomicInteger busy, Consumer<NodeMessage.Busy> tell) {
     this.limit = limit;
     this.busy = busy;

@@ -6,20 +6,20 @@ import dev.talma.cluster.NodeId;
 /// thread, which exists only while there is something to do. So code of the program, such as
 /// constructors of records and factories of actors, never runs on the threads of the network.
 ///
-/// The thread of a reader must not wait for room on a connection. Otherwise, two nodes could wait
-/// for each other: a node confirms frames only when it has handled them.
+/// The thread of this executor must not wait for room on a connection. Otherwise, two nodes could
+/// wait for each other: a node confirms frames only when it has handled them.
 public final class InboundFrameExecutor extends SerialExecutor {
-  /// Bound while the thread belongs to a reader.
+  /// Bound while the thread belongs to an [InboundFrameExecutor].
   private static final ScopedValue<Boolean> READS = ScopedValue.newInstance();
 
-  /// How many links use this reader. [PeerLinkRegistry] guards this field.
+  /// How many links use this executor. `PeerLinkRegistry` guards this field.
   public int links;
 
   public InboundFrameExecutor(NodeId peer) {
     super(Thread.ofVirtual().name("talma-from-" + peer.name()));
   }
 
-  /// Returns whether the calling thread belongs to a reader.
+  /// Returns whether the calling thread belongs to an [InboundFrameExecutor].
   public static boolean isCurrent() {
     return READS.isBound();
   }

@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Writes and reads the frames of [dev.talma.cluster.internal.transport.Session.TrafficClass#MESSAGES]. The
-/// first byte is the kind of the frame. The fields follow in the order in which this class writes
-/// them.
+/// Writes and reads the frames of
+/// [dev.talma.cluster.internal.transport.Session.TrafficClass#MESSAGES]. The first byte is the kind
+/// of the frame. The fields follow in the order in which this class writes them.
 public final class MessageFrameCodec {
   /// The greatest length of a frame with the state of an actor, in bytes. No frame is longer.
   public static final int MAX_FRAME = 256 << 20;
@@ -76,14 +76,14 @@ public final class MessageFrameCodec {
 
   /// A frame that was received.
   public sealed interface Arrival {
-    /// A letter.
+    /// An envelope.
     ///
     /// @param source the node of the sender
-    /// @param moved whether the letter was sent together with its actor
+    /// @param moved whether the envelope was sent together with its actor
     record OfLetter(RemoteEnvelope remoteEnvelope, NodeId source, boolean moved)
         implements Arrival {}
 
-    /// A letter whose message this node does not understand.
+    /// An envelope whose message this node does not understand.
     record Unreadable(RemoteTarget target, Optional<RemoteAskId> askId, MalformedException why)
         implements Arrival {}
 
@@ -93,7 +93,7 @@ public final class MessageFrameCodec {
     ///   handoff
     record OfState(RemoteTarget.Named target, Object state, boolean moved) implements Arrival {}
 
-    /// A note, except for [NodeMessage.Answer].
+    /// A node message, except for [NodeMessage.Answer].
     record OfNote(NodeMessage nodeMessage) implements Arrival {}
 
     /// A reply. The reply is not decoded yet, because its type depends on the ask that waits for
@@ -101,13 +101,13 @@ public final class MessageFrameCodec {
     record OfAnswer(long correlation, ByteInput in) implements Arrival {}
   }
 
-  // --- letters
+  // --- envelopes
 
-  /// {@return the frame of a letter}
+  /// {@return the frame of an envelope}
   ///
   /// @param source the node of the sender
-  /// @param moved whether the letter is sent together with its actor
-  /// @throws NotSendableException if the letter contains a value that cannot be sent
+  /// @param moved whether the envelope is sent together with its actor
+  /// @throws NotSendableException if the envelope contains a value that cannot be sent
   public static byte[] letter(
       PeerLink link, RemoteEnvelope remoteEnvelope, NodeId source, boolean moved, NodeId self) {
     return frame(MAX_MESSAGE, out -> letter(link, remoteEnvelope, source, moved, self, out));
@@ -295,11 +295,11 @@ public final class MessageFrameCodec {
     throw new MalformedException("Only named actors are handed over");
   }
 
-  // --- notes
+  // --- node messages
 
-  /// {@return the frame of a note}
+  /// {@return the frame of a node message}
   ///
-  /// @throws NotSendableException if the note contains a value that cannot be sent
+  /// @throws NotSendableException if the node message contains a value that cannot be sent
   public static byte[] note(PeerLink link, NodeMessage nodeMessage) {
     return frame(MAX_MESSAGE, out -> note(link, nodeMessage, out));
   }

@@ -23,8 +23,8 @@ public sealed interface NodeMessage {
   /// Reports the end of a watched actor.
   record Ended(RemoteTarget target, ExitReason reason) implements NodeMessage {}
 
-  /// Says whether too many messages wait for an actor. If so, the receiver of this note sends no
-  /// more messages to the actor.
+  /// Says whether too many messages wait for an actor. If so, the receiver of this node message
+  /// sends no more messages to the actor.
   record Busy(RemoteTarget target, boolean busy) implements NodeMessage {}
 
   /// The reply to an ask.

@@ -8,9 +8,9 @@ import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What this node needs for the exchange with another node: the [ReliableChannel] to that node, and the codec
-/// that fits the classes of that node. If the connection between the two nodes ends and a new
-/// connection follows, the link stays the same. The link ends when the other node is lost.
+/// What this node needs for the exchange with another node: the [ReliableChannel] to that node, and
+/// the codec that fits the classes of that node. If the connection between the two nodes ends and a
+/// new connection follows, the link stays the same. The link ends when the other node is lost.
 public final class PeerLink {
   private final ReliableChannel channel;
   private final PeerCodec codec;
@@ -23,7 +23,8 @@ public final class PeerLink {
   /// The actors of the other node for which too many messages wait there.
   private final Set<RemoteTarget> busy = ConcurrentHashMap.newKeySet();
 
-  /// Whether the other node is lost. Only the [InboundFrameExecutor] of the other node uses this field.
+  /// Whether the other node is lost. Only the [InboundFrameExecutor] of the other node uses this
+  /// field.
   private boolean lost;
 
   private volatile boolean isNew;
@@ -114,7 +115,7 @@ public final class PeerLink {
     return !busy.isEmpty() && busy.contains(target);
   }
 
-  /// {@return a claim on the room of the pipe, for the events of a stream that the target reads}
+  /// {@return a claim on the room of the channel, for the events of a stream that the target reads}
   public RoomClaim newRoomClaim(RemoteTarget target, boolean queues) {
     return capacityQueue.newClaim(queues, () -> isBusy(target));
   }

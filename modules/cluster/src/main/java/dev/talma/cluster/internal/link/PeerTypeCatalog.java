@@ -69,7 +69,7 @@ public record PeerTypeCatalog(List<Kind> kinds, byte[] table) {
     text.ifPresent(out::text);
   }
 
-  /// {@return the greeting that some bytes contain}
+  /// {@return the catalog that some bytes contain}
   ///
   /// @throws MalformedException if the bytes are malformed
   public static PeerTypeCatalog read(byte[] bytes) {

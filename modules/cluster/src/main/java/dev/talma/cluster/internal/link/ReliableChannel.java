@@ -16,21 +16,26 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Sends frames to another node. Each frame arrives once and in order, even if the session with the
-/// other node ends and another session follows.
+/// Sends frames to another node, and resends the unacknowledged frames after a reconnect.
 ///
-/// While a session is open and has room, a frame goes directly to the session. Otherwise, the frame
-/// waits in the queue of the pipe. When a session ends, the frames that the other node has not
-/// confirmed come back to the head of the queue. At the beginning of the next session, the other
-/// node says how many frames it has received; the pipe sends the remaining frames again.
+/// *Invariant*: until the channel is closed, each frame arrives once and in order, even if the
+/// session with the other node ends and another session follows.
+///
+/// While a session is open and accepts frames, a frame goes directly to the session. Otherwise, the
+/// frame waits in the queue of the channel, or [#offer] rejects it. When a session ends, the frames
+/// that the other node has not acknowledged return to the head of the queue. At the beginning of
+/// the next session, the other node says how many frames it has received; the channel sends the
+/// remaining frames again. So frames need no sequence numbers: both nodes count them.
 ///
 /// *Threading*: every thread may call every method, except [#arrived()] and [#state()]: only the
 /// threads of the network may call these two. No method blocks, unless its comment says so.
 public final class ReliableChannel {
-  /// The number of waiting frames at which senders that may block have to wait.
+  /// The number of queued frames at which back-pressure begins: senders that may block have to
+  /// wait.
   private static final int LONG = 10_000;
 
-  /// The number of waiting bytes at which senders that may block have to wait.
+  /// The number of queued bytes at which back-pressure begins, unless the limit of the queue is
+  /// lower.
   private static final long HEAVY = 16L << 20;
 
   private final NodeId peer;
@@ -43,29 +48,34 @@ public final class ReliableChannel {
   /// already have received these frames.
   private int returned;
 
-  /// How many frames the other node has received for certain.
+  /// How many frames the other node has received for certain. Updated only when a session opens or
+  /// ends; in between, the session counts the acknowledgements.
   private long received;
 
   private @Nullable Session session;
   private long disconnectedAt = System.nanoTime();
   private boolean over;
 
-  /// The session, if it was open at the last check, and no frame waits in the queue; otherwise
-  /// null.
+  /// The session for the fast path, which does not take the lock of this channel. It was open at
+  /// the last check. Null if there is no such session.
+  ///
+  /// *Invariant*: this field is null while frames wait in the queue, so that no later frame
+  /// overtakes them.
   private volatile @Nullable Session direct;
 
-  /// Whether frames wait in the queue.
+  /// Whether frames wait in the queue. Lets [#isLong()] return without the lock.
   private volatile boolean waits;
 
-  /// While the queue is long, threads wait here for their turn to create a frame.
+  /// Under back-pressure, this fair lock lets only one sender at a time create its frame.
   private final ReentrantLock turn = new ReentrantLock(true);
 
-  // What the other node has sent.
+  // The number of the other node's channel (0 before the first session), and how many of its frames
+  // have arrived.
   private long peerId;
   private long arrived;
 
-  /// @param id the number of this pipe; a later pipe to the same node has another number
-  /// @param room how much may wait in the queue while there is no session
+  /// @param id the number of this channel; a later channel to the same node has another number
+  /// @param room how many frames and bytes may wait in the queue while there is no session
   public ReliableChannel(NodeId peer, long id, Room room) {
     this.peer = peer;
     this.id = id;
@@ -78,18 +88,19 @@ public final class ReliableChannel {
 
   // --- the sessions
 
-  /// {@return what the other node has to know before the next session}
+  /// {@return what the other node has to know to resume sending in the next session}
   public ChannelResumeState state() {
     return new ChannelResumeState(id, peerId, arrived);
   }
 
-  /// Called for each frame that has arrived from the other node.
+  /// Counts a frame that has arrived from the other node, so that the other node does not resend it
+  /// in the next session.
   public void arrived() {
     arrived++;
   }
 
   /// Returns whether the other node has forgotten this node since the last session, so that a new
-  /// pipe is necessary.
+  /// channel is necessary.
   public boolean isForgotten(ChannelResumeState peerState) {
     return peerId != 0 && peerId != peerState.id();
   }
@@ -97,15 +108,16 @@ public final class ReliableChannel {
   /// Whether a new session continues where the last session has ended.
   public enum Fit {
     FITS,
-    /// The session is out of date: the two nodes have used a newer session already, or this pipe is
-    /// closed.
+    /// The session is out of date: the two nodes have used a newer session already, or this channel
+    /// is closed.
     IS_LATE,
-    /// The other node says that it has received more frames than this pipe has sent.
+    /// The other node says that it has received more frames than this channel has sent.
     DIFFERS
   }
 
-  /// Called when a session is open. Sends the waiting frames, except the frames that the other node
-  /// has already received.
+  /// Resumes sending on a new session. Drops the queued frames that the other node has already
+  /// received, and sends the others. {@return whether this channel uses the session; if not,
+  /// nothing has changed}
   public synchronized Fit opened(Session next) {
     long more = next.peerPipe().receivedFrom(id) - received;
     if (over || more < 0) {
@@ -124,9 +136,10 @@ public final class ReliableChannel {
     return Fit.FITS;
   }
 
-  /// Called when a session has ended.
+  /// Puts the unacknowledged frames of an ended session back at the head of the queue. If this
+  /// channel is closed, or has not used that session, the frames are lost instead.
   ///
-  /// @param frames the frames that the other node has not confirmed, in order
+  /// @param frames the frames that the other node has not acknowledged, in order
   /// @return the frames that are lost; empty if the frames can be sent in the next session
   public synchronized Lost ended(Session ended, List<Session.Frame> frames) {
     if (ended != session) {
@@ -146,14 +159,14 @@ public final class ReliableChannel {
     return over ? takeAll() : new Lost(List.of(), 0);
   }
 
-  /// Called when the session has room again. Sends the waiting frames, and wakes the threads that
-  /// wait for room.
+  /// Sends as many queued frames as the session accepts now, and wakes the senders that wait for a
+  /// shorter queue.
   public synchronized void proceed() {
     drain();
     notifyAll();
   }
 
-  /// Closes the pipe and its session. All later frames are refused.
+  /// Closes the channel and its session. All later frames are rejected.
   ///
   /// @param why the reason for the other node
   /// @return the frames that are lost; empty if [#ended] returns them later
@@ -175,7 +188,7 @@ public final class ReliableChannel {
     return lost;
   }
 
-  /// Returns whether the pipe is closed.
+  /// Returns whether the channel is closed.
   public synchronized boolean isOver() {
     return over;
   }
@@ -202,8 +215,8 @@ public final class ReliableChannel {
     }
   }
 
-  /// Removes frames that no session has got yet. So the other node has not received them for
-  /// certain. {@return the removed frames, in order}
+  /// Removes frames that were never given to a session. So the other node has certainly not
+  /// received them. {@return the removed frames, in order}
   ///
   /// @param selected selects the frames; it must not block
   public synchronized List<Session.Frame> withdraw(Predicate<Session.Frame> selected) {
@@ -233,7 +246,7 @@ public final class ReliableChannel {
     return lost;
   }
 
-  /// Gives frames of the queue to the session, until the session has no more room.
+  /// Gives frames of the queue to the session, until the session rejects one.
   private void drain() {
     Session now = session;
     if (now == null || over) {
@@ -267,9 +280,10 @@ public final class ReliableChannel {
     bytes += frame.bytes().length;
   }
 
-  // --- frames that may be refused
+  // --- frames that may be rejected
 
-  /// Offers a frame. {@return `FULL` if there is no room; `CLOSED` if this pipe is closed}
+  /// Offers a frame. {@return `FULL` if the limit of the session or of the queue is reached;
+  /// `CLOSED` if this channel is closed}
   public Offer offer(Session.Frame frame) {
     Session open = direct;
     Offer offer = open == null ? Offer.CLOSED : open.offer(TrafficClass.MESSAGES, frame);
@@ -312,9 +326,10 @@ public final class ReliableChannel {
     return room.bytes();
   }
 
-  // --- frames that must not be refused
+  // --- frames that must not be rejected
 
-  /// Sends a frame now or as soon as there is room. If the pipe is closed, the frame is lost.
+  /// Sends a frame now or as soon as a session accepts it; the limit of the queue does not apply.
+  /// If the channel is closed, the frame is lost.
   public void send(Session.Frame frame) {
     Session open = direct;
     if ((open == null || open.offer(TrafficClass.MESSAGES, frame) != Offer.ACCEPTED)
@@ -331,9 +346,10 @@ public final class ReliableChannel {
     return !over;
   }
 
-  /// As [#send(Session.Frame)], but if the queue is long, this method first waits until the queue
-  /// is shorter. Only one thread at a time creates its frame after the wait. After `nanos`
-  /// nanoseconds, or if the thread is interrupted, this method sends the frame in any case.
+  /// As [#send(Session.Frame)], but with back-pressure: if the queue [is long][#isLong()], this
+  /// method first blocks until the queue is shorter. Only one thread at a time creates its frame
+  /// after the wait. After `nanos` nanoseconds, or if the thread is interrupted, this method sends
+  /// the frame in any case.
   ///
   /// @param frame creates the frame
   public void send(Supplier<? extends Session.Frame> frame, long nanos) {
@@ -358,8 +374,9 @@ public final class ReliableChannel {
     }
   }
 
-  /// Waits until the queue is shorter. An interrupt does not end the wait, because a killed actor
-  /// still has to tell its linked actors about its end. {@return whether the queue is shorter now}
+  /// Blocks until the queue is no longer [long][#isLong()], at most for `nanos` nanoseconds. An
+  /// interrupt does not end the wait, because a killed actor still has to tell its linked actors
+  /// about its end. {@return whether the queue is shorter now}
   public synchronized boolean awaitShorter(long nanos) {
     long end = System.nanoTime() + nanos;
     boolean interrupted = false;
@@ -376,7 +393,8 @@ public final class ReliableChannel {
     return !isLong();
   }
 
-  /// Returns whether the queue is so long that senders that may block should wait.
+  /// Returns whether back-pressure applies: the queue is so long that senders that may block should
+  /// wait.
   public boolean isLong() {
     if (!waits) {
       return false;

@@ -2,8 +2,8 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.cluster.NodeId;
 
-/// Identifies an ask of another node. The ticket is forwarded together with the request. The node
-/// that replies sends the reply directly to the asker's node.
+/// Identifies an ask of another node. The id is forwarded together with the request. The node that
+/// replies sends the reply directly to the asker's node.
 ///
 /// @param asker the node of the asker
 /// @param correlation the number of the ask on that node

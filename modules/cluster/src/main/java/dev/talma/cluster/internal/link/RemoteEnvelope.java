@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param askId the ask that waits for a reply, if there is one
 /// @param reason the exit reason, for a stop or for the exit of a linked actor
 /// @param trace the trace of the message, see [RoutableEnvelope#traceFields(ActorRef)]
-/// @param taken a task that must be run when the letter does not wait on this node any more; the
+/// @param taken a task that must be run when the envelope does not wait on this node any more; the
 ///   task may run more than once
 public record RemoteEnvelope(
     RoutableEnvelope.Kind kind,
@@ -27,7 +27,7 @@ public record RemoteEnvelope(
     Map<String, String> trace,
     Runnable taken) {
 
-  /// Creates a letter that does not come from another node.
+  /// Creates an envelope that does not come from another node.
   public RemoteEnvelope(
       RoutableEnvelope.Kind kind,
       RemoteTarget target,

@@ -42,8 +42,8 @@ record NodeRefResolver(
     return other(ref).orElseThrow(() -> foreign(ref)).home(ref, protocol);
   }
 
-  /// {@return the address book of the node in this JVM on which an actor runs; empty if the actor
-  /// runs on no node of this cluster}
+  /// {@return the resolver of the node in this JVM on which an actor runs; empty if the actor runs
+  /// on no node of this cluster}
   private Optional<NodeRefResolver> other(ActorRef<?> ref) {
     return gateway
         .home(ref)

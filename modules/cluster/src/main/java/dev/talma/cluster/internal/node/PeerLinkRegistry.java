@@ -28,12 +28,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
 
-/// Creates a [PeerLink] for each other node, and keeps it until the node is lost. A node is lost when
-/// it is removed from the members, or when it has forgotten this node. A node that is no member is
-/// lost when its session ends.
+/// Creates a [PeerLink] for each other node, and keeps it across sessions until the node is lost. A
+/// node is lost when it is removed from the members, or when it has forgotten this node. A node
+/// that is no member is lost when its session ends.
 ///
-/// The threads of the network only put the received frames into the [InboundFrameExecutor] of the other node. The
-/// reader handles them, and also the loss of the node.
+/// *Threading*: the threads of the network pass control frames to the membership and the agreement.
+/// They only put all other frames into the [InboundFrameExecutor] of the other node. That executor
+/// handles these frames, and also the loss of the node.
+///
+/// *Invariant*: [Events#opened] happens-before the first frame of a link is handled, and no frame
+/// of the link is handled after [Events#lost].
 final class PeerLinkRegistry implements SessionListener {
 
   private final Logger log = WarmUp.logger("dev.talma.cluster");
@@ -48,28 +52,31 @@ final class PeerLinkRegistry implements SessionListener {
   private final ConcurrentMap<NodeId, Contact> contacts = new ConcurrentHashMap<>();
   private final ConcurrentMap<Session, Contact> bySession = new ConcurrentHashMap<>();
 
-  /// The reader of each node. If a node comes back after its loss, its new link has the same
-  /// reader, so that the loss is handled first.
+  /// The executor of each node. If a node comes back before its loss is handled, its new link has
+  /// the same executor, so that the loss is handled first.
   private final ConcurrentMap<NodeId, InboundFrameExecutor> readers = new ConcurrentHashMap<>();
 
+  /// A link, and the executor that handles its frames.
+  ///
   /// @param misfits the differences between the actor types of the two nodes
   private record Contact(
       PeerLink link, InboundFrameExecutor reader, List<TypeCompatibilityCheck.Misfit> misfits) {}
 
-  /// The number of the next new pipe. The number changes when a node is lost, so that the new pipe
-  /// to that node has another number than the old pipe.
+  /// The number of the next new channel. The number changes when a node is lost, so that the new
+  /// channel to that node has another number than the old channel.
   private volatile long nextId = newId();
 
-  /// Gets a call when a link begins or ends. The [InboundFrameExecutor] of the other node makes these calls.
+  /// Listens for the beginning and the end of links. The [InboundFrameExecutor] of the other node
+  /// calls the methods.
   interface Events {
-    /// Called before the first frame of the other node is handled.
+    /// Reports a new link, before the first frame of the other node is handled.
     void opened(PeerLink link);
 
-    /// Called when the other node is lost, and all its frames were handled.
+    /// Reports that the other node is lost, after the frames that had arrived from it were handled.
     void lost(PeerLink link);
   }
 
-  /// @param room how much may wait for a node without a session
+  /// @param room how many frames and bytes may wait for a node without a session
   PeerLinkRegistry(
       WireSchema schema,
       Room room,
@@ -151,6 +158,7 @@ final class PeerLinkRegistry implements SessionListener {
     }
   }
 
+  /// Creates the link for the first session with a node, with a codec for the types of that node.
   private Contact begin(Session session) {
     NodeId peer = session.peer();
     PeerTypeCatalog catalog = PeerTypeCatalog.read(session.greeting());
@@ -252,7 +260,8 @@ final class PeerLinkRegistry implements SessionListener {
     }
   }
 
-  /// Runs a task after the frames that have arrived from a node, if there is a link with it.
+  /// Runs a task on the executor of a node, after the frames that have arrived from that node. Does
+  /// nothing if there is no link with the node.
   void afterFrames(NodeId peer, Runnable task) {
     Contact contact = contacts.get(peer);
     if (contact != null) {
@@ -260,7 +269,8 @@ final class PeerLinkRegistry implements SessionListener {
     }
   }
 
-  /// Called when a node is lost for good. If the node comes back, it gets a new link.
+  /// Ends the link with a node permanently: closes its channel, and lets its executor report the
+  /// lost frames and the loss of the node. If the node comes back, it gets a new link.
   ///
   /// @param why the reason, for the lost node
   void lost(NodeId peer, String why) {
@@ -278,13 +288,13 @@ final class PeerLinkRegistry implements SessionListener {
     }
   }
 
-  /// Called when the network is closed.
+  /// Ends all links. The network must be closed already.
   void close() {
     contacts.keySet().forEach(peer -> lost(peer, "this node is closed"));
   }
 
-  /// Returns whether the loss of all nodes is handled. On the thread of a [InboundFrameExecutor], the result is
-  /// always true, because a reader must not wait for itself.
+  /// Returns whether the loss of all nodes is handled. On the thread of an [InboundFrameExecutor],
+  /// the result is always true, because an executor must not wait for itself.
   boolean isOver() {
     return readers.isEmpty() || InboundFrameExecutor.isCurrent();
   }

@@ -15,8 +15,8 @@ public sealed interface ActorLocation {
   /// The actor belongs to another node.
   ///
   /// @param owner the other node
-  /// @param transfer the step in which this node hands over the actor; null if this node does not hand
-  ///   it over
+  /// @param transfer the transfer in which this node hands over the actor; null if this node does
+  ///   not hand it over
   record There(NodeId owner, @Nullable ShardTransfer transfer) implements ActorLocation {}
 
   /// This node follows no view yet, so it does not know the owner.

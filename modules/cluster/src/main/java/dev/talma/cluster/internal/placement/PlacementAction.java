@@ -13,31 +13,31 @@ public sealed interface PlacementAction {
   /// @param message the message
   record Tell(NodeId peer, PlacementMessage message) implements PlacementAction {}
 
-  /// Let the actors that move with this step finish their current message, and keep their states
-  /// and waiting messages. Then call [Placement#ready]. Call it again when another actor has
+  /// Let the actors that move with this transfer finish their current message, and keep their
+  /// states and waiting messages. Then call [Placement#ready]. Call it again when another actor has
   /// finished its message.
   ///
-  /// @param transfer the step
+  /// @param transfer the transfer
   record Depart(ShardTransfer transfer) implements PlacementAction {}
 
   /// Send the states and waiting messages of the actors that are ready, and then
   /// [PlacementMessage.Sent]. Keep a copy.
   ///
-  /// @param transfer the step
+  /// @param transfer the transfer
   /// @param part the number for [PlacementMessage.Sent]
   record Send(ShardTransfer transfer, int part) implements PlacementAction {}
 
   /// Drop the copies of the actors that were sent with a part, and then tell the other node
   /// [PlacementMessage.Released].
   ///
-  /// @param transfer the step
+  /// @param transfer the transfer
   /// @param part the number of the part
   record Drop(ShardTransfer transfer, int part) implements PlacementAction {}
 
-  /// The other node of a step is lost, or the step is over. If this node still has actors of the
-  /// step, these actors belong to another step now, or stay here.
+  /// The other node of a transfer is lost, or the transfer is over. If this node still has actors
+  /// of the transfer, these actors belong to another transfer now, or stay here.
   ///
-  /// @param transfer the step
+  /// @param transfer the transfer
   record Cancel(ShardTransfer transfer) implements PlacementAction {}
 
   /// Decide again about all actors and waiting messages on this node, because the view or the lease
@@ -46,6 +46,6 @@ public sealed interface PlacementAction {
 
   /// Report to the planner which actors have arrived.
   ///
-  /// @param all the steps of which a part has arrived, and that still belong to the view
+  /// @param all the transfers of which a part has arrived, and that still belong to the view
   record Report(Set<HandoffReceipt> all) implements PlacementAction {}
 }

@@ -10,7 +10,7 @@ public sealed interface PlacementMessage {
   /// The sender follows a view, and sends all later messages to the owners in this view. The
   /// receiver must follow the same view, or a later view, before it handles these messages.
   ///
-  /// @param identity the origin of the view
+  /// @param identity the cluster to which the view belongs
   /// @param number the number of the view
   record Follows(ClusterIdentity identity, long number) implements PlacementMessage {}
 
@@ -19,7 +19,8 @@ public sealed interface PlacementMessage {
   ///
   /// @param since the number of the view with which the moves have begun
   /// @param part the number of this part, from 1
-  /// @param busy the marks of the actors that are still missing, because they handle a message
+  /// @param busy the [hashes][NamedActorKey#mark()] of the actors that are still missing, because
+  ///   they handle a message
   record Sent(long since, int part, Set<Long> busy) implements PlacementMessage {
     /// Copies the set.
     public Sent {

@@ -10,17 +10,19 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the place of each named actor. A routing is a snapshot of what [Placement] knows.
+/// Finds the [ActorLocation] of each named actor. A routing table is a snapshot of what [Placement]
+/// knows.
 ///
 /// *Threading*: immutable; every thread may call every method.
 public final class RoutingTable {
   private final NodeId self;
   private final @Nullable ShardOwners owners;
   private final Optional<String> refused;
+  /// Whether the lease of this node is valid.
   private final boolean valid;
 
-  /// For each step of which at least one part is complete: the marks of the actors that this node
-  /// has not got yet.
+  /// For each incoming transfer of which at least one part is released: the hashes of the actors
+  /// that this node has not received yet.
   private final Map<ShardTransfer, Set<Long>> opened;
 
   RoutingTable(
@@ -36,7 +38,7 @@ public final class RoutingTable {
     this.opened = Map.copyOf(opened);
   }
 
-  /// {@return the owners in the present view; empty if this node follows none yet}
+  /// {@return the owners in the current view; empty if this node follows none yet}
   public Optional<ShardOwners> owners() {
     return Optional.ofNullable(owners);
   }
@@ -60,7 +62,7 @@ public final class RoutingTable {
 
   /// {@return whether this node follows the given view, or a later view of the same cluster}
   ///
-  /// @param identity the origin of the view
+  /// @param identity the cluster to which the view belongs
   /// @param number the number of the view
   public boolean follows(ClusterIdentity identity, long number) {
     return owners != null
@@ -70,7 +72,7 @@ public final class RoutingTable {
 
   /// {@return whether the nodes of another cluster have to join the cluster of this node}
   ///
-  /// @param other the origin of the other cluster
+  /// @param other the identity of the other cluster
   public boolean outranks(ClusterIdentity other) {
     return isValid() && owners != null && owners.view().identity().outranks(other);
   }
@@ -84,7 +86,8 @@ public final class RoutingTable {
         : owners.owner(key.type(), owners.shard(key.mark()));
   }
 
-  /// {@return the node that still hands the shard of an actor over to this node; empty if there is none}
+  /// {@return the node that still hands the shard of an actor over to this node; empty if there is
+  /// none}
   ///
   /// @param key the actor
   public Optional<NodeId> formerOwner(NamedActorKey key) {
@@ -114,6 +117,10 @@ public final class RoutingTable {
   }
 
   /// {@return where an actor lives}
+  ///
+  /// *Invariant*: the result is [ActorLocation#HERE] only if this node owns the actor's shard, and
+  /// its lease is valid. If the shard still moves here, the former owner must also have released
+  /// the actor.
   ///
   /// @param key the actor
   public ActorLocation place(NamedActorKey key) {

@@ -3,7 +3,7 @@ package dev.talma.cluster.internal.placement;
 import dev.talma.cluster.NodeId;
 import java.util.Objects;
 
-/// The moves of actors between this node and another node that have begun with the same view.
+/// The shards that have begun to move between this node and another node with the same view.
 ///
 /// @param peer the other node
 /// @param since the number of the view

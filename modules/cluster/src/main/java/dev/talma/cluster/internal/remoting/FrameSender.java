@@ -21,8 +21,8 @@ public final class FrameSender {
     this.traffic = traffic;
   }
 
-  /// Returns whether the calling thread belongs to the program. The thread of a [InboundFrameExecutor] does not,
-  /// and must not wait.
+  /// Returns whether the calling thread belongs to the program. The thread of an
+  /// [InboundFrameExecutor] does not, and must not wait.
   static boolean mayWait() {
     return !InboundFrameExecutor.isCurrent();
   }
@@ -56,8 +56,8 @@ public final class FrameSender {
   }
 
   /// Returns whether a kind of signal must be sent even if the queue is full. In that case, the
-  /// signal waits in the [ReliableChannel]. This is necessary if there is no caller that could get an
-  /// exception. For example, nobody calls a method when a linked actor ends.
+  /// signal waits in the [ReliableChannel]. This is necessary if there is no caller that could get
+  /// an exception. For example, nobody calls a method when a linked actor ends.
   ///
   /// @param called whether a caller on this node is sending the signal now; false if this node
   ///   forwards the signal to an actor that has moved

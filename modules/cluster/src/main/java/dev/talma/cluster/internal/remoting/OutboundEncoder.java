@@ -93,7 +93,7 @@ public final class OutboundEncoder {
   }
 
   /// An encoded message or signal. The bytes fit only one link, and are not sent yet. Until they
-  /// are, the loss of the other node does not fail the ask. So a draft can simply be dropped.
+  /// are, the loss of the other node does not fail the ask. So this object can simply be dropped.
   public static final class EncodedEnvelope {
     private final PeerLink link;
     private final RoutableEnvelope.Kind kind;
@@ -190,8 +190,8 @@ public final class OutboundEncoder {
     return fields.size() > MessageFrameCodec.MAX_TRACE ? Map.of() : fields;
   }
 
-  /// As [#write(PeerLink, RoutableEnvelope, ActorRef, RemoteTarget, NodeId, boolean, boolean)], for a message that an
-  /// actor of this node sends.
+  /// As [#write(PeerLink, RoutableEnvelope, ActorRef, RemoteTarget, NodeId, boolean, boolean)], for
+  /// a message that an actor of this node sends.
   public EncodedEnvelope write(
       PeerLink link, RoutableEnvelope envelope, ActorRef<?> ref, RemoteTarget target) {
     return write(link, envelope, ref, target, self, false, false);
@@ -252,7 +252,7 @@ public final class OutboundEncoder {
         .toList();
   }
 
-  /// Returns whether a parcel is a request whose asker has stopped waiting.
+  /// Returns whether an envelope is a request whose asker has stopped waiting.
   public static boolean isAbandoned(RoutableEnvelope envelope) {
     return envelope.ask().filter(ask -> !ask.isOpen()).isPresent();
   }
@@ -332,16 +332,16 @@ public final class OutboundEncoder {
         });
   }
 
-  /// {@return the ticket of an ask from another node; empty if this node must keep the ticket} This
-  /// node keeps the ticket if the request was forwarded to several actors, because the asker's node
-  /// expects the reply from one node.
+  /// {@return the id of an ask from another node; empty if this node must keep the id} This node
+  /// keeps the id if the request was forwarded to several actors, because the asker's node expects
+  /// the reply from one node.
   private static Optional<RemoteAskId> given(PendingReply ask) {
     return ask.origin().orElse(null) instanceof RemoteReplySender reply && ask.isSole()
         ? Optional.of(reply.askId())
         : Optional.empty();
   }
 
-  /// Called if a letter was not sent. {@return whether the asker must still get a failure}
+  /// Called if an envelope was not sent. {@return whether the asker must still get a failure}
   private boolean takeBack(Asked asked) {
     return !asked.own || pendingAsks.forget(asked.askId.orElseThrow().correlation());
   }
@@ -351,9 +351,9 @@ public final class OutboundEncoder {
     return node.equals(self) || links.find(node).isPresent();
   }
 
-  // --- notes and answers
+  // --- node messages and answers
 
-  /// Sends a note to a node, without blocking.
+  /// Sends a node message to a node, without blocking.
   ///
   /// @return false if there is no link with the node
   public boolean tell(NodeId node, NodeMessage nodeMessage) {

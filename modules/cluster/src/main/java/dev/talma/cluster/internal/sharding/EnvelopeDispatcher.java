@@ -48,7 +48,7 @@ public final class EnvelopeDispatcher {
     return namedLinks;
   }
 
-  /// {@return a letter from another node, as a parcel for an actor of this node}
+  /// {@return an envelope from another node, converted for an actor of this node}
   public RoutableEnvelope parcel(RemoteEnvelope remoteEnvelope) {
     boolean isSystem = remoteEnvelope.kind() == RoutableEnvelope.Kind.SYSTEM_MESSAGE;
     if (!remoteEnvelope.kind().isMessage()) {
@@ -74,7 +74,7 @@ public final class EnvelopeDispatcher {
             askId, SystemMessageTypes.answeredAs(remoteEnvelope.message()), encoder));
   }
 
-  /// Delivers a parcel to an actor of this node. {@return false if the actor has ended}
+  /// Delivers an envelope to an actor of this node. {@return false if the actor has ended}
   ///
   /// @param source the node of the sender
   public boolean deliver(RoutableEnvelope envelope, ActorRef<?> here, NodeId source) {
@@ -132,7 +132,7 @@ public final class EnvelopeDispatcher {
     envelope.undeliverable(ref, DeadLetter.Reason.NODE_LOST, new AskFailure.Refused(why));
   }
 
-  /// Encodes a parcel for another node. {@return a task that sends it}
+  /// Encodes an envelope for another node. {@return a task that sends it}
   Runnable forward(ShardEnvelope.OfParcel item, PeerLink link, boolean moved) {
     RoutableEnvelope envelope = item.envelope();
     NamedRoute to = item.to();

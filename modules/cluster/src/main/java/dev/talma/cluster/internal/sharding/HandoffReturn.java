@@ -72,7 +72,7 @@ final class HandoffReturn {
     }
     stranded.forEach(
         (activation, link) -> {
-          // No view has this step, so the actor stays stopped.
+          // No view has this transfer, so the actor stays stopped.
           activation.join(new ShardTransfer(link.peer(), 0));
           handoffs.move(activation);
         });

@@ -24,10 +24,10 @@ import java.util.concurrent.CompletableFuture;
 
 /// Moves the actors of this node to other nodes, and starts the actors that have arrived.
 ///
-/// *Threading*: the [PlacementDriver] calls the methods of `PlacementDriver.Actors` on one thread. The other methods
-/// may be called from every thread.
+/// *Threading*: the [PlacementDriver] calls the methods of `PlacementDriver.Actors` on one thread.
+/// The other methods may be called from every thread.
 final class Handoffs implements PlacementDriver.Actors {
-  /// How long the first part of a step waits for actors that still handle a message.
+  /// How long the first part of a transfer waits for actors that still handle a message.
   private static final Duration PROMPT = Duration.ofMillis(100);
 
   private static final Duration SOON = Duration.ofMillis(20);
@@ -42,13 +42,14 @@ final class Handoffs implements PlacementDriver.Actors {
   private final PeerLinks links;
   private final PlacementDriver driver;
 
-  /// For each step: the actors that still handle a message.
+  /// For each transfer: the actors that still handle a message.
   private final Map<ShardTransfer, Set<Activation>> busy = new HashMap<>();
 
-  /// The steps whose first part does not wait for busy actors any more.
+  /// The transfers whose first part does not wait for busy actors any more.
   private final Set<ShardTransfer> late = new HashSet<>();
 
-  /// The last fetch of each step that has sent its first part. Only the thread of the [PlacementDriver] uses it.
+  /// The last fetch of each transfer that has sent its first part. Only the thread of the
+  /// [PlacementDriver] uses it.
   private final Map<ShardTransfer, CompletableFuture<Boolean>> fetches = new HashMap<>();
 
   /// How long a closing node lets an actor stay for its open work. The node needs the rest of its leave
@@ -119,7 +120,8 @@ final class Handoffs implements PlacementDriver.Actors {
     leave(activation, "moved to another node", true, askWait);
   }
 
-  /// Fetches the messages of the busy actors of a step, again and again until the step is over.
+  /// Fetches the messages of the busy actors of a transfer, again and again until the transfer is
+  /// over.
   private void fetch(ShardTransfer transfer, int lastPause) {
     List<Activation> staying;
     synchronized (busy) {
@@ -299,7 +301,7 @@ final class Handoffs implements PlacementDriver.Actors {
   public void send(ShardTransfer transfer, int part) {
     synchronized (busy) {
       if (!busy.containsKey(transfer)) {
-        return; // the step is over
+        return; // the transfer is over
       }
     }
     Optional<PeerLink> link = links.find(transfer.peer());

@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
 /// node.
 ///
 /// When this node follows a new view, it tells the other nodes. Before that, this node must have
-/// put each message that was routed by the old view into the queue of its link. So the last steps
-/// of each send run under the read lock of the [PlacementDriver]. To encode a message, this class calls code
-/// of the program, such as accessors of records. No such code may run under the lock. So this class
-/// first guesses the owner, encodes the message for the guessed node, and then takes the lock. If
-/// the guess was wrong, this class encodes the message again.
+/// put each message that was routed by the old view into the queue of its link. So the last phase
+/// of each send runs under the read lock of the [PlacementDriver]. To encode a message, this class
+/// calls code of the program, such as accessors of records. No such code may run under the lock. So
+/// this class first guesses the owner, encodes the message for the guessed node, and then takes the
+/// lock. If the guess was wrong, this class encodes the message again.
 public final class NamedActorRouter implements Activations.Relatives {
   private final String clusterName;
   private final Map<String, ActorType<?>> types;
@@ -313,12 +313,16 @@ public final class NamedActorRouter implements Activations.Relatives {
     }
   }
 
-  /// Lets a message wait on this node, while its sender goes on.
+  /// Buffers a message on this node, so that its sender can continue.
   private Outcome hold(NamedRoute to, RoutableEnvelope envelope) {
     unrouted.add(new ShardEnvelope.OfParcel(to, envelope, dispatcher.encoder().self()));
     return Outcome.DONE;
   }
 
+  /// Routes an envelope to an actor that this node owns or still runs. The caller holds the read
+  /// lock.
+  ///
+  /// @param open whether the actor may run on this node now
   private Outcome here(NamedRoute to, RoutableEnvelope envelope, boolean open) {
     boolean patient = envelope.kind().isMessage() && FrameSender.mayBlock();
     while (true) {
@@ -394,10 +398,12 @@ public final class NamedActorRouter implements Activations.Relatives {
 
   // --- messages from other nodes
 
-  /// Called on the `InboundFrameExecutor` of another node when a message, a signal or a state has arrived.
+  /// Called on the `InboundFrameExecutor` of another node when a message, a signal or a state has
+  /// arrived.
   ///
-  /// @param peer the node that has sent the item to this node
-  /// @param moved whether the former owner of the actor has sent the item together with the actor
+  /// @param peer the node that has sent the envelope to this node
+  /// @param moved whether the former owner of the actor has sent the envelope together with the
+  ///   actor
   public void arrived(NodeId peer, ShardEnvelope shardEnvelope, boolean moved) {
     ActorLocation location;
     long stamp = driver.enter();
@@ -422,8 +428,8 @@ public final class NamedActorRouter implements Activations.Relatives {
     }
   }
 
-  /// Gives an item to an actor of this node, or keeps it for the actor. The caller holds the read
-  /// lock.
+  /// Gives an envelope to an actor of this node, or keeps it for the actor. The caller holds the
+  /// read lock.
   ///
   /// @param open whether the actor may run on this node now
   void take(ShardEnvelope shardEnvelope, boolean moved, boolean open) {
@@ -471,7 +477,7 @@ public final class NamedActorRouter implements Activations.Relatives {
     }
   }
 
-  /// Sends an item that waited on this node to the owner node of its actor.
+  /// Sends an envelope that waited on this node to the owner node of its actor.
   @Override
   public void redirect(ShardEnvelope shardEnvelope) {
     while (true) {

@@ -19,7 +19,7 @@ public final class NamedRoute implements Route {
   private final RemoteTarget.Named target;
   private volatile Kind kind;
 
-  /// The last result of [#place]. For the next message, the routing is mostly the same.
+  /// The last result of [#place]. For the next message, the routing table is mostly the same.
   private volatile @Nullable Known known;
 
   /// The node that was told that this node watches the actor; null if there is none.

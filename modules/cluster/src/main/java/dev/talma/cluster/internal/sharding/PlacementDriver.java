@@ -30,33 +30,37 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Connects the [Placement] of this node with the rest of the node: passes events to it, and lets
-/// [Actors] carry out its [PlacementAction]s.
+/// Runs the [Placement] state machine of this node: passes events to it, and carries out its
+/// [PlacementAction]s, most of them through [Actors]. This class also has the read-write lock that
+/// guards the routing of messages.
 ///
-/// When this node follows a new view, it tells the other nodes. Before that, this node must have
-/// put each message that was routed by the old view into the queue of its link. So messages are
-/// routed under the read lock, and the placement changes under the write lock. No thread waits or
-/// runs code of the program while it holds one of the locks.
+/// *Invariant*: when this node tells the other nodes that it follows a new view, each message that
+/// was routed by the old view is already in the queue of its link. To ensure this, messages are
+/// routed under the read lock, and the placement changes under the write lock.
+///
+/// *Invariant*: no thread blocks or runs code of the program while it holds one of the locks.
 public final class PlacementDriver {
   private static final long LOOK_NANOS = 500_000;
   private static final Duration LEASE_CHECK = Duration.ofMillis(10);
 
-  /// How long a node that is shutting down lets the next part wait for a confirmation. Without a
-  /// wait, each of many busy actors would get a part of its own, and each part searches all actors.
+  /// How long a node that is shutting down lets the next part wait for an acknowledgement. Without
+  /// a wait, each of many busy actors would get a part of its own, and each part searches all
+  /// actors.
   private static final Duration CONFIRMATION_WAIT = Duration.ofMillis(100);
 
   /// Carries out the actions that concern actors, one after the other.
   interface Actors {
-    /// Lets the actors of a step finish their last message.
+    /// Lets the actors of a transfer finish their current message, and stop.
     void depart(ShardTransfer transfer);
 
-    /// Sends those actors of a step that have finished their last message.
+    /// Sends those actors of a transfer that have finished their last message.
     void send(ShardTransfer transfer, int part);
 
-    /// Drops the actors that were sent with a part.
+    /// Drops the copies of the actors that were sent with a part, because the new owner has
+    /// acknowledged it.
     void drop(ShardTransfer transfer, int part);
 
-    /// Keeps the actors of a step, because the step is over.
+    /// Keeps the actors of a transfer on this node, because the transfer is over.
     void cancel(ShardTransfer transfer);
 
     /// Takes back the unsent messages whose actors have another owner now. Unlike the other
@@ -64,7 +68,8 @@ public final class PlacementDriver {
     /// them.
     void recall();
 
-    /// Decides again about all named actors and waiting messages on this node.
+    /// Applies the current routing table to all named actors and buffered messages on this node:
+    /// starts, stops or moves the actors, and forwards or rejects the messages.
     void review();
   }
 
@@ -80,13 +85,14 @@ public final class PlacementDriver {
   private final SerialExecutor executor =
       new SerialExecutor(Thread.ofPlatform().daemon().name("talma-placement"));
 
+  /// Completed when [Placement#hasLeft()] has become true.
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private @Nullable Actors actors;
   private volatile @Nullable String closed;
   private volatile @Nullable String leaving;
   private volatile OptionalLong leavingSince = OptionalLong.empty();
 
-  /// @param report tells the planner from which nodes this node has got all actors
+  /// @param report tells the planner from which nodes this node has received all actors
   /// @param hasLease whether the lease of this node is valid now
   public PlacementDriver(
       Placement placement,
@@ -101,6 +107,8 @@ public final class PlacementDriver {
     this.report = report;
   }
 
+  /// Completes the construction: [Actors] needs this driver, so it cannot be an argument of the
+  /// constructor.
   void begin(Actors those) {
     actors = those;
   }
@@ -115,7 +123,8 @@ public final class PlacementDriver {
 
   // --- the locks
 
-  /// Takes the read lock. The caller must not wait before it calls [#leave(long)].
+  /// Takes the read lock, so that the routing table cannot change. The caller must not block before
+  /// it calls [#leave(long)]. {@return the stamp of the lock}
   long enter() {
     return lock.readLock();
   }
@@ -124,7 +133,8 @@ public final class PlacementDriver {
     lock.unlockRead(stamp);
   }
 
-  /// Runs a task while no message is routed. The task must not wait or run code of the program.
+  /// Runs a task under the write lock, so that no message is routed meanwhile. The task must not
+  /// block or run code of the program.
   void exclusively(Runnable task) {
     long stamp = lock.writeLock();
     try {
@@ -134,12 +144,13 @@ public final class PlacementDriver {
     }
   }
 
+  /// {@return the current routing table} This method takes no lock.
   public RoutingTable routing() {
     return placement.routing();
   }
 
-  /// Returns whether this node has got all actors that have to move here, except the actors that
-  /// still handle a message.
+  /// Returns whether this node has received all actors that have to move here, except the actors
+  /// that still handle a message.
   public boolean hasArrivals() {
     long stamp = lock.readLock();
     try {
@@ -149,14 +160,15 @@ public final class PlacementDriver {
     }
   }
 
-  /// Adds a task that runs after the present actions.
+  /// Runs a task on the thread of this driver, after the actions and tasks that are queued already.
   void later(Runnable task) {
     executor.add(task);
   }
 
   // --- events
 
-  /// Called when this node follows another view.
+  /// Passes the next view to [Placement#follow], and ends [#awaitLeft] if this node has handed over
+  /// everything.
   public void follow(View view) {
     apply(each -> each.follow(view));
     if (placement.hasLeft()) {
@@ -178,24 +190,24 @@ public final class PlacementDriver {
     return placement.isOutdated(peer);
   }
 
-  /// Called when the lease of this node begins or ends.
+  /// Lets the named actors of this node run or stop, because its lease has begun or ended.
   public void lease(boolean valid) {
     apply(each -> each.lease(valid));
   }
 
-  /// See [Placement#neverConnected].
+  /// See [Placement#neverConnected]. Does nothing if a link with the client has begun meanwhile.
   public void neverConnected(NodeId client) {
     apply(each -> links.find(client).isPresent() ? List.of() : each.neverConnected(client));
   }
 
-  /// Called when actors of a step are ready to be sent.
+  /// Lets the next part of a transfer be sent, because actors are ready. See [Placement#ready].
   void ready(ShardTransfer transfer) {
     apply(each -> each.ready(transfer));
   }
 
-  /// Called when a part is on the link. A node without a lease does not confirm it, for example
-  /// while the database is down. If this node is shutting down, it must send the later parts anyway,
-  /// or it would exit with their states.
+  /// Starts the timer for the acknowledgement of a part that is on the link now. A node without a
+  /// lease does not acknowledge the part, for example while the database is down. If this node is
+  /// shutting down, it must send the later parts anyway, or it would exit with their states.
   void sent(ShardTransfer transfer, int part) {
     Runnable check =
         () -> {
@@ -220,8 +232,9 @@ public final class PlacementDriver {
     }
   }
 
-  /// Called when the link with another node begins. The first message says which view this node
-  /// follows.
+  /// Registers a new link, and tells the other node which view this node follows, if that view
+  /// contains the other node. New messages for named actors use the link only after a
+  /// [review][Actors#review()], so that the watches that have waited for the link go first.
   public void opened(PeerLink link) {
     long stamp = lock.writeLock();
     try {
@@ -253,7 +266,8 @@ public final class PlacementDriver {
         });
   }
 
-  /// Called on the `InboundFrameExecutor` of another node when a message has arrived.
+  /// Passes a message of another node to the placement. Runs on the `InboundFrameExecutor` of that
+  /// node, and blocks it after a [PlacementMessage.Follows] until this node follows that view, too.
   public void received(PeerLink link, PlacementMessage message) {
     if (message instanceof PlacementMessage.Follows(ClusterIdentity identity, long number)
         && !awaitView(link, identity, number)) {
@@ -302,9 +316,10 @@ public final class PlacementDriver {
     }
   }
 
-  /// Lets the former owner drop its copy of the actors, as soon as this node has a valid lease.
-  /// Without a lease, this node may be removed before it can run the actors, and their states would
-  /// be lost. A node that is shutting down confirms at once, because it has to pass the actors on.
+  /// Acknowledges a part as soon as this node has a valid lease, so that the former owner drops its
+  /// copy of the actors. Without a lease, this node may be removed before it can run the actors,
+  /// and their states would be lost. A node that is shutting down acknowledges at once, because it
+  /// has to pass the actors on.
   private void confirm(NodeId peer, PlacementMessage.Received received) {
     if (leaving != null || hasLease.getAsBoolean() || exitsWithUnsentStates(peer)) {
       tell(peer, received);
@@ -319,8 +334,8 @@ public final class PlacementDriver {
     var _ = TimeSource.system().schedule(LEASE_CHECK, () -> later(again));
   }
 
-  /// A node of release 8 sends no further part before a confirmation, even if it is shutting down.
-  /// During an outage of the database, it would exit with the states of its busy actors.
+  /// A node of release 8 sends no further part before an acknowledgement, even if it is shutting
+  /// down. During an outage of the database, it would exit with the states of its busy actors.
   private boolean exitsWithUnsentStates(NodeId peer) {
     return links.find(peer).filter(link -> !link.knowsNameQueries()).isPresent()
         && routing()
@@ -340,14 +355,15 @@ public final class PlacementDriver {
   }
 
   /// Sends a message to another node. If there is no link with that node, the message is dropped:
-  /// when a link begins, the other node gets the number of the present view anyway.
+  /// when a link begins, the other node gets the number of the current view anyway.
   private void tell(NodeId peer, PlacementMessage message) {
     boolean _ = encoder.tell(peer, new NodeMessage.Placement(message));
   }
 
   // --- the end
 
-  /// Called when this node is about to leave.
+  /// Records that this node has begun to leave the cluster. From now on, this node acknowledges
+  /// parts even without a lease, and waits only briefly for the acknowledgements of its own parts.
   ///
   /// @param why the reason that senders on this node get if no other node can run the actor
   public void leave(String why) {
@@ -370,12 +386,13 @@ public final class PlacementDriver {
     }
   }
 
-  /// {@return the reason from [#leave(String)]; empty if this node is not about to leave}
+  /// {@return the reason from [#leave(String)]; empty if this node has not begun to leave the
+  /// cluster}
   public Optional<String> leaving() {
     return Optional.ofNullable(leaving);
   }
 
-  /// Waits until this leaving node has handed over everything. {@return false if the time is over}
+  /// Waits until this leaving node has handed over everything. {@return false after the timeout}
   public boolean awaitLeft(Duration timeout) throws InterruptedException {
     try {
       left.get(timeout.toNanos(), java.util.concurrent.TimeUnit.NANOSECONDS);

@@ -153,7 +153,8 @@ public final class RunningActorQuery {
         .toList();
   }
 
-  /// Called on the reader of another node, which must not wait while all actors are searched.
+  /// Called on the `InboundFrameExecutor` of another node, which must not wait while all actors are
+  /// searched.
   public void received(PeerLink link, NameQuery query) {
     switch (query) {
       case NameQuery.Request request -> {

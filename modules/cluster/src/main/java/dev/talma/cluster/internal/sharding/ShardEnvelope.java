@@ -17,23 +17,23 @@ public sealed interface ShardEnvelope {
   /// {@return the route to the actor}
   NamedRoute to();
 
-  /// {@return whether this item starts the actor if the actor does not run}
+  /// {@return whether this envelope starts the actor if the actor does not run}
   boolean starts();
 
-  /// Delivers this item to its actor, which runs on this node. A state is dropped, because the
+  /// Delivers this envelope to its actor, which runs on this node. A state is dropped, because the
   /// actor has started without it. {@return false if the actor has ended meanwhile}
   boolean deliver(EnvelopeDispatcher dispatcher, ActorRef<?> here);
 
-  /// Called if the actor has ended before it could get this item.
+  /// Called if the actor has ended before it could get this envelope.
   void ended(EnvelopeDispatcher dispatcher, ActorRef<?> former);
 
-  /// Encodes this item for another node. This method calls code of the program. {@return a task
-  /// that sends the item, without blocking}
+  /// Encodes this envelope for another node. This method calls code of the program. {@return a task
+  /// that sends the envelope, without blocking}
   ///
-  /// @param moved whether the item is sent together with the actor
+  /// @param moved whether the envelope is sent together with the actor
   Runnable prepare(EnvelopeDispatcher dispatcher, PeerLink link, boolean moved);
 
-  /// Called if this node is closed while the item still waits here.
+  /// Called if this node is closed while the envelope still waits here.
   void closed(EnvelopeDispatcher dispatcher, ActorRef<?> ref, String why);
 
   /// Called if no node can run the actor now.

@@ -29,10 +29,10 @@ import java.util.function.Predicate;
 /// *Order.* A message stays in the queue of its name until it has been passed on. As long as a name
 /// has a queue, later messages go behind it.
 ///
-/// *Threading*: callers add messages under a lock of the [PlacementDriver]. Only the thread of the mover
-/// calls [#flush()].
+/// *Threading*: callers add messages under a lock of the [PlacementDriver]. Only the thread of the
+/// driver calls [#flush()].
 final class UnroutedMessageBuffer {
-  /// How many messages of a name are passed on before the other tasks of the mover get their turn.
+  /// How many messages of a name are passed on before the other tasks of the driver get their turn.
   private static final int BATCH = 1024;
 
   private final NamedActorRouter actors;
@@ -58,7 +58,7 @@ final class UnroutedMessageBuffer {
     return !queues.isEmpty() && queues.containsKey(target);
   }
 
-  /// Adds an item that cannot be passed on before the next review.
+  /// Adds an envelope that cannot be passed on before the next review.
   void add(ShardEnvelope.OfParcel item) {
     queues.compute(
         item.to().target(),
@@ -70,7 +70,7 @@ final class UnroutedMessageBuffer {
         });
   }
 
-  /// Adds an item behind the waiting items of its actor. {@return false if there are none}
+  /// Adds an envelope behind the waiting envelopes of its actor. {@return false if there are none}
   boolean addBehind(ShardEnvelope.OfParcel item) {
     return queues.computeIfPresent(
             item.to().target(),
@@ -118,7 +118,7 @@ final class UnroutedMessageBuffer {
     }
   }
 
-  /// Removes all items. {@return the items}
+  /// Removes all envelopes. {@return the envelopes}
   List<ShardEnvelope.OfParcel> clear() {
     List<ShardEnvelope.OfParcel> all = new ArrayList<>();
     driver.exclusively(
@@ -131,7 +131,7 @@ final class UnroutedMessageBuffer {
 
   // --- passing messages on
 
-  /// Passes on all items for which there is a way now.
+  /// Passes on all envelopes for which there is a way now.
   void flush() {
     // A failed ask runs code of the program. If that code sends, it must not wait for this thread.
     ScopedValue.where(Gateway.AT_ONCE, true).run(() -> queues.keySet().forEach(this::flush));
@@ -151,8 +151,8 @@ final class UnroutedMessageBuffer {
     return Optional.ofNullable(queues.get(target)).map(Deque::peek);
   }
 
-  /// Passes on the first item of a name, unless the routing changes meanwhile. {@return false if
-  /// the item has to wait longer}
+  /// Passes on the first envelope of a name, unless the routing changes meanwhile. {@return false
+  /// if the envelope has to wait longer}
   private boolean pass(ShardEnvelope.OfParcel item) {
     ActorLocation location = item.to().place(driver.routing());
     if (OutboundEncoder.isAbandoned(item.envelope())) {
@@ -190,8 +190,9 @@ final class UnroutedMessageBuffer {
     return true;
   }
 
-  /// Runs the step that passes an item on, and removes the item. {@return false if nothing was
-  /// done, because the place of the actor or the first item has changed, or the way is closed}
+  /// Runs the operation that passes an envelope on, and removes the envelope. {@return false if
+  /// nothing was done, because the location of the actor or the first envelope has changed, or the
+  /// way is closed}
   private boolean take(
       ShardEnvelope.OfParcel item, ActorLocation location, BooleanSupplier isOpen, Runnable step) {
     RemoteTarget.Named target = item.to().target();
