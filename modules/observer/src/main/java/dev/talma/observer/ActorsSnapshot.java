@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// All actors of a system at one moment, and the work of the actors that have some. A look also
-/// compares the actors with the look before: if an actor has the same message in hand as before, it
-/// has been in this message all the time.
+/// All actors of a system at one moment, and the work of the actors that have some. A snapshot also
+/// compares the actors with the previous snapshot: if an actor is handling the same message as
+/// before, it has been in this message all the time.
 ///
 /// @param top the top of the tree
-/// @param nanos the time of the look
+/// @param nanos the time of the snapshot
 /// @param actors the number of actors
 /// @param running the number of actors that are handling a message
 /// @param waiting the number of waiting messages
@@ -28,13 +28,14 @@ import org.jspecify.annotations.Nullable;
 record ActorsSnapshot(
     ActorSnapshot top, long nanos, int actors, int running, long waiting, Map<String, Busy> busy) {
 
-  /// A snapshot counts up to this number of waiting messages.
+  /// The system's [ActorSnapshot] counts up to this number of waiting messages.
   private static final int COUNTED_BY_SNAPSHOT = 1_000;
 
-  /// The greatest number of waiting messages that a look counts for one actor.
+  /// The greatest number of waiting messages that this class counts for one actor.
   static final int COUNTED = 100_000;
 
-  /// How many long mailboxes a look counts. Their messages are in linked lists, so this is slow.
+  /// How many long mailboxes are counted for one snapshot. Their messages are in linked lists, so
+  /// this is slow.
   private static final int MOST_COUNTED = 20;
 
   /// An actor with work.
@@ -59,11 +60,11 @@ record ActorsSnapshot(
     }
   }
 
-  /// Looks at all actors.
+  /// Takes a snapshot of all actors.
   ///
   /// @param top the top of the tree
   /// @param nanos the present time
-  /// @param before the look before; null if this is the first look
+  /// @param before the previous snapshot; null if this is the first one
   /// @param hidden whether the page does not show an actor
   static ActorsSnapshot at(
       ActorSnapshot top,

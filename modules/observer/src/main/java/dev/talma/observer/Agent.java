@@ -66,7 +66,7 @@ final class Agent implements Handler<Question> {
 
   private static final Duration QUIET = Duration.ofSeconds(30);
 
-  /// The agent looks at all actors at most once in this time, however many pages are open.
+  /// The agent takes at most one snapshot of all actors in this time, however many pages are open.
   private static final long PAUSE = Duration.ofMillis(900).toNanos();
 
   private static final int MOST = 20;

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Makes the texts of the page. The `toString` of a user's object may throw, block, or return a
+/// Makes the strings of the page. The `toString` of a user's object may throw, block, or return a
 /// long text.
 final class PageStrings {
   private static final int MAX_LENGTH = 4_000;

@@ -48,7 +48,7 @@ final class SystemDiagnostics {
 
   /// {@return what needs attention, the worst first}
   ///
-  /// @param snapshot the last look at the actors
+  /// @param snapshot the last snapshot of the actors
   /// @param failures the last crashes and deadlocks
   List<Trouble> after(
       ActorsSnapshot snapshot, RecentFailures failures, ActorSystem system, StepDiagnostics steps) {

@@ -127,7 +127,7 @@ class AgentTest {
     actor.send(new Text("pay"));
     gate.awaitArrival();
     assertEquals(List.of(), kinds(pulse()));
-    // the clock moves only while all actors are idle, so the agent looks without it
+    // the clock moves only while all actors are idle, so the snapshots get their own times
     ActorsSnapshot first = look(Duration.ZERO, null);
     assertEquals(List.of(), troubles(look(Duration.ofSeconds(4), first)));
     Trouble stuck = troubles(look(Duration.ofSeconds(9), first)).getFirst();

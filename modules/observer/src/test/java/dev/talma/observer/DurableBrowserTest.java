@@ -118,7 +118,7 @@ class DurableBrowserTest extends OperatorDesk {
 
   @Test
   @Timeout(300)
-  void operatorSeesEachProblemAndMendsIt() throws Exception {
+  void operatorSeesEachProblemAndFixesIt() throws Exception {
     PGSimpleDataSource database = TestPostgres.newDatabase("select 1");
     try (Cluster north = join("north", database);
         Cluster south = join("south", database)) {

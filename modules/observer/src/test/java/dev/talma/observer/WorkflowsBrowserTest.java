@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
-/// An operator mends a shop on the page.
+/// An operator repairs a shop on the page.
 @Tag("long")
 @SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class WorkflowsBrowserTest extends OperatorDesk {
@@ -229,7 +229,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       isDown = false;
       go("#workflows/shop/%2Forder:A1");
       fill("//summary[.='Journal']");
-      mendsSingleOrders();
+      repairsSingleOrders();
       go("#workflows");
       filter("name", "B");
       shows(".listing", "2 workflows of all types named B*");
@@ -276,7 +276,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
     fill(GO);
   }
 
-  private void mendsSingleOrders() {
+  private void repairsSingleOrders() {
     forkAs("B1");
     shows(".notice", "Not done", "is taken");
     forkAs("A1-b");

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/// A piece of work on the current thread. While it lasts, its context is current, and SLF4J's MDC
-/// has the ids of its trace and its span.
+/// The scope of a span on the current thread. While it lasts, its context is current, and SLF4J's
+/// MDC has the ids of its trace and its span.
 final class ActiveSpanScope implements Tracing.Span {
   private final TalmaTracing tracing;
   private final Span span;
@@ -21,7 +21,7 @@ final class ActiveSpanScope implements Tracing.Span {
   private final @Nullable String spanIdBefore;
   private final Scope scope;
 
-  /// @param span the span that ends with this work; an invalid span if there is none
+  /// @param span the span that ends with this scope; an invalid span if there is none
   @SuppressWarnings("MustBeClosedChecker") // end(…) closes it
   ActiveSpanScope(TalmaTracing tracing, Context context, Span span) {
     this.tracing = tracing;

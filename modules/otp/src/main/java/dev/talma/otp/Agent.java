@@ -173,7 +173,7 @@ public final class Agent<S> {
     boolean _ = ref.<Boolean>ask(new Apply<>(state -> new Next<>(true, change.apply(state))));
   }
 
-  /// Changes the state and returns a value, in one step.
+  /// Changes the state and returns a value, atomically.
   ///
   /// @param change takes the state and returns the value and the next state; runs in the agent
   /// @param <R> the type of the value

@@ -4,7 +4,7 @@ import dev.talma.Actor;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// The code of a supervisor's child: makes the actor for each start of the child.
+/// Makes the actor for each start of a supervisor's child.
 ///
 /// @param <M> the type of the child's messages
 final class ChildFactory<M> {

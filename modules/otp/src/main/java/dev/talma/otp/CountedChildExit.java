@@ -2,8 +2,8 @@ package dev.talma.otp;
 
 import dev.talma.ExitReason;
 
-/// The end of a child that counts for the limit of its supervisor. It keeps only the class of an
-/// exception, so that equal ends can be counted together.
+/// The exit of a child that counts for the limit of its supervisor. It keeps only the class of an
+/// exception, so that equal exits can be counted together.
 ///
 /// @param child the id of the child
 /// @param kind the class of the exception, or of the exit reason

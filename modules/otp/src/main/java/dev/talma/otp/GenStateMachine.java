@@ -51,7 +51,7 @@ import java.util.Optional;
 /// Switch.State on = GenStateMachine.call(light, new Switch.Message.Push());
 /// }
 ///
-/// *Ordering*: the machine carries out a transition in these steps.
+/// *Ordering*: the machine carries out a transition in these phases.
 ///
 /// 1. The replies are sent, in the order of the actions.
 /// 2. If the transition has the action [#postpone()], the event is postponed.

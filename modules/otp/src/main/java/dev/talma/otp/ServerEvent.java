@@ -2,7 +2,7 @@ package dev.talma.otp;
 
 import dev.talma.ActorRef;
 
-/// A step of a server, as a [trace][Sys#trace(ActorRef, java.util.function.Consumer)] or a
+/// An event in a server, as a [trace][Sys#trace(ActorRef, java.util.function.Consumer)] or a
 /// [log][Sys#log(ActorRef)] reports it.
 public sealed interface ServerEvent {
 

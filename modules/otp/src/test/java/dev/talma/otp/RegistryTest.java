@@ -200,7 +200,7 @@ class RegistryTest {
 
   @Test
   @Tag("RG-7")
-  void valueIsChangedInOneStepAndEndsWithRegistration() throws Exception {
+  void valueIsChangedAtomicallyAndEndsWithRegistration() throws Exception {
     ActorRef<Cart> holder = system.spawn(cart());
     names.register("anna", holder, 0);
     List<Thread> threads = new ArrayList<>();

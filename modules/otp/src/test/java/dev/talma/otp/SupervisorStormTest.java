@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Tests a tree of 1,000 children of all kinds, in which children crash or are killed all the time.
 /// The tree must recover, and no actor or registration may leak. No supervisor may exceed its
-/// limit. The registry of the workers must be correct at each step.
+/// limit. The registry of the workers must be correct at each check.
 ///
 /// `-Dtalma.seed=N` repeats a run, except for the order in which threads run.
 /// `-Dtalma.storm.seconds=N` sets the length of a run.

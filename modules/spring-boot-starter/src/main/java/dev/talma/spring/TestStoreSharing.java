@@ -12,9 +12,9 @@ import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextStartedEvent;
 import org.springframework.context.event.ContextStoppedEvent;
 
-/// Lets the cached application contexts of tests take turns with one store. If a context opens the
-/// store of a paused context, the paused one closes its system. That system would lock the file, or
-/// run the work of the next test with its own beans.
+/// Lets the cached application contexts of tests share one store, one at a time. If a context opens
+/// the store of a paused context, the paused one closes its system. That system would lock the
+/// file, or run the work of the next test with its own beans.
 ///
 /// *Threading*: any thread.
 final class TestStoreSharing

@@ -283,7 +283,7 @@ class TransactionalWorkflowTest {
 
   @Test
   @Tag("WF-26")
-  void parallelStepsLimitsAndMendingWorkInTransaction() throws SQLException {
+  void parallelStepsLimitsAndRepairsWorkInTransaction() throws SQLException {
     var own = new TransactionTemplate(manager);
     inTransaction(
         (_, flow) -> {

@@ -13,7 +13,7 @@ import java.time.OffsetDateTime;
 import java.util.Base64;
 import java.util.Optional;
 
-/// Converts the positions in a list of workflows to texts for a URL, and back.
+/// Converts the positions in a list of workflows to strings for a URL, and back.
 ///
 /// @param order names the order of the list, because a position means nothing in another order
 record PageCursors(String type, String order) {

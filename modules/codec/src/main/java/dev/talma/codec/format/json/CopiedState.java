@@ -36,8 +36,8 @@ record CopiedState(
     return new CopiedState(kind, state, kind.copy(state, former, pass), pass.copies(), false);
   }
 
-  /// A constructor may replace a reporting collection. So only a further pass over the state of the
-  /// program shows whether all its parts report.
+  /// A constructor may replace a change-tracking collection. So only a further pass over the state
+  /// of the program shows whether all its parts report their changes.
   static CopiedState reporting(
       ActorJsonCodec.Kind kind, Object value, boolean isLoaded, Runnable listener) {
     CopiedState loaded =

@@ -56,8 +56,8 @@ final class RecordLocations {
     }
   }
 
-  /// @param model the sites of an earlier write of the same value, whose unknown fields this write
-  ///   adds; empty to add none
+  /// @param model the locations of an earlier write of the same value, whose unknown fields this
+  ///   write adds; empty to add none
   RecordLocations(List<Site> model) {
     this.model = model;
   }

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The [forms][SqlValidationSchema] of strings whose content the SQL function `talma_read_text` checks.
+/// The formats of strings whose content the SQL function `talma_read_text` checks. They are parts
+/// of a [SqlValidationSchema].
 final class SqlStringFormats {
   static final JsonNode BYTES =
       form("bytes", "a bytea or base 64, while the setting bytea_output is hex");

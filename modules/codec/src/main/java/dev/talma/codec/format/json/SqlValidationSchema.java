@@ -39,9 +39,10 @@ import java.util.function.UnaryOperator;
 ///    "fields": {"cents": {"is": "whole", "least": -128, "most": 127}}}}}
 /// ```
 ///
-/// A form is stricter than [JsonRecordConverter], which reads older data: it refuses an unknown field, and
-/// does not take a missing number for 0. The functions of an older release may read a form, so a new
-/// fact gets a new field, and no new value of `is`.
+/// The SQL functions call such a schema a *form*. It is stricter than [JsonRecordConverter], which
+/// reads older data: it rejects an unknown field, and does not treat a missing number as 0. The
+/// functions of an older release may read a schema, so a new fact gets a new field, and no new
+/// value of `is`.
 public final class SqlValidationSchema {
   private final Map<String, JsonNode> types = new LinkedHashMap<>();
 
@@ -49,7 +50,7 @@ public final class SqlValidationSchema {
   ///
   /// @param name the simple name of its class
   /// @param isPart whether it is stored as a part of a sealed type, and so with the field `type`
-  /// @param form its description
+  /// @param form its validation schema, as JSON
   /// @param example a value as JSON, on one line
   public record Message(String name, boolean isPart, String form, String example) {}
 

@@ -54,7 +54,7 @@ final class RecordHandles {
   private record Field(LocalRecord record, String name, boolean isNullable) {}
 
   /// {@return handles that together write all components of a record, if they are called in order;
-  /// the method type of each handle is (Object, Writing)void}
+  /// the method type of each handle is (Object, WriteContext)void}
   static MethodHandle[] writers(LocalRecord record) {
     List<LocalRecord.Component> components = record.components();
     List<MethodHandle> parts = new ArrayList<>();
@@ -92,7 +92,7 @@ final class RecordHandles {
   }
 
   /// {@return a handle that reads the arguments of a constructor in their order, and then calls the
-  /// constructor; its method type is (Reading)Object}
+  /// constructor; its method type is (ReadContext)Object}
   ///
   /// @param constructor the constructor
   /// @param types the types of the constructor's parameters
@@ -134,7 +134,7 @@ final class RecordHandles {
   }
 
   /// {@return a handle for a record whose fields have another order on the wire than the parameters
-  /// of the constructor; its method type is (Reading)Object}
+  /// of the constructor; its method type is (ReadContext)Object}
   ///
   /// @param ofArray calls the constructor with the elements of an array
   /// @param reader reads the arguments into an array

@@ -79,7 +79,7 @@ final class RecordReader implements ValueReader {
     }
   }
 
-  /// {@return a handle that reads a whole record; its method type is (Reading)Object}
+  /// {@return a handle that reads a whole record; its method type is (ReadContext)Object}
   private MethodHandle make() {
     return isInOrder()
         ? RecordHandles.reader(

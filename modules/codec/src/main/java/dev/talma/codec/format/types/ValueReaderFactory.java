@@ -87,7 +87,7 @@ public final class ValueReaderFactory {
   /// @param number the number of the value's type in the peer's table
   public ValueReader byClass(int number) {
     if (number < 0 || number >= byClass.length) {
-      return shape(number); // throws an exception: there is no such shape
+      return shape(number); // throws an exception: there is no such type
     }
     return byClass[number];
   }

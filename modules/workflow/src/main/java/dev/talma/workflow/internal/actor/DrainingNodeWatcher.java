@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Watches the closing nodes on which steps of one workflow still run. A platform kills such a node at
-/// the end of its grace period, and its steps then need not wait for further heartbeats.
+/// Watches the draining nodes: those that are shutting down while steps of one workflow still run
+/// on them. A platform kills such a node at the end of its grace period, and its steps then need
+/// not wait for further heartbeats.
 ///
 /// *Threading*: the workflow's actor.
 final class DrainingNodeWatcher {

@@ -46,7 +46,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The factory of a workflow type. It turns the changes of operators into commands.
+/// Turns the interventions of operators into commands. It is also the factory of a workflow type.
 public record WorkflowInterventions(
     String type,
     Function<String, Actor<Command>> actors,

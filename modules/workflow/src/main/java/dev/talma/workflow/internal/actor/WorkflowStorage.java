@@ -28,7 +28,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The state, the journal and the reminders of one workflow in its durable actor.
+/// Stores the state, the journal and the reminders of one workflow in its durable actor.
 ///
 /// *Threading*: the actor.
 final class WorkflowStorage implements WorkflowTypeRules.Values {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// What the decisions know of the present run of the function.
+/// What the decisions know of the current run of the function.
 final class CurrentRunState {
   /// What the runner has not been told yet.
   private final List<Entry> arrivals = new ArrayList<>();

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Nothing waits in silence (law 6). After each commit, something continues an open workflow:
 ///
-/// | activity | what continues it |
+/// | execution state | what continues it |
 /// |---|---|
 /// | `Running` | the mark "has work" |
 /// | `Queued` | the search of the node's queue |
 /// | `BackingOff`, `Finishing` | the reminder |
 /// | `AwaitingLane` | the invitation of its lane, or the reminder |
-/// | `AwaitingPermit` | its ticket in the backlog of the limit |
+/// | `AwaitingPermit` | its ticket in the wait queue of the limit |
 /// | `AwaitingChild` | the child, or the reminder if the child has not answered |
 /// | `Waiting` | the reminder if the wait has an end, and the arrival for which it waits |
 /// | `Stuck` | the reminder, or an operator if it waits for help |
@@ -334,7 +334,7 @@ final class FunctionScheduler {
 
   // --- the end of a run
 
-  /// Called with each news of a run.
+  /// Called with each update of a run.
   void reached(Next place) {
     next = Optional.of(place);
   }
@@ -358,7 +358,7 @@ final class FunctionScheduler {
     state.emit(new MachineAction.Signal(MachineEvent.FUNCTION, MachineAction.Signal.Kind.FORGET));
   }
 
-  /// Ends the run for a request, which goes on with the run's last news.
+  /// Ends the run for a request, which continues with the run's last update.
   void cutOff(Command request) {
     state.emit(new MachineAction.CutOff(request, status()));
     forgetRun();

@@ -44,7 +44,7 @@ public sealed interface MachineAction {
 
   record CancelReminder(ReminderKind reminder) implements OnStore {}
 
-  // --- runs; see Event for the slots
+  // --- runs; see MachineEvent for the slots
 
   sealed interface OnRun extends MachineAction {}
 
@@ -92,14 +92,15 @@ public sealed interface MachineAction {
       INTERRUPT,
       /// Frees the thread of a run that waits.
       DISMISS,
-      /// Ends the run at once, and drops its news.
+      /// Ends the run at once, and drops its last update.
       KILL,
-      /// The machine takes no more news of this run.
+      /// The machine accepts no further updates of this run.
       FORGET
     }
   }
 
-  /// Ends the run of the function at once. The answer is an [MachineEvent.CutOff] with its last news.
+  /// Ends the run of the function at once. The answer is a [MachineEvent.CutOff] with the run's
+  /// last update.
   ///
   /// @param request the message that goes on then
   /// @param before the status before the run has ended

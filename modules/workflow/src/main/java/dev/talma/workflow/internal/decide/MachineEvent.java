@@ -39,7 +39,7 @@ public sealed interface MachineEvent {
 
   /// Runs have left reports.
   ///
-  /// @param news by their slots
+  /// @param news the updates of these runs, by their slots
   record Reported(SortedMap<Integer, RunUpdate> news) implements MachineEvent {}
 
   /// A runner has ended without a report: its step has a result, or it was stopped or killed.
@@ -47,7 +47,7 @@ public sealed interface MachineEvent {
 
   /// The actor ends in order. This is always the last event.
   ///
-  /// @param news the last news of each run, by their slots
+  /// @param news the last update of each run, by their slots
   /// @param handoff a new name for the steps that finish on this node; empty if the system closes
   record Leaving(SortedMap<Integer, RunUpdate> news, Optional<String> handoff)
       implements MachineEvent {}

@@ -3,7 +3,7 @@ package dev.talma.workflow.internal.decide;
 import dev.talma.workflow.internal.model.Command;
 import java.util.Locale;
 
-/// The reminders of a workflow. Their keys and messages are stored.
+/// The kinds of a workflow's reminders. Their keys and messages are stored.
 public enum ReminderKind {
   /// Ends a pause of the function.
   WAKE,

@@ -182,7 +182,7 @@ final class RunReportDecider {
 
   // --- entries
 
-  /// Stores the news of a run, apart from its report.
+  /// Stores the update of a run, apart from its report.
   void store(RunUpdate news) {
     store(news, news.entries());
   }

@@ -37,7 +37,7 @@ final class WorkflowState {
   private MachineEnvironment environment =
       new MachineEnvironment(Instant.EPOCH, false, false, Optional.empty());
 
-  /// Its status is that of `activity`.
+  /// Its status is that of [#executionState].
   private Progress progress;
 
   /// What the function alone is doing.

@@ -43,7 +43,8 @@ public final class LimitActor {
   public static final String LABEL = "LIMIT";
   private static final Duration AUDIT = Duration.ofSeconds(2);
 
-  /// After this time, an offer to a workflow that does not answer goes to the end of the backlog.
+  /// After this time, an offer to a workflow that does not answer goes to the end of the wait
+  /// queue.
   private static final Duration LONGEST_OFFER = Duration.ofMinutes(1);
 
   /// The time limit of an attempt begins a little after its permit was taken.
@@ -74,7 +75,7 @@ public final class LimitActor {
   private Optional<Instant> refill = Optional.empty();
   private boolean isAuditing;
 
-  /// The askers whose tickets are in the backlog, by the names of these tickets.
+  /// The askers whose tickets are in the wait queue, by the names of these tickets.
   private final Map<String, Asker> askers = new HashMap<>();
 
   private long lastRelease = System.nanoTime() - SHORT_WAIT.toNanos();

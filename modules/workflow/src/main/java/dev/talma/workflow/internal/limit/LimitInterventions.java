@@ -12,7 +12,7 @@ import dev.talma.workflow.internal.model.LimitCommand;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The factory of a limit's type. It lets operators change the bounds.
+/// Lets operators change the bounds of a limit. It is also the factory of the limit's type.
 record LimitInterventions(ActorId limit, Actor<LimitCommand> code)
     implements Function<String, Actor<LimitCommand>>, Operable {
   @Override

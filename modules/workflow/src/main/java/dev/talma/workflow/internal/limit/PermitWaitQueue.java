@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// The tickets that wait for one limit. They are rows of its journal; the memory has only their
 /// numbers and hashes.
 ///
-/// A *lane* has the tickets of one key and priority. The tag `WAIT` adds a ticket to a lane, and
-/// `TAKE` removes the lane's first one. The journal is rewritten when it has few waiting tickets.
+/// A *sub-queue* has the tickets of one key and priority. The tag `WAIT` adds a ticket to a
+/// sub-queue, and `TAKE` removes the sub-queue's first ticket. The journal is rewritten when it has
+/// few waiting tickets.
 ///
 /// *Threading*: the limit's actor.
 final class PermitWaitQueue {
@@ -38,7 +39,7 @@ final class PermitWaitQueue {
   private final ValueCodec<Ticket> codec;
   private final Map<Lane, Lane> lanes = new HashMap<>();
 
-  /// The lanes whose keys may have room, by priority, in the order of their turns.
+  /// The sub-queues whose keys may be below their limits, by priority, in round-robin order.
   private final NavigableMap<Integer, Deque<Lane>> ready = new TreeMap<>(Comparator.reverseOrder());
 
   private final Map<Long, List<Lane>> blocked = new LinkedHashMap<>();
@@ -60,7 +61,7 @@ final class PermitWaitQueue {
     }
   }
 
-  /// A lane is never empty. It is its own key in a map, because there may be a million.
+  /// A sub-queue is never empty. It is its own key in a map, because there may be a million.
   private static final class Lane {
     final int priority;
     final long key;
@@ -144,7 +145,7 @@ final class PermitWaitQueue {
     }
   }
 
-  /// {@return whether the lane is new}
+  /// {@return whether the sub-queue is new}
   private boolean link(Lane added) {
     size++;
     waiting.add(added.first.fingerprint);
@@ -156,7 +157,7 @@ final class PermitWaitQueue {
     return known == null;
   }
 
-  /// {@return whether the lane has further tickets}
+  /// {@return whether the sub-queue has further tickets}
   private boolean unlink(Lane lane) {
     size--;
     waiting.remove(lane.first.fingerprint);

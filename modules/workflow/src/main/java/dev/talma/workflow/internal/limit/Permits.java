@@ -41,7 +41,7 @@ public final class Permits {
   /// The stored state of a limit.
   ///
   /// @param declared the bounds in the code
-  /// @param waiting the length of the backlog, for tools
+  /// @param waiting the length of the wait queue, for tools
   public record State(
       LimitRules rules,
       LimitRules declared,

@@ -131,7 +131,7 @@ public final class RunQueue implements WorkGate.FunctionQueue {
     return waiting.size();
   }
 
-  /// Wakes further workflows, if the memory has got room.
+  /// Admits queued workflows if the free heap now allows more.
   public void refill() {
     change(() -> {});
   }

@@ -1,6 +1,6 @@
 package dev.talma.workflow.internal.limit;
 
-/// A multiset of texts that keeps only a hash of 64 bits for each: at most 32 bytes, where a
+/// A multiset of strings that keeps only a hash of 64 bits for each: at most 32 bytes, where a
 /// `HashMap` of them would take 64. It uses linear probing, and 0 marks a free slot.
 final class StringHashMultiset {
   private long[] slots = new long[16];

@@ -23,7 +23,7 @@ public sealed interface ExecutionState {
   /// So many runs were cut off without progress that the next one waits.
   record BackingOff(int runs, Instant next) implements ExecutionState {}
 
-  /// A ticket waits in the backlog of a limit.
+  /// A ticket waits in the wait queue of a limit.
   ///
   /// @param subject the words for a step, or for the whole workflow
   record AwaitingPermit(String limit, String subject) implements ExecutionState {}
@@ -55,7 +55,7 @@ public sealed interface ExecutionState {
 
   record Ended(WorkflowStatus end) implements ExecutionState {}
 
-  /// {@return the activity during a pause of a call}
+  /// {@return the execution state during a pause of a call}
   ///
   /// @param needsHelp whether the call has no attempts left, and must not fail
   static ExecutionState of(Pending call, boolean needsHelp) {

@@ -14,7 +14,7 @@ public final class ExecutionStateParser {
 
   private ExecutionStateParser() {}
 
-  /// {@return the activity of the function}
+  /// {@return the execution state of the function}
   public static ExecutionState of(Progress stored) {
     Progress own = stored.ofFunction();
     WorkflowStatus status = own.status();
@@ -36,7 +36,7 @@ public final class ExecutionStateParser {
     };
   }
 
-  /// {@return the activity of a parallel step}
+  /// {@return the execution state of a parallel step}
   public static ExecutionState of(Branch.Stored step) {
     WorkflowStatus pause = step.pause().orElse(null);
     if (pause == null) {

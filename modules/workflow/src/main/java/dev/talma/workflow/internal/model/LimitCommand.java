@@ -28,7 +28,7 @@ public sealed interface LimitCommand extends Pinned {
     }
   }
 
-  /// The reply is the serial number of the permit; empty if the ticket is in the backlog now.
+  /// The reply is the serial number of the permit; empty if the ticket is in the wait queue now.
   ///
   /// @param timeout the time limit of the attempt; empty for a whole workflow
   record Acquire(Ticket ticket, Optional<Duration> timeout)

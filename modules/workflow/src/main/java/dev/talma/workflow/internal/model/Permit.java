@@ -13,6 +13,6 @@ public record Permit(String limit, String ticket, long serial) {
   /// @param key a hash of `Limit.key`
   public record Wanted(String limit, long key) {}
 
-  /// A place in the backlog of a limit.
+  /// A place in the wait queue of a limit.
   public record Queue(String ticket, Wanted wanted) {}
 }

@@ -33,7 +33,8 @@ final class AttemptAdmission {
     this.turn = turn;
   }
 
-  /// {@return the turn of an attempt} Ends the run if it must not begin, or has to wait for its lane.
+  /// {@return the admission of an attempt} Ends the run if the attempt must not begin, or has to
+  /// wait for its retry lane.
   ///
   /// @param allowed how many attempts the call has in all
   static AttemptAdmission await(CallRecorder calls, Call call, Pending pending, int allowed) {

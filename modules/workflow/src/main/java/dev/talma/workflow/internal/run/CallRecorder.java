@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// What all calls of one execution of the function share. Each call takes its result from the
-/// [Replay], or gets one and adds it to the journal. Either way, the function sees the result as it
-/// is stored.
+/// Records the calls of one execution of the function, and holds what they all share. Each call
+/// takes its result from the [Replay], or gets one and adds it to the journal. Either way, the
+/// function sees the result as it is stored.
 ///
 /// *Threading*: the runner.
 public final class CallRecorder {

@@ -4,7 +4,8 @@ import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.internal.model.Call;
 import java.util.Optional;
 
-/// How far one execution of the function has come, and whether a cancellation still reaches it.
+/// Decides whether a cancellation still reaches one execution of the function. For that, it tracks
+/// how far the execution has come.
 ///
 /// The next step, start or wait throws a cancellation. A running attempt finishes first, unless its step is
 /// interruptible. No cancellation is thrown past a pivot, or in an undo. A pivot itself throws a new

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The children of one execution of the function.
+/// Tracks the child workflows of one execution of the function.
 ///
 /// *Threading*: the runner.
 public final class ChildWorkflowTracker {

@@ -81,7 +81,7 @@ public final class LocalRuns {
   /// The runs of a closing system whose last results may not be stored, and whether their actor was asked.
   private final Map<Run, Boolean> finishing = new ConcurrentHashMap<>();
 
-  /// @param stepBegan runs when an attempt has got its turn
+  /// @param stepBegan runs when an attempt has been admitted
   public LocalRuns(String type, ActorSystem system, WorkGate gate, Runnable stepBegan) {
     this.gate = gate;
     this.stepBegan = stepBegan;

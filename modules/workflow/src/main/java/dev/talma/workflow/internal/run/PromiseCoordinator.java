@@ -28,7 +28,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The promises of one execution of the function. The workflow's actor runs the parallel steps.
+/// Coordinates the promises of one execution of the function. The workflow's actor runs the
+/// parallel steps.
 ///
 /// The function learns that a promise has ended only through a stored wait. So each replay takes
 /// the same way, although it finds more results in its [WorkflowInbox].

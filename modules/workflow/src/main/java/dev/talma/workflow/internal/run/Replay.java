@@ -153,8 +153,9 @@ public final class Replay {
     return expected().isEmpty();
   }
 
-  /// Whether the run makes a call that depends on facts which can change. An earlier run that has
-  /// come to this place has decided that.
+  /// Whether this run should make a call whose need depends on facts that can change. If an earlier
+  /// run has stored, begun or waited in a call at this position, the answer is whether that was the
+  /// same call. Otherwise, `isNeeded` decides.
   public boolean takes(Call call, BooleanSupplier isNeeded) {
     return expected().or(() -> begun).map(call::equals).orElseGet(isNeeded::getAsBoolean);
   }

@@ -231,7 +231,7 @@ public final class Run {
     return updateBuffer.take(isCutOff());
   }
 
-  /// {@return the news, if the run has left a report}
+  /// {@return the update, if the run has left a report}
   public synchronized Optional<RunUpdate> takeReport() {
     return updateBuffer.hasReport() ? Optional.of(take()) : Optional.empty();
   }

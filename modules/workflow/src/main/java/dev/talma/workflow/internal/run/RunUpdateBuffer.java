@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a run has done, and the workflow's actor has not taken yet.
+/// Collects what a run has done, until the workflow's actor takes it as a [RunUpdate].
 ///
 /// *Threading*: the lock of its [Run] guards it.
 final class RunUpdateBuffer {

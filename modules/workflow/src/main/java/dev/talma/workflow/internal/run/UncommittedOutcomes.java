@@ -52,7 +52,7 @@ public final class UncommittedOutcomes {
     }
   }
 
-  /// Called by the actor when it has taken the news of a run.
+  /// Called by the actor when it has taken the update of a run.
   public synchronized void taken(int slot) {
     WorkGate.Turn turn = marked.remove(slot);
     if (turn != null) {

@@ -39,7 +39,7 @@ public record OutcomeMessages<R>(WorkflowRef<?, R> workflow) {
     return new Recipient.Starter(actor, whole.substring(0, at), whole.substring(at + gap.length()));
   }
 
-  /// Tells a recipient of the end, as a part of the calling actor's step.
+  /// Tells a recipient of the end, as a part of the calling actor's unit of work.
   ///
   /// @throws RuntimeException if the system does not know the recipient's type, or its classes
   ///   cannot read the message

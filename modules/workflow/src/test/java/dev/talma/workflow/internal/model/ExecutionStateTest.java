@@ -18,7 +18,7 @@ class ExecutionStateTest {
           .failed(Failure.of("declined"), 1, Optional.of(LATER));
   private static final Progress AT_STEP = OPEN.withPending(Optional.of(FAILED));
 
-  /// Each activity, its released text, and the rest of its state.
+  /// Each execution state, its released status, and the rest of the stored state.
   static Stream<Arguments> activities() {
     var finishing = Optional.of(new Frontier.Finishing("id", LATER, false));
     return Stream.of(
@@ -57,7 +57,7 @@ class ExecutionStateTest {
 
   @ParameterizedTest
   @MethodSource("activities")
-  void activityKeepsItsReleasedTextAndIsReadBack(
+  void executionStateKeepsItsReleasedTextAndIsReadBack(
       ExecutionState executionState, String text, Progress rest) {
     assertEquals(text, executionState.status().toString());
     assertEquals(executionState, ExecutionStateParser.of(rest.with(executionState.status())));
@@ -65,7 +65,7 @@ class ExecutionStateTest {
 
   @ParameterizedTest
   @MethodSource("activities")
-  void statusOfParallelStepsDoesNotHideActivityOfFunction(
+  void statusOfParallelStepsDoesNotHideExecutionStateOfFunction(
       ExecutionState executionState, String text, Progress rest) {
     Progress stored =
         rest.with(ExecutionState.of(FAILED, true).status())
