@@ -15,7 +15,7 @@ public interface WorkGate {
   /// @param system a system with a store
   /// @param type the name of the type
   static WorkGate of(ActorSystem system, String type) {
-    return ((SystemStorage) Storage.of(system)).gate(type);
+    return ((SystemStorage) Storage.of(system)).workGate(type);
   }
 
   /// Runs a task when the changes of the calling durable actor are stored, or are lost.
@@ -40,7 +40,7 @@ public interface WorkGate {
   /// @param item the item
   /// @return its permit; empty if the item is [gone][Demand#GONE], or has to make way for a request
   /// @throws IllegalStateException if the item has ended the process too often, and must not run
-  Optional<Turn> enter(Item item);
+  Optional<AdmissionPermit> enter(Item item);
 
   /// {@return whether a further function of a workflow fits into the memory}
   ///
@@ -148,7 +148,7 @@ public interface WorkGate {
   }
 
   /// The permit of an item to run, from the concurrency limiter of its type.
-  interface Turn {
+  interface AdmissionPermit {
     /// {@return whether the store has a mark that counts this attempt if the process ends}
     boolean isMarked();
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /// A reference that looks up its actor at each use.
 public final class ActorLookupRef<M> implements ActorRef<M> {
-  private static final int MOST_STEPS = 100_000;
+  private static final int MAX_LOOKUPS = 100_000;
 
   final LocalSystem system;
   private final String name;
@@ -35,16 +35,16 @@ public final class ActorLookupRef<M> implements ActorRef<M> {
   /// @throws IllegalStateException after 100,000 lookups, because the references then lead to each
   ///   other in a circle
   ActorRef<M> target() {
-    ActorLookupRef<M> via = this;
-    for (int steps = 0; steps < MOST_STEPS; steps++) {
-      Optional<? extends ActorRef<M>> found = via.found();
+    ActorLookupRef<M> lookupRef = this;
+    for (int lookups = 0; lookups < MAX_LOOKUPS; lookups++) {
+      Optional<? extends ActorRef<M>> found = lookupRef.found();
       if (found.isEmpty()) {
-        return system.ended(via.name);
+        return system.deadRef(lookupRef.name);
       }
       if (!(found.get() instanceof ActorLookupRef<M> next)) {
         return found.get();
       }
-      via = next;
+      lookupRef = next;
     }
     throw new IllegalStateException(
         this + " finds only other references by lookup, which lead back to it; nothing was done");
@@ -141,7 +141,7 @@ public final class ActorLookupRef<M> implements ActorRef<M> {
 
   @Override
   public String path() {
-    return found().map(ActorRef::path).orElse("/" + ActorNames.step(name));
+    return found().map(ActorRef::path).orElse("/" + ActorNames.segment(name));
   }
 
   @Override

@@ -88,7 +88,7 @@ final class ActorSavedState {
     Objects.requireNonNull(state, "state");
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable != null) {
-      durable.stateFrom(state, restore);
+      durable.setStateSource(state, restore);
     } else {
       cell.resources().stateSource = state;
     }

@@ -21,7 +21,7 @@ final class ActorScopeHandle implements ActorScope {
 
   @Override
   public <M> ActorRef<M> spawn(String name, Actor<M> actor) {
-    return start(ActorNames.checkedStep(name), actor);
+    return start(ActorNames.checkedSegment(name), actor);
   }
 
   @Override
@@ -51,7 +51,7 @@ final class ActorScopeHandle implements ActorScope {
   public void close() {
     cell.requireOutside(); // throws before any actor stops
     if (ActorThreadLookup.currentCell() instanceof ActorRuntime<?> self) {
-      self.endStep(); // sends the caller's messages to the actors of the scope
+      self.endUnitOfWork(); // sends the caller's messages to the actors of the scope
       boolean _ = CommitWaits.awaitSettled(self, null);
     }
     cell.closeChildren();

@@ -29,7 +29,7 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
 
   final @Nullable ActorCell<?> owner;
 
-  /// The [segment][#step()] of the path, if the user has given a name; otherwise null.
+  /// The [segment][#segment()] of the path, if the user has given a name; otherwise null.
   final @Nullable String givenName;
 
   final long id;
@@ -122,11 +122,11 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
 
   @Override
   public final String name() {
-    return givenName == null ? step() : ActorNames.nameIn(givenName);
+    return givenName == null ? segment() : ActorNames.nameIn(givenName);
   }
 
   /// {@return the part of the path that stands for this actor; see [ActorNames]}
-  final String step() {
+  final String segment() {
     return givenName == null ? "$" + Long.toString(id, Character.MAX_RADIX) : givenName;
   }
 
@@ -139,7 +139,7 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
     var innermost = new ArrayDeque<String>();
     ActorTreeNode<?> cell = this;
     while (cell != null && !system.isGuardian(cell) && innermost.size() < names) {
-      innermost.push(cell.step());
+      innermost.push(cell.segment());
       cell = cell.owner;
     }
     boolean all = cell == null || system.isGuardian(cell);

@@ -60,14 +60,14 @@ public final class Adapter<T> extends HandlerCell<T> {
   // --- sending
 
   @Override
-  boolean take(Envelope envelope, boolean atOnce) {
+  boolean enqueue(Envelope envelope, boolean atOnce) {
     if (!isForOwner(envelope)) {
-      return super.take(envelope, atOnce);
+      return super.enqueue(envelope, atOnce);
     }
     if (isEnding()) {
       return false;
     }
-    return actor.take(adapted(envelope), atOnce);
+    return actor.enqueue(adapted(envelope), atOnce);
   }
 
   @Override
@@ -109,7 +109,7 @@ public final class Adapter<T> extends HandlerCell<T> {
       return null;
     }
     if (envelope instanceof AskEnvelope ask && ask.pending.isGivenUp()) {
-      return cell.abandoned(ask);
+      return cell.discardAbandoned(ask);
     }
     if (adapter.actor != cell || adapter.run != cell.restarts()) {
       MessageRejections.discardOne(
@@ -175,7 +175,7 @@ public final class Adapter<T> extends HandlerCell<T> {
     boolean isRefused();
   }
 
-  /// The result of the adapter's function. The sender and the [TelemetryListenerChain] come from the original
+  /// The result of the adapter's function. The sender and the [MessageEventTrail] come from the original
   /// envelope. The counters include this envelope only if they would include the original envelope.
   private static class Like extends Envelope {
     final Envelope origin;
@@ -186,7 +186,7 @@ public final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    final @Nullable TelemetryListenerChain trail() {
+    final @Nullable MessageEventTrail trail() {
       return origin.trail();
     }
 
@@ -211,8 +211,8 @@ public final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    public final void taken() {
-      origin.taken();
+    public final void onTaken() {
+      origin.onTaken();
     }
   }
 

@@ -70,7 +70,7 @@ public class AskEnvelope extends Envelope {
     }
 
     @Override
-    public void taken() {
+    public void onTaken() {
       timer.requestTaken();
     }
 
@@ -91,15 +91,15 @@ public class AskEnvelope extends Envelope {
   }
 
   @Override
-  public void taken() {
-    pending.requestTaken();
+  public void onTaken() {
+    pending.onRequestTaken();
     if (pending instanceof RemoteAsk) {
       ChildAskGuard.takenAfterDetour(sender);
     }
   }
 
   @Override
-  final @Nullable TelemetryListenerChain trail() {
+  final @Nullable MessageEventTrail trail() {
     return pending.trail;
   }
 
@@ -140,7 +140,7 @@ public class AskEnvelope extends Envelope {
     if (last == Duty.OPEN) {
       pending.release(failure);
     } else {
-      pending.leaveToOthers();
+      pending.releaseAfterForward();
     }
   }
 

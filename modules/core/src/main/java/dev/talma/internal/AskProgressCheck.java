@@ -41,8 +41,8 @@ final class AskProgressCheck {
   /// See [dev.talma.AskTimeoutException#isOverload()].
   static boolean explains(PendingAsk outer) {
     for (PendingAsk ask = outer; ask != null; ask = ask.inner) {
-      AskProgressCheck watch = ask.watch;
-      if (watch == null ? ask.isLate : watch.hasQueued(ask)) {
+      AskProgressCheck progressCheck = ask.progressCheck;
+      if (progressCheck == null ? ask.isLate : progressCheck.hasQueued(ask)) {
         return true;
       }
     }
@@ -63,7 +63,10 @@ final class AskProgressCheck {
 
   /// Whether the request of an ask that has timed out is certainly never handled.
   static boolean isUnhandled(PendingAsk ask) {
-    AskProgressCheck watch = ask.watch;
-    return watch != null && watch.cell != null && watch.cell.move() == null && !ask.isReached;
+    AskProgressCheck progressCheck = ask.progressCheck;
+    return progressCheck != null
+        && progressCheck.cell != null
+        && progressCheck.cell.move() == null
+        && !ask.isReached;
   }
 }

@@ -31,7 +31,7 @@ public final class Asks {
     DurableWork.AskId id = DurableWorkDispatcher.nestedId(ActorThreadLookup.currentCell(), target);
     if (ActorThreadLookup.currentCell() instanceof ActorRuntime<?> asker
         && asker.gate != null
-        && !asker.workInHand().isEmpty()) {
+        && !asker.currentWork().isEmpty()) {
       return forWork(asker, id, target, request, timeout);
     }
     return blocking(target, request, timeout, AskEnvelope::new);
@@ -74,7 +74,7 @@ public final class Asks {
 
   private static boolean waits(ActorRuntime<?> asker, Duration timeout) {
     return timeout.equals(asker.system.settings().askTimeout())
-        && asker.workInHand().stream()
+        && asker.currentWork().stream()
             .allMatch(it -> it.isBegun && !(it instanceof DurableWork.Request));
   }
 
@@ -133,7 +133,7 @@ public final class Asks {
     if (asker instanceof ActorRuntime<?> cell && cell.latest() instanceof AskEnvelope outer) {
       outer.pending.inner = ask;
     }
-    if (!(asker instanceof ActorRuntime<?> cell) || !cell.isNamed || cell.workInHand().isEmpty()) {
+    if (!(asker instanceof ActorRuntime<?> cell) || !cell.isNamed || cell.currentWork().isEmpty()) {
       return (R) sendAndWait(target, ask, kind);
     }
     OutageSnapshot before = OutageSnapshot.of(cell.system);
@@ -141,7 +141,7 @@ public final class Asks {
       return (R) sendAndWait(target, ask, kind);
     } catch (AskException failure) {
       if (before.explain(ask) || cell.commitHooks().isBehind()) {
-        cell.workInHand().forEach(DurableWork::disturb);
+        cell.currentWork().forEach(DurableWork::markDisturbed);
       }
       throw failure;
     }
@@ -203,7 +203,7 @@ public final class Asks {
 
   private static AskException failed(PendingAsk ask, AskFailure failure) {
     boolean _ = ask.finish(failure);
-    return ask.failed(failure);
+    return ask.toException(failure);
   }
 
   private static <R> CompletableFuture<R> async(
@@ -217,7 +217,7 @@ public final class Asks {
     }
     try {
       target.requestFrom(asker, kind.envelope(request, asker, ask));
-      NamedActorPassivation.asked(asker, ask);
+      NamedActorPassivation.onAskAsync(asker, ask);
     } catch (SendInterruptedException e) {
       ask.complete(new AskFailure.Interrupted());
       return CompletableFuture.failedFuture(

@@ -35,7 +35,7 @@ final class AsyncAsk<R> extends PendingAsk implements OutOfMemoryRetryQueue.Retr
       long timeoutNanos) {
     super(system, asker, request, asked, timeoutNanos);
     this.askerTrace = Telemetry.current(system);
-    this.watch = new AskProgressCheck(asked);
+    this.progressCheck = new AskProgressCheck(asked);
     this.limitedBy = RequestsInProgress.limiting(asker, this);
     observe();
     this.timer =
@@ -61,7 +61,7 @@ final class AsyncAsk<R> extends PendingAsk implements OutOfMemoryRetryQueue.Retr
   }
 
   @Override
-  void completed() {
+  void onCompleted() {
     @Nullable Cancellable set = timer;
     if (set != null) { // null if the timer fires before the constructor has ended
       set.cancel();
@@ -97,7 +97,7 @@ final class AsyncAsk<R> extends PendingAsk implements OutOfMemoryRetryQueue.Retr
   private void finish() {
     Object result = outcome();
     if (result instanceof AskFailure failure) {
-      RuntimeException exception = failed(failure);
+      RuntimeException exception = toException(failure);
       exception.setStackTrace(origin.getStackTrace());
       future.completeExceptionally(exception);
     } else {

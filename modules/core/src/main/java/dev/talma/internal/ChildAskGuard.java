@@ -90,7 +90,7 @@ final class ChildAskGuard {
     ActorResources has = asker == null ? null : asker.resourcesIfAny();
     BlockingAsk ask = has == null ? null : has.askToAncestor;
     if (ask != null) {
-      ask.requestTaken();
+      ask.onRequestTaken();
     }
   }
 

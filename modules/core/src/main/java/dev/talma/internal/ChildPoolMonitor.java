@@ -30,7 +30,7 @@ final class ChildPoolMonitor {
     if (pool.blueprint.bound().isPresent()
         ? ofWorker.isEmpty()
         : ofWorker.filter(it -> it.overflow() == Overflow.BLOCK).isPresent()) {
-      RuntimeLog.halfBounded(pool);
+      RuntimeLog.logHalfBoundedPool(pool);
     }
   }
 

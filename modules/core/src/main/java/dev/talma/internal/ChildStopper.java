@@ -23,7 +23,7 @@ final class ChildStopper {
 
   /// How many of the children that are killed together get a log line each. The others share one
   /// line.
-  private static final int MOST_LINES = 10;
+  private static final int MAX_LOG_LINES = 10;
 
   /// How often in one stop timeout the progress of a pool's worker is checked.
   private static final int PROGRESS_CHECKS = 5;
@@ -35,14 +35,14 @@ final class ChildStopper {
   private final Runnable done;
 
   /// Null unless the children are the workers of a pool.
-  private final @Nullable ChildPoolMonitor workers;
+  private final @Nullable ChildPoolMonitor poolMonitor;
 
   /// The children that were last asked to stop.
   @GuardedBy("this")
-  private List<ActorCell<?>> told = List.of();
+  private List<ActorCell<?>> stopping = List.of();
 
   @GuardedBy("this")
-  private long toldAt;
+  private long timeoutsBeganAt;
 
   @GuardedBy("this")
   private @Nullable Cancellable timer;
@@ -57,31 +57,31 @@ final class ChildStopper {
   /// @param done runs when all children have ended, on the thread that ended the last child
   ChildStopper(ActorCell<?> owner, Runnable done) {
     this.system = owner.system;
-    this.order = system.closeOrder(owner);
+    this.order = system.shutdownOrderFor(owner);
     this.children = owner.children();
     this.together = owner.blueprint.together();
-    this.workers = children.arePoolWorkers ? new ChildPoolMonitor() : null;
+    this.poolMonitor = children.arePoolWorkers ? new ChildPoolMonitor() : null;
     this.done = done;
   }
 
   /// Asks the next children to stop. When these have ended, the method runs again.
   void begin() {
     while (true) {
-      if (order != null && order.streamFlush.needFlush()) {
+      if (order != null && order.streamFlush.needsFlush()) {
         ShutdownStreamFlush streamFlush = order.streamFlush;
         VirtualThreads.virtual(
                 "talma-close",
                 system.loader,
                 () -> {
                   streamFlush.flush();
-                  if (tellNext()) {
+                  if (stopNext()) {
                     begin();
                   }
                 })
             .start();
         return;
       }
-      if (!tellNext()) {
+      if (!stopNext()) {
         return;
       }
     }
@@ -99,28 +99,28 @@ final class ChildStopper {
   /// Asks the next children to stop. If no child is left, runs the callback for the end.
   ///
   /// @return whether the caller has to continue, because these children have ended already
-  private boolean tellNext() {
+  private boolean stopNext() {
     List<ActorCell<?>> next = next();
     if (next.isEmpty()) {
       finishIfEmpty();
       return false;
     }
     synchronized (this) {
-      told = next;
-      toldAt = system.time().nanoTime();
+      stopping = next;
+      timeoutsBeganAt = system.time().nanoTime();
     }
     var open = new AtomicInteger(next.size() + 1);
     Runnable ended =
         () -> {
           if (order != null) {
-            beginTimeouts(); // actors that stop together may queue for one resource
+            restartTimeouts(); // actors that stop together may queue for one resource
           }
           if (open.decrementAndGet() == 0) {
             begin();
           }
         };
     for (ActorCell<?> child : next) {
-      if (!tell(child, ended)) {
+      if (!stopChild(child, ended)) {
         open.decrementAndGet();
       }
     }
@@ -128,16 +128,16 @@ final class ChildStopper {
   }
 
   /// Lets the stop timeouts of the children that are stopping begin again now.
-  private synchronized void beginTimeouts() {
-    toldAt = system.time().nanoTime();
+  private synchronized void restartTimeouts() {
+    timeoutsBeganAt = system.time().nanoTime();
   }
 
   /// Asks one child to stop.
   ///
   /// @param ended runs when the child has ended
   /// @return false if the child has ended already; then `ended` does not run
-  private boolean tell(ActorCell<?> child, Runnable ended) {
-    if (!child.relations().onEnd(_ -> ended.run())) {
+  private boolean stopChild(ActorCell<?> child, Runnable ended) {
+    if (!child.relations().addEndCallback(_ -> ended.run())) {
       return false;
     }
     if (child.isScope()) {
@@ -145,13 +145,13 @@ final class ChildStopper {
     } else if (child.stopTimeout().isZero()) {
       child.killHere();
     } else {
-      if (workers != null) {
-        workers.stops(child);
+      if (poolMonitor != null) {
+        poolMonitor.stops(child);
       }
       setTimer(child);
-      ShutdownOrder close = system.plannedClose();
-      if (close != null && close.restarts.areFor(child)) {
-        close.restarts.stop((ActorRuntime<?>) child, REASON);
+      ShutdownOrder shutdownOrder = system.plannedShutdown();
+      if (shutdownOrder != null && shutdownOrder.restarts.areFor(child)) {
+        shutdownOrder.restarts.stop((ActorRuntime<?>) child, REASON);
       } else {
         child.stopAtOnce(REASON);
       }
@@ -181,12 +181,12 @@ final class ChildStopper {
   /// For a worker of a pool, the timer also fires at each check of its progress.
   private synchronized void setTimer(ActorCell<?> child) {
     long wait = timeoutOf(child);
-    if (workers != null && workers.watches(child)) {
+    if (poolMonitor != null && poolMonitor.watches(child)) {
       long interval = Math.max(1, wait / PROGRESS_CHECKS);
-      long waited = system.time().nanoTime() - toldAt;
+      long waited = system.time().nanoTime() - timeoutsBeganAt;
       wait = Math.min(wait, (waited / interval + 1) * interval);
     }
-    long at = toldAt + wait;
+    long at = timeoutsBeganAt + wait;
     if (over || (timer != null && timerAt - at <= 0)) {
       return;
     }
@@ -194,22 +194,23 @@ final class ChildStopper {
       timer.cancel();
     }
     timerAt = at;
-    timer = system.time().scheduleAt(at, this::killLate);
+    timer = system.time().scheduleAt(at, this::killOverdue);
   }
 
   private long timeoutOf(ActorCell<?> child) {
-    ShutdownOrder close = system.plannedClose();
-    return Nanos.of(child.stopTimeout()) + (close == null ? 0 : close.restarts.spent());
+    ShutdownOrder shutdownOrder = system.plannedShutdown();
+    return Nanos.of(child.stopTimeout())
+        + (shutdownOrder == null ? 0 : shutdownOrder.restarts.spent());
   }
 
   /// Kills the children whose stop timeout is over, and sets the timer again for the others.
-  private void killLate() {
+  private void killOverdue() {
     List<ActorCell<?>> candidates;
     long waited;
     synchronized (this) {
       timer = null;
-      waited = system.time().nanoTime() - toldAt;
-      candidates = told;
+      waited = system.time().nanoTime() - timeoutsBeganAt;
+      candidates = stopping;
     }
     List<ActorCell<?>> unlogged = new ArrayList<>();
     int lines = 0;
@@ -218,29 +219,29 @@ final class ChildStopper {
         continue;
       }
       long left = timeoutOf(child) - waited;
-      if (workers != null && workers.renewsTimeout(child)) {
-        beginTimeouts();
+      if (poolMonitor != null && poolMonitor.renewsTimeout(child)) {
+        restartTimeouts();
         setTimer(child);
       } else if (left > 0) {
         setTimer(child);
-      } else if (lines++ >= MOST_LINES) {
+      } else if (lines++ >= MAX_LOG_LINES) {
         unlogged.add(child);
         kill(child);
       } else {
-        String at = child.whereabouts(); // before the kill interrupts its code
+        String at = child.describeActivity(); // before the kill interrupts its code
         kill(child);
-        RuntimeLog.killing(child, child.stopTimeout(), at);
+        RuntimeLog.logKill(child, child.stopTimeout(), at);
       }
     }
     if (!unlogged.isEmpty()) {
-      RuntimeLog.killingAll(unlogged, "their stop timeout");
+      RuntimeLog.logKillAll(unlogged, "their stop timeout");
     }
   }
 
   private void kill(ActorCell<?> late) {
-    ShutdownOrder close = system.plannedClose();
-    if (close != null) {
-      close.hasKilled = true;
+    ShutdownOrder shutdownOrder = system.plannedShutdown();
+    if (shutdownOrder != null) {
+      shutdownOrder.hasKilled = true;
     }
     late.killHere();
   }

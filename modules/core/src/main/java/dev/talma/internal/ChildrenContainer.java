@@ -79,7 +79,7 @@ public final class ChildrenContainer {
     }
     actors += isActor(child) ? 1 : 0;
     if (unnamed != null && child.givenName == null) {
-      unnamed.put(child.step(), child);
+      unnamed.put(child.segment(), child);
     }
   }
 
@@ -175,23 +175,23 @@ public final class ChildrenContainer {
     child.after = null;
     actors -= isActor(child) ? 1 : 0;
     if (unnamed != null) {
-      unnamed.remove(child.step());
+      unnamed.remove(child.segment());
     }
   }
 
-  synchronized @Nullable ActorCell<?> byStep(String step) {
-    if (!step.startsWith("$")) {
-      return named.get(step);
+  synchronized @Nullable ActorCell<?> bySegment(String segment) {
+    if (!segment.startsWith("$")) {
+      return named.get(segment);
     }
     if (unnamed == null) {
       unnamed = new HashMap<>();
       for (ActorCell<?> child = first; child != null; child = child.after) {
         if (child.givenName == null) {
-          unnamed.put(child.step(), child);
+          unnamed.put(child.segment(), child);
         }
       }
     }
-    return unnamed.getOrDefault(step, named.get(step));
+    return unnamed.getOrDefault(segment, named.get(segment));
   }
 
   public synchronized @Nullable ActorCell<?> byName(String name) {

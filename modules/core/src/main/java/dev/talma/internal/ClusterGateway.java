@@ -64,17 +64,17 @@ public final class ClusterGateway implements Gateway {
   }
 
   @Override
-  public void ownersChanged() {
-    system.registry().ownersChanged();
+  public void onOwnersChanged() {
+    system.registry().onOwnersChanged();
   }
 
-  /// See [Gateway#aboutToBlock()].
-  public static void aboutToBlock() {
-    Dispatcher.aboutToBlock();
+  /// See [Gateway#prepareToBlock()].
+  public static void prepareToBlock() {
+    Dispatcher.prepareToBlock();
   }
 
   @Override
-  public void aboutToClose(Runnable beforeWait) {
+  public void prepareShutdown(Runnable beforeWait) {
     Duration _ = system.drain(beforeWait);
   }
 
@@ -91,7 +91,7 @@ public final class ClusterGateway implements Gateway {
   @Override
   public boolean storeFails() {
     SystemStorage storage = system.storageIfAny();
-    return storage != null && storage.fails();
+    return storage != null && storage.isFailing();
   }
 
   @Override
@@ -202,34 +202,34 @@ public final class ClusterGateway implements Gateway {
 
   @Override
   public boolean deliver(ActorRef<?> target, RoutableEnvelope envelope) {
-    return ((Envelope) envelope).enter(AbstractActorRef.local(target), true);
+    return ((Envelope) envelope).deliverLocally(AbstractActorRef.local(target), true);
   }
 
   @Override
-  public boolean leavesMessages(ActorRef<?> ended) {
+  public boolean passesMessagesToSuccessor(ActorRef<?> ended) {
     ActorCell<?> cell = AbstractActorRef.local(ended);
     return cell.move() != null
         || (cell instanceof ActorRuntime<?> actor
-            && system.registry().leavesMessages(actor, cell.endReason()));
+            && system.registry().passesMessagesToSuccessor(actor, cell.endReason()));
   }
 
   @Override
   public Runnable watch(ActorRef<?> target, EndListener listener) {
     ActorCell<?> cell = AbstractActorRef.local(target);
-    Consumer<ExitReason> callback = _ -> tell(cell, listener);
-    if (!cell.onEnd(callback)) {
-      tell(cell, listener);
+    Consumer<ExitReason> callback = _ -> notifyListener(cell, listener);
+    if (!cell.addEndCallback(callback)) {
+      notifyListener(cell, listener);
     }
-    return () -> cell.offEnd(callback);
+    return () -> cell.removeEndCallback(callback);
   }
 
   /// Reports the end of an actor to a listener: as a departure if it ends by a [Handoff], and
   /// otherwise with its exit reason.
-  private static void tell(ActorCell<?> cell, EndListener listener) {
+  private static void notifyListener(ActorCell<?> cell, EndListener listener) {
     if (cell.move() == null) {
-      listener.ended(cell.endReason());
+      listener.onEnded(cell.endReason());
     } else {
-      listener.departed();
+      listener.onMoved();
     }
   }
 
@@ -240,7 +240,7 @@ public final class ClusterGateway implements Gateway {
 
   @Override
   public <M> ActorRef<M> start(ActorType<M> type, String name, Optional<Object> state) {
-    return system.registry().get(type, name, state);
+    return system.registry().getOrStart(type, name, state);
   }
 
   @Override
@@ -249,8 +249,8 @@ public final class ClusterGateway implements Gateway {
   }
 
   @Override
-  public void ignoresCopy(ActorType<?> copy) {
-    system.registry().ignoresCopy(copy);
+  public void onTypeCopyIgnored(ActorType<?> copy) {
+    system.registry().onTypeCopyIgnored(copy);
   }
 
   @Override

@@ -67,7 +67,7 @@ public final class ClusterLeaseGate implements EffectGate {
       if (Thread.currentThread().isInterrupted() || (ask != null && ask.nanosLeft() <= 0)) {
         return false;
       }
-      Dispatcher.aboutToBlock();
+      Dispatcher.prepareToBlock();
       LockSupport.parkNanos(self, PAUSE_NANOS);
     }
     return true;
@@ -140,7 +140,7 @@ public final class ClusterLeaseGate implements EffectGate {
   }
 
   private static void rest(ActorCell<?> actor) {
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     LockSupport.parkNanos(actor, 20 * PAUSE_NANOS);
   }
 

@@ -69,7 +69,7 @@ final class ContextAsk<R> extends PendingAsk {
     }
     this.isOfMessage = root == null || !root.equals(kind);
     this.onFailure = onFailure;
-    this.watch = new AskProgressCheck(target);
+    this.progressCheck = new AskProgressCheck(target);
     this.limitedBy = RequestsInProgress.limiting(asker, this);
     observe();
     this.timer =
@@ -105,7 +105,7 @@ final class ContextAsk<R> extends PendingAsk {
   }
 
   @Override
-  void completed() {
+  void onCompleted() {
     @Nullable Cancellable set = timer;
     if (set != null) { // null if the timer fires before the constructor has ended
       set.cancel();
@@ -127,7 +127,7 @@ final class ContextAsk<R> extends PendingAsk {
                       .formatted(asked, request.getClass().getName(), asker),
                   /* isOverload= */ false,
                   /* isCutOff= */ true)
-              : failed(failure);
+              : toException(failure);
       exception.setStackTrace(place.getStackTrace());
       return onFailure.apply(exception);
     }

@@ -34,7 +34,7 @@ final class CrashEscalationReporter {
   }
 
   /// Called before an actor starts.
-  void starts(ActorCell<?> actor) {
+  void onStarting(ActorCell<?> actor) {
     if (reportedAtPathOf(actor) != null) {
       actor.resources().replacesTree = true;
     }
@@ -42,7 +42,7 @@ final class CrashEscalationReporter {
 
   /// Called after the initialization code of an actor that has the path of a reported tree. A
   /// supervisor whose child cannot start stops itself in that code, and so replaces nothing.
-  void started(ActorRuntime<?> actor) {
+  void onStarted(ActorRuntime<?> actor) {
     Long id = reportedAtPathOf(actor);
     if (id != null && actor.runEndReason == null) {
       clear(actor, id);
@@ -50,7 +50,7 @@ final class CrashEscalationReporter {
   }
 
   /// Called after the program has stopped, killed, monitored, linked or awaited an actor.
-  void noticed(AbstractActorRef<?> ref) {
+  void onObserved(AbstractActorRef<?> ref) {
     if (ref instanceof ActorCell<?> actor && reportedAtPathOf(actor) != null) {
       clear(actor, actor.id); // an earlier actor with this path says nothing about the tree
     }

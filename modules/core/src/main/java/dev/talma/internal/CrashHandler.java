@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// | crashes and restarts | fails at once | fail at once | wait for the next run |
 ///
 /// Removed messages go to the next actor with the same name, or become dead letters: see
-/// [LifecycleTermination#settleWaiting].
+/// [LifecycleTermination#drainWaiting].
 final class CrashHandler {
   private CrashHandler() {}
 
@@ -33,10 +33,10 @@ final class CrashHandler {
   /// runs again.
   ///
   /// @param thrown what the actor's code has thrown, or null if the code has returned
-  static RestartDecision of(ActorRuntime<?> cell, @Nullable Throwable thrown) {
+  static RestartDecision onRunEnded(ActorRuntime<?> cell, @Nullable Throwable thrown) {
     Throwable caught = CrashResumption.awaitingRestart(cell);
     Throwable cause = caught != null ? caught : thrown;
-    cell.concludeStep(cause);
+    cell.concludeUnitOfWork(cause);
     RestartDecision result = decide(cell, cell.escalation != null ? cell.escalation : cause);
     if (caught != null) {
       cell.resources().awaitsRestart = null; // the unit is discarded, so the clean-up may ask
@@ -47,16 +47,16 @@ final class CrashHandler {
 
   private static RestartDecision decide(ActorRuntime<?> cell, @Nullable Throwable thrown) {
     if (cell.isKilled()) {
-      return ended(cell, RestartDecision.End.as(ExitReason.killed()));
+      return prepareEnd(cell, RestartDecision.End.as(ExitReason.killed()));
     }
     boolean stopped = thrown != null && cell.isStop(thrown);
     if (thrown != null && !stopped) {
-      return crashed(cell, thrown);
+      return onCrash(cell, thrown);
     }
     if (HandoffTrials.isReason(cell.runEndReason)) {
       return new RestartDecision.Again(cell.runEndReasonOrNormal(), Duration.ZERO);
     }
-    return ended(
+    return prepareEnd(
         cell,
         new RestartDecision.End(cell.runEndReasonOrNormal(), Optional.empty(), null, !stopped));
   }
@@ -66,42 +66,42 @@ final class CrashHandler {
   /// asks that will get no reply. Otherwise, [LifecycleTermination] does this work immediately
   /// afterwards. [LifecycleTermination] first frees the name of the actor and then fails the asks.
   /// So if an asker then looks up the name, it gets a new actor.
-  private static RestartDecision.End ended(ActorRuntime<?> cell, RestartDecision.End end) {
+  private static RestartDecision.End prepareEnd(ActorRuntime<?> cell, RestartDecision.End end) {
     if (cell.hasChildren() || cell.hasCleanUp()) {
       LifecycleState before = cell.stopTaking(end.reason());
       if (!before.isEnding() && before.move() == null) {
-        LifecycleTermination.refuseLaterMessages(cell, end.reason());
+        LifecycleTermination.rejectLaterMessages(cell, end.reason());
       }
-      cell.settleMessagesInHand(end.completed(), end.reason());
+      cell.finishCurrentMessages(end.completed(), end.reason());
       if (!end.completed()) {
         LifecycleTermination.releaseDeferred(cell, end.reason());
       }
-      cell.settleMailbox(before, end.reason());
+      cell.drainMailbox(before, end.reason());
     }
     return end;
   }
 
   /// Handles a crash that ends the run: applies the supervision, fails the current and the deferred
   /// asks, and reports the crash.
-  private static RestartDecision crashed(ActorRuntime<?> cell, Throwable cause) {
+  private static RestartDecision onCrash(ActorRuntime<?> cell, Throwable cause) {
     ExitReason reason = ExitReason.crashed(cause);
     if (cell.isScope()) { // a scope has no code of its own: it escalates the crash of its child
       return new RestartDecision.End(reason, Optional.ofNullable(cause.getCause()), null, false);
     }
-    TelemetryListenerChain.keep(cell);
+    MessageEventTrail.keep(cell);
     Envelope failed = cell.latest();
     LoadShedder.timeOutIfLate(cell, cause);
     cell.hasCrashedAtMessage = failed != null;
     HandoffDelay.crashed(cell);
-    HandoffTrials.isOver(cell);
-    RestartDecision result = afterCrash(cell, reason, cause);
+    HandoffTrials.completeIfMoving(cell);
+    RestartDecision result = applySupervision(cell, reason, cause);
     if (result instanceof RestartDecision.End end) {
-      result = ended(cell, end);
+      result = prepareEnd(cell, end);
     } else {
       if (failed != null) {
         ChildPoolMonitor.crashed(cell);
       }
-      cell.settleMessagesInHand(false, reason);
+      cell.finishCurrentMessages(false, reason);
       LifecycleTermination.releaseDeferred(cell, reason);
       LifecycleState.Order order = cell.lifecycle.order();
       if (order != null) { // the actor was asked to stop, and does not run again
@@ -110,7 +110,7 @@ final class CrashHandler {
     }
     report(cell, failed, cause, losesSavedState(cell, result));
     if (cell.crashes != null && cell.crashes.isLimitReached()) {
-      RuntimeLog.limitReached(cell);
+      RuntimeLog.logRestartLimitReached(cell);
     }
     return result;
   }
@@ -147,7 +147,7 @@ final class CrashHandler {
 
   /// {@return what the supervision decides for a crash} After a fatal error, or if the actor was
   /// already stopping, the actor ends whatever its supervision is.
-  private static RestartDecision afterCrash(
+  private static RestartDecision applySupervision(
       ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
     if (isFatal(cause)) {
       return new RestartDecision.End(reason, Optional.empty(), (Error) cause, false);
@@ -156,10 +156,10 @@ final class CrashHandler {
       return RestartDecision.End.as(reason); // the actor was already stopping when it crashed
     }
     if (CrashResumption.awaitingRestart(cell) != null && cell.escalation == null) {
-      return restartedToResume(cell, reason, cause);
+      return restartToResume(cell, reason, cause);
     }
-    return switch (verdict(cell, cause)) {
-      case Restart restart -> restarted(cell, restart, reason, cause);
+    return switch (supervisionFor(cell, cause)) {
+      case Restart restart -> restartOrEnd(cell, restart, reason, cause);
       case Supervision.Plain.ESCALATE ->
           new RestartDecision.End(reason, Optional.of(cause), null, false);
       case Supervision.Plain.RESUME -> insteadOfResuming(cell, reason, cause);
@@ -169,7 +169,7 @@ final class CrashHandler {
 
   /// {@return the supervision for this crash} Calls the user's supervision function only once for
   /// each crash.
-  private static Supervision verdict(ActorRuntime<?> cell, Throwable cause) {
+  private static Supervision supervisionFor(ActorRuntime<?> cell, Throwable cause) {
     Supervision verdict = cell.supervision();
     if (!(verdict instanceof Supervision.ByCause)) {
       return verdict;
@@ -185,7 +185,7 @@ final class CrashHandler {
       }
       return verdict;
     } catch (Throwable failure) {
-      RuntimeLog.notDecided(cell, failure);
+      RuntimeLog.logSupervisionFailure(cell, failure);
       return Supervision.stop();
     }
   }
@@ -195,7 +195,7 @@ final class CrashHandler {
   /// becomes a dead letter, and its ask fails.
   ///
   /// @return false if the run ends
-  static boolean resumes(ActorRuntime<?> cell, Throwable thrown) {
+  static boolean tryResume(ActorRuntime<?> cell, Throwable thrown) {
     Supervision supervision = cell.supervision();
     boolean mayResume =
         supervision == Supervision.resume() || supervision instanceof Supervision.ByCause;
@@ -211,21 +211,21 @@ final class CrashHandler {
       return false;
     }
     Throwable cause = cell.escalation != null ? cell.escalation : thrown;
-    Supervision decided = verdict(cell, cause);
+    Supervision decided = supervisionFor(cell, cause);
     if (decided != Supervision.resume()) {
       cell.decided = decided;
       return false;
     }
     cell.escalation = null;
-    cell.concludeStep(cause);
+    cell.concludeUnitOfWork(cause);
     cell.commitHooks().resume();
-    failMessagesInHand(cell, cause);
+    failCurrentMessages(cell, cause);
     return true;
   }
 
   /// Fails the current messages, and reports a crash after which the actor continues with the same
   /// run.
-  static void failMessagesInHand(ActorRuntime<?> cell, Throwable cause) {
+  static void failCurrentMessages(ActorRuntime<?> cell, Throwable cause) {
     Envelope failed = cell.latest();
     Envelope outer = cell.received == null ? null : cell.current;
     if (failed != null) {
@@ -233,9 +233,9 @@ final class CrashHandler {
       ChildPoolMonitor.crashed(
           cell); // before the asker learns of the crash, and sends its next job
     }
-    TelemetryListenerChain.keep(cell);
+    MessageEventTrail.keep(cell);
     LoadShedder.timeOutIfLate(cell, cause);
-    cell.settleMessagesInHand(false, ExitReason.crashed(cause));
+    cell.finishCurrentMessages(false, ExitReason.crashed(cause));
     if (failed instanceof Timer.Tick tick) {
       tick.handled();
     }
@@ -251,14 +251,14 @@ final class CrashHandler {
   private static RestartDecision insteadOfResuming(
       ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
     if (!(cell instanceof HandlerCell<?> handler && handler.isPastStart())) {
-      RuntimeLog.cannotResume(cell);
+      RuntimeLog.logCannotResume(cell);
       return RestartDecision.End.as(reason);
     }
-    return restartedToResume(cell, reason, cause);
+    return restartToResume(cell, reason, cause);
   }
 
   /// Restarts a durable actor that has asked to resume, by its supervision or by `ctx.resume`.
-  private static RestartDecision restartedToResume(
+  private static RestartDecision restartToResume(
       ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
     // A loop can be handling two messages. A stored one decides, because it uses up an attempt.
     Envelope failed =
@@ -270,10 +270,10 @@ final class CrashHandler {
     }
     cell.crashes.resetAfterGoodMessages(failed);
     if (!isFromOwnTree(cell, failed)
-        && cell.crashes.skipsBackoff(failed, cause, cell.system.time().nanoTime())) {
+        && cell.crashes.trySkipBackoff(failed, cause, cell.system.time().nanoTime())) {
       return new RestartDecision.Again(reason, Duration.ZERO);
     }
-    return restarted(cell, Restart.always(), reason, cause);
+    return restartOrEnd(cell, Restart.always(), reason, cause);
   }
 
   /// Whether the actor or one of its descendants has sent a message. Each restart would send that
@@ -287,17 +287,18 @@ final class CrashHandler {
   }
 
   /// {@return a restart after the policy's back-off; an end if the limit of restarts is reached}
-  private static RestartDecision restarted(
+  private static RestartDecision restartOrEnd(
       ActorRuntime<?> cell, Restart policy, ExitReason reason, Throwable cause) {
     CrashHistory crashes = Objects.requireNonNull(cell.crashes);
     crashes.lastCause = cause;
     crashes.resetAfterGoodRequests(policy, cell.current, cell.received);
-    if (LoadShedder.explainCrash(cell, cause)) { // a back-off would make the next request late, too
-      crashes.interrupted(cell.system.time().nanoTime());
+    if (LoadShedder.isCausedByLateRequest(
+        cell, cause)) { // a back-off would make the next request late, too
+      crashes.onUncountedCrash(cell.system.time().nanoTime());
       return new RestartDecision.Again(reason, Duration.ZERO);
     }
     Optional<Duration> delay =
-        crashes.crashed(policy, cell.system.time().nanoTime(), ThreadLocalRandom.current());
+        crashes.onCrash(policy, cell.system.time().nanoTime(), ThreadLocalRandom.current());
     return delay.isPresent()
         ? new RestartDecision.Again(reason, delay.get())
         : new RestartDecision.End(

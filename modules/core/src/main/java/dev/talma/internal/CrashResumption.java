@@ -29,8 +29,8 @@ final class CrashResumption {
       throw rethrow(cause);
     }
     LoopSpans.end(cell, cause);
-    cell.concludeStep(cause);
-    CrashHandler.failMessagesInHand(cell, cause);
+    cell.concludeUnitOfWork(cause);
+    CrashHandler.failCurrentMessages(cell, cause);
     boolean _ = Thread.interrupted(); // a leftover interrupt must not fail the next message
     cell.requireNotKilled(); // the interrupt may have been that of a kill
   }

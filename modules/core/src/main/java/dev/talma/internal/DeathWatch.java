@@ -20,14 +20,14 @@ final class DeathWatch {
       @Nullable Function<? super Down, ?> mapping) {
     DeathWatchMonitor watch = new DeathWatchMonitor(cell, target.pinned(), mapping);
     watch.begin();
-    HandoffLossChecks.uses(cell, HandoffLoss.MONITOR);
+    HandoffLossChecks.onCreated(cell, HandoffLoss.MONITOR);
     return watch;
   }
 
   static void link(ActorRuntime<?> cell, ActorRef<?> other) {
     AbstractActorRef<?> target = linked(cell, other);
     if (target != cell) {
-      HandoffLossChecks.uses(cell, HandoffLoss.LINK);
+      HandoffLossChecks.onCreated(cell, HandoffLoss.LINK);
       bind(cell, target);
     }
   }
@@ -35,7 +35,7 @@ final class DeathWatch {
   static void unlink(ActorRuntime<?> cell, ActorRef<?> other) {
     AbstractActorRef<?> target = linked(cell, other);
     cell.relations().unlink(target);
-    target.unlinkedBy(cell);
+    target.removeLinkFrom(cell);
   }
 
   /// {@return the reference that a link must use} Each system in this JVM may have its own
@@ -52,7 +52,7 @@ final class DeathWatch {
     cell.relations().link(other);
     boolean lives;
     try {
-      lives = other.linkedBy(cell);
+      lives = other.addLinkFrom(cell);
     } catch (TalmaException notLinked) {
       if (isNew) {
         cell.relations().unlink(other);

@@ -41,7 +41,7 @@ final class DeathWatchMonitor implements Cancellable {
   /// Begins to watch. Only the watcher calls this.
   void begin() {
     watcher.resources().watches.add(this);
-    if (!watched.watchedBy(this)) {
+    if (!watched.addMonitor(this)) {
       tell(ExitReason.noProcess());
     }
   }
@@ -50,7 +50,7 @@ final class DeathWatchMonitor implements Cancellable {
   /// successor on that node.
   void follow(AbstractActorRef<?> successor) {
     watched = successor;
-    if (!successor.watchedBy(this)) {
+    if (!successor.addMonitor(this)) {
       tell(ExitReason.noProcess());
     }
   }
@@ -72,6 +72,6 @@ final class DeathWatchMonitor implements Cancellable {
   /// Ends the monitor, but does not remove it from [ActorResources#watches].
   void drop() {
     over = true;
-    watched.unwatchedBy(this);
+    watched.removeMonitor(this);
   }
 }

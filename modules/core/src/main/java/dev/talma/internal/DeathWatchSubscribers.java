@@ -122,11 +122,11 @@ public final class DeathWatchSubscribers {
   /// Adds a callback, which runs after all linked actors and monitors have been told of the end. If
   /// all linked actors and monitors have already been told, returns false and does not run the
   /// callback.
-  public synchronized boolean onEnd(Consumer<? super ExitReason> callback) {
+  public synchronized boolean addEndCallback(Consumer<? super ExitReason> callback) {
     return !finished && callbacks.add(callback);
   }
 
-  public synchronized void offEnd(Consumer<? super ExitReason> callback) {
+  public synchronized void removeEndCallback(Consumer<? super ExitReason> callback) {
     callbacks.remove(callback);
   }
 

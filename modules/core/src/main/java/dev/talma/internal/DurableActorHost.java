@@ -55,8 +55,8 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
   }
 
   @Override
-  public List<DurableWork> inHand() {
-    return cell.workInHand();
+  public List<DurableWork> inProgress() {
+    return cell.currentWork();
   }
 
   @Override
@@ -85,7 +85,7 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
   }
 
   @Override
-  public StoredMessageTransport courier(ActorId to) {
+  public StoredMessageTransport transportTo(ActorId to) {
     return new DurableMessageTransport(cell, cell, to, null, Trace.NONE);
   }
 

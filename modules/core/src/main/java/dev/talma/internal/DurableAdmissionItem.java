@@ -76,9 +76,9 @@ record DurableAdmissionItem(
   /// Puts the item back into the mailbox, behind the next request. Stored work keeps its order, and
   /// so do the other messages: `reminder 1, send, reminder 2, ask` becomes `send, ask, reminder 1,
   /// reminder 2`. Only the receiver calls this.
-  void makeWay() {
+  void requeueBehindRequest() {
     boolean seeksRequest = blocksRequest();
-    cell.inbox.comeBack(envelope);
+    cell.inbox.reclaimSlot(envelope);
     envelope.next = following();
     link(before, envelope);
     Envelope lastAhead = before;
@@ -128,12 +128,12 @@ record DurableAdmissionItem(
     return cell.inbox.has(condition);
   }
 
-  /// Releases the [admission permit][WorkGate.Turn] of a message that its actor has left
+  /// Releases the [admission permit][WorkGate.AdmissionPermit] of a message that its actor has left
   /// unfinished.
   static void endTurn(@Nullable Envelope envelope) {
     DurableWork work = envelope == null ? null : envelope.work();
     if (work != null) {
-      work.endTurn();
+      work.releasePermit();
     }
   }
 }

@@ -69,7 +69,7 @@ public final class DurableCompanions {
 
   private Companion checked(String type, Companion companion) {
     if (timeoutOf(companion).compareTo(companion.stopTimeout()) < 0) {
-      RuntimeLog.stopTimeoutIsCut(type, companion.stopTimeout(), timeoutOf(companion));
+      RuntimeLog.logStopTimeoutCut(type, companion.stopTimeout(), timeoutOf(companion));
     }
     return companion;
   }

@@ -38,13 +38,18 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
     ActorId to = !isSystem || message instanceof Cast ? target.id() : null;
     ActorType<?> type = to == null ? null : self.system.registry().type(to.type());
     if (to != null && type != null) {
-      var courier =
+      var transport =
           new DurableMessageTransport(self, sender, to, target, Telemetry.current(self.system));
       Object carried = isSystem ? ((Cast) message).carried() : message;
       if (commitHooks
           .outputs()
           .send(
-              to, type, carried, isSystem, courier, commitHooks.data().state.canChangeInPlace())) {
+              to,
+              type,
+              carried,
+              isSystem,
+              transport,
+              commitHooks.data().state.canChangeInPlace())) {
         return;
       }
     } else if (to != null && target instanceof NamedRef<?> && target.system == self.system) {
@@ -83,18 +88,18 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
 
   /// Ends the current unit of work, waits until it is committed, and verifies that the actor still
   /// owns its state. The result and the exception are those of [#awaitOpen].
-  static boolean awaitOwned(ActorCell<?> self, DurableActor steps, @Nullable PendingAsk ask) {
+  static boolean awaitOwned(ActorCell<?> self, DurableActor durable, @Nullable PendingAsk ask) {
     if (self instanceof ActorRuntime<?> runtime) {
       CrashResumption.requireNoRestart(runtime);
     }
-    steps.endStep();
-    steps.committer().checkOwner();
+    durable.endUnitOfWork();
+    durable.committer().checkOwner();
     if (!CommitWaits.awaitSettled(self, ask)) {
       return false;
     }
-    if (!steps.requireStored()) {
+    if (!durable.requireStored()) {
       throw new ActorStoppingException(
-          "Another actor with the type and name of " + steps.id() + " has loaded its state");
+          "Another actor with the type and name of " + durable.id() + " has loaded its state");
     }
     return true;
   }

@@ -37,7 +37,7 @@ final class DurableForwardedAsk extends PendingAsk {
   }
 
   @Override
-  void completed() {
+  void onCompleted() {
     Object outcome = Objects.requireNonNull(outcome());
     boolean isOfWire = outcome instanceof AskFailure.Failed(Throwable cause) && isOfWire(cause);
     forwarder.deliver(

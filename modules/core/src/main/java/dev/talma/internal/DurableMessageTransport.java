@@ -75,17 +75,17 @@ record DurableMessageTransport(
     private final Consumer<Object> onAnswer;
 
     Answer(
-        DurableMessageTransport send,
+        DurableMessageTransport transport,
         Object request,
         AbstractActorRef<?> target,
         Consumer<Object> onAnswer) {
-      super(send.from.system, null, request, target, Long.MAX_VALUE);
-      this.trace = send.trace;
+      super(transport.from.system, null, request, target, Long.MAX_VALUE);
+      this.trace = transport.trace;
       this.onAnswer = onAnswer;
     }
 
     @Override
-    void completed() {
+    void onCompleted() {
       Object outcome = Objects.requireNonNull(outcome());
       onAnswer.accept(isOldConfirmation(outcome) ? Done.DONE : outcome);
     }

@@ -53,12 +53,12 @@ final class DurableMessageWork extends Envelope {
   }
 
   @Override
-  public void taken() {
-    pending.requestTaken();
+  public void onTaken() {
+    pending.onRequestTaken();
   }
 
   @Override
-  @Nullable TelemetryListenerChain trail() {
+  @Nullable MessageEventTrail trail() {
     return pending.trail;
   }
 

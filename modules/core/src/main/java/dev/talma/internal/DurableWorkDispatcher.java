@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Passes the [DurableWork] in the mailbox of an actor to its [DurableActor]. A named actor that is
 /// not durable can get stored messages, too; it has only a [Deduplicator].
 ///
-/// A *turn* is the [permit][WorkGate.Turn] that admission control gives to a stored message or a
+/// A *turn* is the [permit][WorkGate.AdmissionPermit] that admission control gives to a stored message or a
 /// reminder.
 ///
 /// *Threading*: only the receiver calls these methods, unless a comment says otherwise.
@@ -75,10 +75,12 @@ public final class DurableWorkDispatcher {
     if (id == null || (durable != null && durable.hasCompanion())) {
       return true; // a workflow takes a turn for each step
     }
-    if (work instanceof DurableWork.Reminder && cell.system.jobs.areLast && cell.current == null) {
+    if (work instanceof DurableWork.Reminder
+        && cell.system.jobDrain.areLast
+        && cell.current == null) {
       return false;
     }
-    WorkGate gate = storage.gate(id.type());
+    WorkGate gate = storage.workGate(id.type());
     WorkGate.Past past = storage.isOld(work) ? WorkGate.Past.OLD : WorkGate.Past.NEW;
     var item = new DurableAdmissionItem(cell, id.name(), before, envelope, work, past);
     Optional<RetryGate.Running> lane = enterLane(durable, work, item);
@@ -93,7 +95,7 @@ public final class DurableWorkDispatcher {
       parkPoison(durable, work, new FinalRefusal(endsProcess));
       return false;
     }
-    stepAside(cell, item, work);
+    requeueOrGiveBack(cell, item, work);
     return false;
   }
 
@@ -110,13 +112,13 @@ public final class DurableWorkDispatcher {
   /// @throws IllegalStateException if the work is a poison message
   private static boolean takeTurn(
       WorkGate gate, DurableAdmissionItem item, DurableWork work, RetryGate.Running lane) {
-    work.turn = null;
+    work.permit = null;
     try {
-      work.turn = gate.enter(item).orElse(null);
-      return work.turn != null;
+      work.permit = gate.enter(item).orElse(null);
+      return work.permit != null;
     } finally {
       work.lane = lane;
-      if (work.turn == null) {
+      if (work.permit == null) {
         lane.end(false);
       }
     }
@@ -133,9 +135,10 @@ public final class DurableWorkDispatcher {
 
   /// Requeues work that has received no turn, so that other messages can overtake it. If the actor
   /// is ending, the work remains in the store instead, and the sender of a message is told so.
-  private static void stepAside(ActorRuntime<?> cell, DurableAdmissionItem item, DurableWork work) {
+  private static void requeueOrGiveBack(
+      ActorRuntime<?> cell, DurableAdmissionItem item, DurableWork work) {
     if (item.demand() != WorkGate.Demand.GONE) {
-      item.makeWay();
+      item.requeueBehindRequest();
     } else if (work instanceof DurableWork.Message message) {
       message.giveBack(cell, "the message has not had its turn");
     }
@@ -154,30 +157,30 @@ public final class DurableWorkDispatcher {
   /// Releases the turn and the retry lane of work that the actor's code has handled. The crash
   /// marker of a suspected poison message remains until the commit, because storing the result can
   /// end the process, too.
-  static void succeeded(ActorRuntime<?> cell, DurableWork work) {
-    WorkGate.Turn turn = work.turn;
-    if (turn == null) {
+  static void onSucceeded(ActorRuntime<?> cell, DurableWork work) {
+    WorkGate.AdmissionPermit permit = work.permit;
+    if (permit == null) {
       return;
     }
-    work.turn = null; // the work stays in memory until its commit
+    work.permit = null; // the work stays in memory until its commit
     work.lane.end(true);
     DurableActor durable = DurableEffectGate.of(cell);
-    if (durable != null && turn.isMarked()) {
-      turn.leave();
-      durable.afterCommit(turn::end);
+    if (durable != null && permit.isMarked()) {
+      permit.leave();
+      durable.afterCommit(permit::end);
     } else {
-      turn.end();
+      permit.end();
     }
   }
 
   /// Releases the turns of the work in progress after the actor's code has thrown. If the cause is
   /// a timeout due to overload, the attempt does not count, unless the type allows only one
   /// attempt.
-  static void thrown(ActorRuntime<?> cell, Throwable thrown) {
-    for (DurableWork work : cell.workInHand()) {
-      work.endTurn();
+  static void onThrown(ActorRuntime<?> cell, Throwable thrown) {
+    for (DurableWork work : cell.currentWork()) {
+      work.releasePermit();
       if (TimeoutCauses.isOverload(thrown) && !hasSingleAttempt(cell)) {
-        work.disturb();
+        work.markDisturbed();
       }
     }
   }
@@ -201,7 +204,7 @@ public final class DurableWorkDispatcher {
 
   /// Tells the sender of a [DeliveryProbe] whether the actor has accepted the message in question.
   /// {@return always null: the actor's code has nothing to handle}
-  static @Nullable Envelope answer(ActorRuntime<?> cell, DeliveryProbe.InMailbox probe) {
+  static @Nullable Envelope answerProbe(ActorRuntime<?> cell, DeliveryProbe.InMailbox probe) {
     var id = ((DeliveryProbe) probe.message).id();
     DurableActor durable = DurableEffectGate.of(cell);
     boolean isTaken =
@@ -213,7 +216,7 @@ public final class DurableWorkDispatcher {
 
   /// Acknowledges a stored message that an actor in memory has handled. Does nothing for a durable
   /// actor, which acknowledges the message with the commit of its unit of work.
-  static void confirm(ActorRuntime<?> cell, DurableMessageWork stored) {
+  static void acknowledge(ActorRuntime<?> cell, DurableMessageWork stored) {
     if (DurableEffectGate.of(cell) == null && deduplicator(cell).handled(stored.work)) {
       stored.pending.answerFrom(cell, Done.DONE);
     }
@@ -230,21 +233,22 @@ public final class DurableWorkDispatcher {
 
   /// Fails a message whose handling was cut short by the end of a run: releases its turn, reports
   /// it as undelivered, and fails its ask, if it has one.
-  static void fail(ActorRuntime<?> cell, Envelope inHand, ExitReason reason) {
-    DurableAdmissionItem.endTurn(inHand);
+  static void failUnfinished(ActorRuntime<?> cell, Envelope inProgress, ExitReason reason) {
+    DurableAdmissionItem.endTurn(inProgress);
     if (DurableEffectGate.of(cell) == null
-        && inHand instanceof DurableMessageWork stored
+        && inProgress instanceof DurableMessageWork stored
         && reason instanceof ExitReason.Crashed(Throwable cause)) {
       deduplicator(cell).failed(stored.work, cause, cell.system.isClosing());
     }
     AskFailure failure = new AskFailure.Stopped(cell, reason);
-    if (inHand instanceof DurableRequestWork ask) {
-      MessageRejections.report(cell, ask, LifecycleTermination.fate(reason));
+    if (inProgress instanceof DurableRequestWork ask) {
+      MessageRejections.reportDeadLetter(cell, ask, LifecycleTermination.deadLetterReason(reason));
       boolean isBlameless = reason instanceof ExitReason.Crashed && ask.work.isDisturbed();
       ask.endHandling(
           isBlameless ? new AskFailure.NodeLost(cell, SafeToString.why(reason)) : failure);
     } else {
-      MessageRejections.discardOne(cell, inHand, LifecycleTermination.fate(reason), failure);
+      MessageRejections.discardOne(
+          cell, inProgress, LifecycleTermination.deadLetterReason(reason), failure);
     }
   }
 
@@ -253,7 +257,7 @@ public final class DurableWorkDispatcher {
   static boolean handleSystemMessage(ActorRuntime<?> cell, Object message) {
     if (message instanceof WakeUp(boolean isDue)) {
       if (isDue) {
-        woken(cell);
+        onWoken(cell);
       } else if (DurableEffectGate.of(cell) == null) {
         cell.resources().wakeUps++;
       }
@@ -272,7 +276,7 @@ public final class DurableWorkDispatcher {
     }
     if (message instanceof JobProbe probe && durable != null) {
       Replies.answer(cell, probe, true);
-      durable.outputs().endInternalStep();
+      durable.outputs().endInternalUnit();
       return true;
     }
     if (message instanceof RetryParked retry && durable != null) {
@@ -283,17 +287,17 @@ public final class DurableWorkDispatcher {
         outcome = new AskFailure.Failed(unreadable);
       }
       Replies.answer(cell, retry, outcome);
-      durable.outputs().endInternalStep();
+      durable.outputs().endInternalUnit();
       return true;
     }
     return false;
   }
 
   /// Tells a durable actor that its wake-up time in the store has come.
-  static void woken(ActorCell<?> cell) {
+  static void onWoken(ActorCell<?> cell) {
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable != null) {
-      durable.woken();
+      durable.onWakeUp();
     }
   }
 
@@ -305,9 +309,9 @@ public final class DurableWorkDispatcher {
       @Nullable ActorCell<?> asker, AbstractActorRef<?> target) {
     DurableActor durable = DurableEffectGate.of(asker);
     if (durable != null && asker instanceof ActorRuntime<?> cell) {
-      List<DurableWork> inHand = cell.workInHand();
-      if (!inHand.isEmpty() && cell.system.registry().durable(target) != null) {
-        return inHand.getFirst().nextAsk(durable.id());
+      List<DurableWork> inProgress = cell.currentWork();
+      if (!inProgress.isEmpty() && cell.system.registry().durableId(target) != null) {
+        return inProgress.getFirst().nextAsk(durable.id());
       }
     }
     return null;
@@ -328,7 +332,7 @@ public final class DurableWorkDispatcher {
   }
 
   /// Records that a durable actor has deferred its reply to a request with an id.
-  static void defer(ActorCell<?> cell, DurableRequestWork ask) {
+  static void onReplyDeferred(ActorCell<?> cell, DurableRequestWork ask) {
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable != null) {
       durable.data().requests.postpone(ask.work, false);
@@ -359,15 +363,15 @@ public final class DurableWorkDispatcher {
     AbstractActorRef<?> to = AbstractActorRef.of(cell.system.registry().refer(forward.to()));
     to.requestFrom(
         cell, ask.forwardedAs(forward.message(), new DurableForwardedAsk(cell, ask, to)));
-    cell.endStep();
+    cell.endUnitOfWork();
   }
 
   /// Stores the outcome of a [DurableForwardedAsk].
-  static void relayed(ActorRuntime<?> cell, SignalEnvelope.Relayed signal) {
+  static void onRelayed(ActorRuntime<?> cell, SignalEnvelope.Relayed signal) {
     Objects.requireNonNull(DurableEffectGate.of(cell))
         .data()
         .requests
         .reply(signal.request, signal.outcome);
-    cell.endStep();
+    cell.endUnitOfWork();
   }
 }

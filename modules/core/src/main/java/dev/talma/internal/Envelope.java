@@ -37,7 +37,7 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
   }
 
   /// {@return the events that led to this message; null if there are none}
-  @Nullable TelemetryListenerChain trail() {
+  @Nullable MessageEventTrail trail() {
     return null;
   }
 
@@ -56,7 +56,7 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
       @Nullable ActorRef<?> sender,
       @Nullable ActorCell<?> self,
       boolean isSystem) {
-    TelemetryListenerChain trail = TelemetryListenerChain.onward(self);
+    MessageEventTrail trail = MessageEventTrail.onward(self);
     Trace trace = Telemetry.current(system);
     if (trail != null || trace != Trace.NONE) {
       return new WithCause(message, sender, trail, trace, isSystem);
@@ -64,17 +64,17 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
     return isSystem ? new OfSystem(message, sender) : new Envelope(message, sender);
   }
 
-  /// A message with a [TelemetryListenerChain] or a trace. This is a subclass, so that other
+  /// A message with a [MessageEventTrail] or a trace. This is a subclass, so that other
   /// messages need no memory for them.
   private static final class WithCause extends Envelope {
-    private final @Nullable TelemetryListenerChain trail;
+    private final @Nullable MessageEventTrail trail;
     private final Trace trace;
     private final boolean isSystem;
 
     WithCause(
         Object message,
         @Nullable ActorRef<?> sender,
-        @Nullable TelemetryListenerChain trail,
+        @Nullable MessageEventTrail trail,
         Trace trace,
         boolean isSystem) {
       super(message, sender);
@@ -84,7 +84,7 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
     }
 
     @Override
-    @Nullable TelemetryListenerChain trail() {
+    @Nullable MessageEventTrail trail() {
       return trail;
     }
 
@@ -129,7 +129,7 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
     }
 
     @Override
-    public void taken() {
+    public void onTaken() {
       taken.run();
     }
   }
@@ -172,14 +172,14 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
   /// Tells the envelope that it no longer waits in the mailbox: the receiver has dequeued it, or no
   /// actor will. May be called more than once. Does nothing by default.
   @Override
-  public void taken() {}
+  public void onTaken() {}
 
-  /// Calls [#taken()] for a message that an ended actor passes to the next actor of its name. A
+  /// Calls [#onTaken()] for a message that an ended actor passes to the next actor of its name. A
   /// blocking ask is the exception: it still counts as waiting, so that the [AskDeadlockDetector]
   /// finds a deadlock with that next actor.
-  final void leftToSuccessor() {
+  final void onPassedToSuccessor() {
     if (!(this instanceof AskEnvelope asked && asked.pending instanceof BlockingAsk)) {
-      taken();
+      onTaken();
     }
   }
 
@@ -222,7 +222,7 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
   public final boolean passOn(ActorRef<?> target) {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
     if (to instanceof ActorCell<?> cell) {
-      return enter(cell, false);
+      return deliverLocally(cell, false);
     }
     to.deliver(this);
     return true;
@@ -234,8 +234,8 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
   /// @param atOnce whether the calling thread must not block if the mailbox is full
   /// @return false if the actor has ended and has no successor; the caller must then still deal
   ///   with the envelope
-  boolean enter(ActorCell<?> cell, boolean atOnce) {
-    return cell.take(this, atOnce);
+  boolean deliverLocally(ActorCell<?> cell, boolean atOnce) {
+    return cell.enqueue(this, atOnce);
   }
 
   /// Lets the envelope react to the fact that it will not reach any actor. For example, the
@@ -243,21 +243,21 @@ public class Envelope extends MailboxNode<Envelope> implements RoutableEnvelope 
   ///
   /// @param target the actor that did not get the envelope
   /// @param end the exit reason for an actor that wants a link with the target
-  void undelivered(AbstractActorRef<?> target, ExitReason end) {}
+  void onUndelivered(AbstractActorRef<?> target, ExitReason end) {}
 
   @Override
-  public final void undeliverable(
+  public final void reportUndeliverable(
       ActorRef<?> target, DeadLetter.Reason reason, AskFailure failure) {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
-    undelivered(
+    onUndelivered(
         to, failure instanceof AskFailure.NoProcess ? to.endOfLink() : ExitReason.noConnection());
     MessageRejections.discardOne(to, this, reason, failure);
   }
 
   @Override
-  public final void deadLetter(ActorRef<?> target, DeadLetter.Reason reason) {
+  public final void reportDeadLetter(ActorRef<?> target, DeadLetter.Reason reason) {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
-    undelivered(to, ExitReason.noConnection());
-    MessageRejections.report(to, this, reason);
+    onUndelivered(to, ExitReason.noConnection());
+    MessageRejections.reportDeadLetter(to, this, reason);
   }
 }

@@ -35,7 +35,7 @@ final class Handoff {
 
   /// The system messages that the successor gets before the waiting messages: moved timers, and
   /// perhaps a [WakeUp]. Only the receiver uses this field.
-  private List<? extends SystemMessage> baggage = List.of();
+  private List<? extends SystemMessage> systemMessages = List.of();
 
   /// The reason of a stop signal that the actor has received during the handoff. The successor gets
   /// that signal. Only the receiver uses this field.
@@ -74,7 +74,7 @@ final class Handoff {
 
   /// {@return whether the handoff has to wait for the open work of the actor} Only the receiver
   /// calls this.
-  boolean waitsFor(ActorRuntime<?> cell) {
+  boolean isDelayed(ActorRuntime<?> cell) {
     return handoffDelay != null
         && cell.moveStage != HandoffLossChecks.UNWATCHED
         && handoffDelay.holds();
@@ -82,7 +82,7 @@ final class Handoff {
 
   /// {@return whether a receive without a timeout may continue to wait, although it delays the
   /// handoff} Only the receiver calls this.
-  boolean letsReceive(ActorRuntime<?> cell) {
+  boolean mayContinueReceive(ActorRuntime<?> cell) {
     return handoffDelay == null ? cell.resources().awaitsOwnWork() : handoffDelay.holdsReceive();
   }
 
@@ -92,8 +92,8 @@ final class Handoff {
   /// Without a state or a message, the successor would not start before its next message. If the
   /// actor has anything else, such as a timer or a child, the initialization code of the successor
   /// has to create that again at once.
-  void pack(ActorRuntime<?> cell, ActorResources has) {
-    if (continues && cell.moveStage != HandoffLossChecks.UNWATCHED && baggage.isEmpty()) {
+  void collectSystemMessages(ActorRuntime<?> cell, ActorResources has) {
+    if (continues && cell.moveStage != HandoffLossChecks.UNWATCHED && systemMessages.isEmpty()) {
       List<SystemMessage> all = new ArrayList<>(hasCrashed ? List.of() : TimersByKey.moving(has));
       if (!has.timers.isEmpty()
           || has.hasTies()
@@ -104,7 +104,7 @@ final class Handoff {
           || cell.relations().hasLink(_ -> true)) {
         all.add(new WakeUp(false));
       }
-      baggage = all;
+      systemMessages = all;
     }
   }
 
@@ -121,22 +121,23 @@ final class Handoff {
   ///
   /// @param first the messages in the receiver's own list
   /// @param second the messages in the inbox
-  void leave(@Nullable Object state, @Nullable Envelope first, @Nullable Envelope second) {
+  void sendAllToSuccessor(
+      @Nullable Object state, @Nullable Envelope first, @Nullable Envelope second) {
     try {
       if (!hasCrashed) {
         onState.accept(Optional.ofNullable(state));
       }
     } catch (RuntimeException e) { // the messages still go to the successor
-      RuntimeLog.stateLost(successor, e);
+      RuntimeLog.logStateLost(successor, e);
     }
-    baggage.forEach(each -> passOn(new Envelope.OfSystem(each, null)));
+    systemMessages.forEach(each -> sendOrDiscard(new Envelope.OfSystem(each, null)));
     if (stop != null) {
-      passOn(new SignalEnvelope.StopCall(stop));
+      sendOrDiscard(new SignalEnvelope.StopCall(stop));
     }
-    MailboxNode.drain(first, this::passOn);
-    MailboxNode.drain(second, this::passOn);
+    MailboxNode.drain(first, this::sendOrDiscard);
+    MailboxNode.drain(second, this::sendOrDiscard);
     for (Envelope next = nextLate(); next != null; next = nextLate()) {
-      passOn(next);
+      sendOrDiscard(next);
     }
   }
 
@@ -157,13 +158,13 @@ final class Handoff {
         return;
       }
     }
-    passOn(envelope);
+    sendOrDiscard(envelope);
   }
 
   /// Sends one envelope to the successor. Discards the envelope as undelivered if the send fails.
-  private void passOn(Envelope envelope) {
+  private void sendOrDiscard(Envelope envelope) {
     try {
-      give(envelope);
+      send(envelope);
     } catch (TalmaException refused) {
       MessageRejections.discardOne(
           successor, envelope, DeadLetter.Reason.NODE_LOST, new AskFailure.Refused(refused));
@@ -176,17 +177,17 @@ final class Handoff {
   /// Sends one envelope to the successor. Of the signals, sends only those that kill or stop the
   /// actor: all other signals were meant for the ended actor. The message of a timer comes again
   /// from the moved timer.
-  private void give(Envelope envelope) {
+  private void send(Envelope envelope) {
     if (envelope instanceof SignalEnvelope.KillCall) {
       successor.kill();
     } else if (envelope instanceof SignalEnvelope.StopCall stop) {
       successor.stopAtOnce(stop.reason);
     } else if (envelope instanceof Adapter.Adapted) { // the successor has other adapters
-      MessageRejections.noProcess(successor, envelope, reason);
+      MessageRejections.discardAsNoProcess(successor, envelope, reason);
     } else if (envelope instanceof Timer.Tick tick && tick.isLastOnHold()) {
       successor.deliver(new Envelope(tick.message, null));
     } else if (envelope.isCounted()) {
-      envelope.leftToSuccessor();
+      envelope.onPassedToSuccessor();
       successor.deliver(envelope);
     }
   }

@@ -77,18 +77,18 @@ public final class HandoffDelay implements Stay {
 
   /// Called when an actor begins a `ctx.ask` or a `ctx.async`.
   static void opens(ActorRuntime<?> cell) {
-    HandoffDelay wait = of(cell);
-    if (wait != null && wait.hasFetched && !(cell.latest() instanceof MessageFromRuntime)) {
-      wait.isFed = true;
+    HandoffDelay delay = of(cell);
+    if (delay != null && delay.hasFetched && !(cell.latest() instanceof MessageFromRuntime)) {
+      delay.isFed = true;
     }
   }
 
   /// Called when a crash ends a run. It costs an actor that stays its state, as it costs any other.
   /// The exception is a crash after the cut, which the move has caused.
   static void crashed(ActorRuntime<?> cell) {
-    HandoffDelay wait = of(cell);
+    HandoffDelay delay = of(cell);
     Handoff move = cell.move();
-    if (wait != null && move != null && wait.hasStayed && wait.cut == null) {
+    if (delay != null && move != null && delay.hasStayed && delay.cut == null) {
       move.hasCrashed = true;
     }
   }
@@ -99,12 +99,12 @@ public final class HandoffDelay implements Stay {
   @SuppressWarnings("ReferenceEquality") // a linked actor can end with an equal reason
   static LifecycleState atEnd(ActorRuntime<?> cell, LifecycleState lifecycle, ExitReason reason) {
     Handoff move = lifecycle.move();
-    HandoffDelay wait = of(cell);
+    HandoffDelay delay = of(cell);
     if (move == null
-        || wait == null
-        || wait.hasTimerOvertaken
+        || delay == null
+        || delay.hasTimerOvertaken
         || reason == move.reason()
-        || NamedActorPassivation.hasEnded(cell)) {
+        || NamedActorPassivation.isPassivated(cell)) {
       return lifecycle;
     }
     boolean isOwnEnd =
@@ -122,13 +122,13 @@ public final class HandoffDelay implements Stay {
   /// Called before an actor takes a message. {@return true if that is the message of a timer, and
   /// comes again after the messages that were [held back][HandoffTimerOrder]}
   static boolean postpones(ActorRuntime<?> cell, Envelope envelope) {
-    HandoffDelay wait = of(cell);
-    if (wait == null || wait.timerOrder.takeReleased(envelope) || !isDueTimer(envelope)) {
+    HandoffDelay delay = of(cell);
+    if (delay == null || delay.timerOrder.takeReleased(envelope) || !isDueTimer(envelope)) {
       return false;
     }
-    boolean waits = wait.delaysTimer() || (cell.current == null && wait.timerOrder.hasReleased());
+    boolean waits = delay.delaysTimer() || (cell.current == null && delay.timerOrder.hasReleased());
     if (waits) {
-      wait.timerOrder.keep(envelope);
+      delay.timerOrder.keep(envelope);
     }
     return waits;
   }
@@ -143,8 +143,8 @@ public final class HandoffDelay implements Stay {
 
   /// Whether a receive has to wait beyond its timeout, for the messages that were held back.
   static boolean postponesTimeout(ActorRuntime<?> cell) {
-    HandoffDelay wait = of(cell);
-    return wait != null && wait.delaysTimer();
+    HandoffDelay delay = of(cell);
+    return delay != null && delay.delaysTimer();
   }
 
   private boolean delaysTimer() {
@@ -159,8 +159,8 @@ public final class HandoffDelay implements Stay {
   /// Whether an actor leaves its timers and polls to its successor. It does so only if it is certain
   /// to move soon.
   static boolean windsDown(ActorRuntime<?> cell) {
-    HandoffDelay wait = of(cell);
-    return wait == null ? cell.move() != null : wait.hasLimit();
+    HandoffDelay delay = of(cell);
+    return delay == null ? cell.move() != null : delay.hasLimit();
   }
 
   /// Called by any thread while an actor waits for the turn of stored work. An actor that stays keeps
@@ -168,21 +168,21 @@ public final class HandoffDelay implements Stay {
   ///
   /// @return false if the actor leaves that work to its successor
   static boolean staysForTurn(ActorRuntime<?> cell) {
-    HandoffDelay wait = of(cell);
+    HandoffDelay delay = of(cell);
     ActorResources has = cell.resourcesIfAny();
-    if (wait == null || wait.isOver || wait.hasLimit() || has == null || !has.awaitsOutcome()) {
+    if (delay == null || delay.isOver || delay.hasLimit() || has == null || !has.awaitsOutcome()) {
       return false;
     }
-    boolean _ = wait.demand.compareAndSet(null, new Demand(Optional.empty()));
+    boolean _ = delay.demand.compareAndSet(null, new Demand(Optional.empty()));
     return true;
   }
 
   /// Lets the outcomes of work that was cut off overtake a backlog. Must not be called during a
   /// selective receive, which walks through the mailbox.
   static void putOutcomesFirst(ActorRuntime<?> cell) {
-    HandoffDelay wait = of(cell);
-    while (wait != null && !wait.urgent.isEmpty()) {
-      cell.putBack(wait.urgent.removeLast());
+    HandoffDelay delay = of(cell);
+    while (delay != null && !delay.urgent.isEmpty()) {
+      cell.putBack(delay.urgent.removeLast());
     }
   }
 
@@ -319,7 +319,7 @@ public final class HandoffDelay implements Stay {
   }
 
   @Override
-  public void limit() {
+  public void applyShutdownLimit() {
     isLimited = true;
   }
 

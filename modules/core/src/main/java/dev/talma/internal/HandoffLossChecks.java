@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Reports what a move would lose, as soon as a named actor has it: in a cluster with one warning for
 /// each type, and under [HandoffTrials] with a failure.
 ///
-/// A call of the context only [sets a flag][#uses] for the kind of thing that it has created. After
+/// A call of the context only [sets a flag][#onCreated] for the kind of thing that it has created. After
 /// the message, a check tests whether that thing still exists. What the initialization code creates
 /// is no loss, because that code runs again after a move. The exceptions are a lock, which remains
 /// held, and a child of an actor with a state, which may refer to the child.
@@ -41,7 +41,7 @@ public final class HandoffLossChecks {
   /// The code of the workers of `ctx.async`.
   private static final Set<String> WORKERS = Set.of("dev.talma.Context", TimedWork.class.getName());
 
-  private final NamedActorRegistry actors;
+  private final NamedActorRegistry registry;
   private final Map<String, OfType> types = new ConcurrentHashMap<>();
 
   private static final class OfType {
@@ -58,20 +58,20 @@ public final class HandoffLossChecks {
     }
   }
 
-  public HandoffLossChecks(NamedActorRegistry actors) {
-    this.actors = actors;
+  public HandoffLossChecks(NamedActorRegistry registry) {
+    this.registry = registry;
   }
 
   private static OfType of(ActorRuntime<?> cell) {
     HandoffLossChecks checks = cell.system.registry().lossChecks;
     return checks.types.computeIfAbsent(
         Objects.requireNonNull(cell.id()).type(),
-        name -> new OfType(Objects.requireNonNull(checks.actors.type(name))));
+        name -> new OfType(Objects.requireNonNull(checks.registry.type(name))));
   }
 
   /// Flags that the code of an actor has created something that cannot move, for the check after
   /// the current message.
-  static void uses(@Nullable ActorCell<?> actor, HandoffLoss loss) {
+  static void onCreated(@Nullable ActorCell<?> actor, HandoffLoss loss) {
     if (actor instanceof ActorRuntime<?> cell
         && (cell.moveStage == RUNNING
             || (cell.moveStage == STARTING
@@ -83,15 +83,15 @@ public final class HandoffLossChecks {
 
   /// Flags a new child as a possible loss. Talma's own children are no loss, except for a
   /// subscription to a topic that was made while the actor handled a message.
-  static void spawned(ActorRuntime<?> cell, ActorCell<?> child) {
+  static void onSpawned(ActorRuntime<?> cell, ActorCell<?> child) {
     if (cell.moveStage == UNWATCHED) {
       return;
     }
     if (ShutdownStreamFlush.isTopicSubscriber(child)) {
-      uses(cell, HandoffLoss.SUBSCRIPTION);
+      onCreated(cell, HandoffLoss.SUBSCRIPTION);
     } else if (!isOwnChild(child)
         && !(cell.moveStage == STARTING && HELPERS.contains(child.blueprint.code()))) {
-      uses(cell, HandoffLoss.CHILD);
+      onCreated(cell, HandoffLoss.CHILD);
     }
   }
 
@@ -102,10 +102,10 @@ public final class HandoffLossChecks {
 
   /// Warns, once for each type, that a timer of the initialization code replaces a moved timer that
   /// differs from it. That may be what the program wants, so no trial fails for it.
-  static void discards(ActorRuntime<?> cell, MovedTimer<?> timer) {
+  static void onMovedTimerReplaced(ActorRuntime<?> cell, MovedTimer<?> timer) {
     OfType known = of(cell);
     if (known.reported.add(MovedTimer.class)) {
-      RuntimeLog.moveWouldLose(
+      RuntimeLog.logHandoffLoss(
           cell,
           known.type,
           "its timer for %s, because its initialization code sets the same key with another delay or message. Let that code choose the timer by the saved state, or use two keys"
@@ -116,7 +116,7 @@ public final class HandoffLossChecks {
   /// Enters the stage [#STARTING], before the initialization code runs. Throws if a trial move of
   /// the type has failed. So no further actor of the type starts, and the test fails even if the
   /// message that has caused the loss got its reply.
-  static void beforeRun(ActorRuntime<?> cell) {
+  static void onRunStarting(ActorRuntime<?> cell) {
     cell.moveStage = STARTING;
     String failure = HandoffTrials.isFor(cell) ? of(cell).failure : null;
     if (failure != null) {
@@ -128,7 +128,7 @@ public final class HandoffLossChecks {
   /// the state, and may begin a move. Runs after the initialization code, and after each message.
   ///
   /// @param handled the message; null after the initialization code, or if the message is on hold
-  static void betweenMessages(ActorRuntime<?> cell, @Nullable Envelope handled) {
+  static void onBetweenMessages(ActorRuntime<?> cell, @Nullable Envelope handled) {
     cell.moveStage = RUNNING;
     ActorResources has = cell.resourcesIfAny();
     if (has == null) {
@@ -144,7 +144,7 @@ public final class HandoffLossChecks {
     }
     if (has.isOnTrial) {
       checkState(cell, true);
-      HandoffTrials.afterMessage(cell, handled);
+      HandoffTrials.beginIfPossible(cell, handled);
     } else if (handled != null && Integer.bitCount(cell.progress()) == 1) {
       // after the 1st, 2nd, 4th, 8th… message, so that the other messages cost no lookup
       checkState(cell, false);
@@ -158,7 +158,7 @@ public final class HandoffLossChecks {
     if (!(loss.isRestorable && cell.resources().hasRestoreHook)
         && !known.reported.contains(loss)
         && loss.isPresentIn(cell)) {
-      report(cell, loss, loss.what + ". " + loss.remedy);
+      reportLoss(cell, loss, loss.what + ". " + loss.remedy);
     }
   }
 
@@ -176,7 +176,7 @@ public final class HandoffLossChecks {
     }
     if (known.type.state().filter(it -> it.isInstance(state)).isEmpty()) {
       String name = state.getClass().getSimpleName();
-      report(
+      reportLoss(
           cell,
           "state",
           "its state, because its type does not declare %s. Call withState(%s.class) on the type, or withConstantInitialState() if the actor needs no state"
@@ -188,21 +188,21 @@ public final class HandoffLossChecks {
       states
           .transfer()
           .flatMap(it -> it.alteration(state))
-          .ifPresent(why -> report(cell, "alteration", "the behaviour of its state: " + why));
+          .ifPresent(why -> reportLoss(cell, "alteration", "the behaviour of its state: " + why));
     } else if (states.isDue() && !known.reported.contains("state")) {
       states.check(state);
     } else {
       return;
     }
     if (!isDurable) {
-      Object _ = sent(cell, state);
+      Object _ = roundTrip(cell, state);
     }
   }
 
   /// {@return a copy of a state that has passed the codec, as another node would get it} If the
   /// state cannot be sent, reports that loss, and returns the state itself unless the report
   /// throws.
-  static Object sent(ActorRuntime<?> cell, Object state) {
+  static Object roundTrip(ActorRuntime<?> cell, Object state) {
     try {
       return of(cell)
           .states
@@ -210,7 +210,7 @@ public final class HandoffLossChecks {
           .map(it -> it.sent(state))
           .orElse(state);
     } catch (IllegalArgumentException unsendable) {
-      report(cell, "state", "its state, which cannot be sent. " + unsendable.getMessage());
+      reportLoss(cell, "state", "its state, which cannot be sent. " + unsendable.getMessage());
       return state;
     }
   }
@@ -218,20 +218,21 @@ public final class HandoffLossChecks {
   /// Warns if an actor replies to a local sender with a protocol that the cluster does not know,
   /// because that would fail after a move. A remote sender needs no check: its node reports a
   /// message that it cannot read.
-  static void repliesWith(ActorRuntime<?> cell, AbstractActorRef<?> sender, Class<?> protocol) {
+  static void checkReplyProtocol(
+      ActorRuntime<?> cell, AbstractActorRef<?> sender, Class<?> protocol) {
     if (cell.system.extension().filter(node -> !node.repliesWith(protocol)).isPresent()
         && cell.moveStage != UNWATCHED
         && sender instanceof ActorCell<?>
         && ActorProtocols.declaredFor(sender).isEmpty()
         && of(cell).reported.add(protocol)) {
-      RuntimeLog.senderNotReachable(cell, protocol);
+      RuntimeLog.logUnknownReplyProtocol(cell, protocol);
     }
   }
 
   /// Reports a loss: throws if the actor has trial moves, and otherwise logs a warning.
   ///
   /// @param kind each kind is logged once for a type
-  private static void report(ActorRuntime<?> cell, Object kind, String what) {
+  private static void reportLoss(ActorRuntime<?> cell, Object kind, String what) {
     OfType known = of(cell);
     if (HandoffTrials.isFor(cell)) {
       String failure = "A move of " + cell + " would lose " + what;
@@ -239,7 +240,7 @@ public final class HandoffLossChecks {
       throw new IllegalStateException(failure);
     }
     if (known.reported.add(kind)) {
-      RuntimeLog.moveWouldLose(cell, known.type, what);
+      RuntimeLog.logHandoffLoss(cell, known.type, what);
     }
   }
 }

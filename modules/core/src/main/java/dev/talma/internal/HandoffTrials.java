@@ -52,11 +52,11 @@ final class HandoffTrials {
 
   /// Registers a trial move. {@return false if the system shuts down, or the actor is moving
   /// already}
-  private synchronized boolean begins(ActorCell<?> cell) {
+  private synchronized boolean tryBegin(ActorCell<?> cell) {
     return !isClosed && moving.add(cell);
   }
 
-  private synchronized void ends(ActorCell<?> cell) {
+  private synchronized void complete(ActorCell<?> cell) {
     if (moving.remove(cell)) {
       notifyAll();
     }
@@ -64,9 +64,9 @@ final class HandoffTrials {
 
   /// Completes the trial move of an actor, if one is in progress, because the actor has started,
   /// crashed or ended.
-  static void isOver(ActorRuntime<?> cell) {
+  static void completeIfMoving(ActorRuntime<?> cell) {
     if (isFor(cell)) {
-      cell.system.trialMoves.ends(cell);
+      cell.system.trialMoves.complete(cell);
     }
   }
 
@@ -87,10 +87,10 @@ final class HandoffTrials {
   /// The initialization code runs again after a move. If the messages that it causes led to a move,
   /// the moves would never end. So a run first needs a message from outside, or from a timer that
   /// has moved.
-  static void afterMessage(ActorRuntime<?> cell, @Nullable Envelope handled) {
+  static void beginIfPossible(ActorRuntime<?> cell, @Nullable Envelope handled) {
     ActorResources has = cell.resources();
     if (cell.runEndReason == null) {
-      isOver(cell);
+      completeIfMoving(cell);
     }
     has.hasHadMessage |= handled != null && isFromOutside(cell, handled);
     if (has.hasHadMessage
@@ -99,7 +99,7 @@ final class HandoffTrials {
         && cell.lifecycle == LifecycleState.RUNNING
         && cell.runEndReason == null
         && !cell.system.isClosing()
-        && cell.system.trialMoves.begins(cell)) {
+        && cell.system.trialMoves.tryBegin(cell)) {
       cell.runEndReason = REASON;
     }
   }
@@ -117,7 +117,7 @@ final class HandoffTrials {
 
   /// Prepares the next run as a real move would: releases the resources of the run that has ended,
   /// copies the state through the codec, and puts the moved timers at the front of the mailbox.
-  static void carry(ActorRuntime<?> cell) {
+  static void prepareNextRun(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
     Object state = has.stateToLeave();
     List<MovedTimer<?>> timers = TimersByKey.moving(has);
@@ -128,7 +128,7 @@ final class HandoffTrials {
     cell.commitHooks().prepareRestart();
     cell.commitHooks().reloadState();
     if (state != null) {
-      has.begin(HandoffLossChecks.sent(cell, state));
+      has.begin(HandoffLossChecks.roundTrip(cell, state));
     }
     LifecycleTermination.putBackHeld(cell);
     timers.reversed().forEach(it -> cell.putBack(new Envelope.OfSystem(it, null)));

@@ -10,7 +10,7 @@ import dev.talma.internal.named.NamedActorRegistry;
 import dev.talma.internal.stored.DurableSystemHost;
 import dev.talma.internal.stored.SystemStorage;
 import dev.talma.jdbc.Instances;
-import dev.talma.jdbc.Instances.Letter;
+import dev.talma.jdbc.Instances.RelayEnvelope;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
@@ -52,15 +52,16 @@ public final class InstanceRelay {
   /// A poll can wait for long, and its actor may leave a closing instance meanwhile.
   private static final Duration LIFE_OF_POLL = Duration.ofSeconds(3);
 
-  private record Item(ActorId to, Envelope envelope) {}
+  private record AddressedEnvelope(ActorId to, Envelope envelope) {}
 
-  private record Sent(Item item, InstanceRelayMessage.Kind kind, long holder, long until) {}
+  private record Sent(
+      AddressedEnvelope addressed, InstanceRelayMessage.Kind kind, long holder, long until) {}
 
   private final LocalSystem system;
   private final SystemStorage storage;
   private final Instances instances;
-  private final Queue<Item> waiting = new ConcurrentLinkedQueue<>();
-  private final Queue<Supplier<Letter>> answers = new ConcurrentLinkedQueue<>();
+  private final Queue<AddressedEnvelope> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<Supplier<RelayEnvelope>> answers = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isRunning = new AtomicBoolean();
   private volatile @Nullable Thread thread;
   private final Map<Long, Sent> sent = new LinkedHashMap<>();
@@ -75,7 +76,7 @@ public final class InstanceRelay {
 
   /// Takes the messages of an actor whose load was refused. Never waits.
   public void add(ActorId to, @Nullable Envelope messages) {
-    MailboxNode.drain(messages, each -> waiting.add(new Item(to, each)));
+    MailboxNode.drain(messages, each -> waiting.add(new AddressedEnvelope(to, each)));
     start();
     LockSupport.unpark(thread);
   }
@@ -89,18 +90,18 @@ public final class InstanceRelay {
             && !instances.others().isEmpty()
             && system.registry().typeFor(envelope.message).isPresent();
     if (takes) {
-      waiting.add(new Item(to, envelope));
+      waiting.add(new AddressedEnvelope(to, envelope));
       start();
     }
     return takes;
   }
 
-  private Translator translator(Item item) {
+  private Translator translator(AddressedEnvelope addressed) {
     NamedActorRegistry actors = system.registry();
     return storage.translator(
-        actors.type(item.to.type()) != null
-            ? item.to.type()
-            : actors.typeFor(item.envelope.message).orElseThrow().name());
+        actors.type(addressed.to.type()) != null
+            ? addressed.to.type()
+            : actors.typeFor(addressed.envelope.message).orElseThrow().name());
   }
 
   void start() {
@@ -139,67 +140,71 @@ public final class InstanceRelay {
     long now = System.nanoTime();
     takeBack(
         it -> now - it.until > 0 || (before.contains(it.holder) && !living.contains(it.holder)));
-    List<Item> items = drained(waiting);
-    List<Letter> replies = new ArrayList<>();
+    List<AddressedEnvelope> batch = drained(waiting);
+    List<RelayEnvelope> replies = new ArrayList<>();
     try {
-      List<Letter> outgoing = new ArrayList<>();
+      List<RelayEnvelope> outgoing = new ArrayList<>();
       Map<ActorId, Long> holders =
-          items.isEmpty()
+          batch.isEmpty()
               ? Map.of()
-              : instances.holders(items.stream().map(Item::to).distinct().toList());
-      for (Item item : items) {
-        Long holder = holders.get(item.to);
+              : instances.holders(batch.stream().map(AddressedEnvelope::to).distinct().toList());
+      for (AddressedEnvelope addressed : batch) {
+        Long holder = holders.get(addressed.to);
         if (holder == null) {
-          deliver(item);
+          deliver(addressed);
         } else {
-          letterOf(item, holder).ifPresent(outgoing::add);
+          relayEnvelopeOf(addressed, holder).ifPresent(outgoing::add);
         }
       }
-      items = List.of();
+      batch = List.of();
       drained(answers).forEach(it -> replies.add(it.get()));
       outgoing.addAll(replies);
-      List<Letter> incoming = instances.exchange(outgoing);
+      List<RelayEnvelope> incoming = instances.exchange(outgoing);
       incoming.forEach(this::take);
       return !outgoing.isEmpty() || !incoming.isEmpty();
     } catch (RuntimeException failure) { // the searches report an outage
       LOG.debug("The messages between two instances have to wait", failure);
       takeBack(_ -> true);
-      items.forEach(this::deliver);
+      batch.forEach(this::deliver);
       replies.forEach(it -> answers.add(() -> it));
       LockSupport.parkNanos(4 * LONGEST_PAUSE);
       return false;
     }
   }
 
-  private void deliver(Item item) {
-    if (system.registry().type(item.to.type()) == null) {
-      item.envelope
+  private void deliver(AddressedEnvelope addressed) {
+    if (system.registry().type(addressed.to.type()) == null) {
+      addressed
+          .envelope
           .ask()
-          .ifPresent(it -> it.fail(new AskFailure.Failed(system.registry().unknownType(item.to))));
+          .ifPresent(
+              it -> it.fail(new AskFailure.Failed(system.registry().unknownType(addressed.to))));
     } else {
-      AbstractActorRef<?> target = AbstractActorRef.of(system.registry().refer(item.to));
+      AbstractActorRef<?> target = AbstractActorRef.of(system.registry().refer(addressed.to));
       try {
-        target.deliver(item.envelope);
+        target.deliver(addressed.envelope);
       } catch (TalmaException refused) {
         // A closing node throws. Another instance then repeats its request, and takes over.
         MessageRejections.discardOne(
-            target, item.envelope, DeadLetter.Reason.STOPPED, new AskFailure.Refused(refused));
+            target, addressed.envelope, DeadLetter.Reason.STOPPED, new AskFailure.Refused(refused));
       }
     }
   }
 
   // --- questions of this instance
 
-  private Optional<Letter> letterOf(Item item, long holder) {
-    Optional<PendingReply> ask = item.envelope.ask();
-    long longest = (item.envelope.message instanceof Poll ? LIFE_OF_POLL : LIFE).toNanos();
+  private Optional<RelayEnvelope> relayEnvelopeOf(AddressedEnvelope addressed, long holder) {
+    Optional<PendingReply> ask = addressed.envelope.ask();
+    long longest = (addressed.envelope.message instanceof Poll ? LIFE_OF_POLL : LIFE).toNanos();
     long life = Math.min(longest, ask.map(it -> it.isOpen() ? it.nanosLeft() : 0).orElse(longest));
     if (life == 0) {
       return Optional.empty();
     }
     Optional<InstanceRelayMessage> question;
     try {
-      question = InstanceRelayMessage.question(++numbers, item.to, item.envelope, translator(item));
+      question =
+          InstanceRelayMessage.question(
+              ++numbers, addressed.to, addressed.envelope, translator(addressed));
     } catch (IllegalArgumentException unwritable) {
       ask.ifPresent(it -> it.fail(new AskFailure.Failed(unwritable)));
       return Optional.empty();
@@ -208,11 +213,13 @@ public final class InstanceRelay {
       ask.ifPresent(
           it ->
               it.fail(
-                  new AskFailure.NotSent(item.to, "another instance runs it, without a cluster")));
+                  new AskFailure.NotSent(
+                      addressed.to, "another instance runs it, without a cluster")));
     } else if (ask.isPresent()) {
-      sent.put(numbers, new Sent(item, question.get().kind(), holder, System.nanoTime() + life));
+      sent.put(
+          numbers, new Sent(addressed, question.get().kind(), holder, System.nanoTime() + life));
     }
-    return question.map(it -> new Letter(holder, Duration.ofNanos(life), it.text()));
+    return question.map(it -> new RelayEnvelope(holder, Duration.ofNanos(life), it.text()));
   }
 
   private void takeBack(Predicate<Sent> isLost) {
@@ -223,33 +230,34 @@ public final class InstanceRelay {
 
   /// The outbox of a stored message repeats it itself, in the right order.
   private void repeat(Sent lost) {
-    PendingReply ask = lost.item.envelope.ask().orElseThrow();
+    PendingReply ask = lost.addressed.envelope.ask().orElseThrow();
     if (lost.kind != InstanceRelayMessage.Kind.REQUEST) {
-      ask.fail(new AskFailure.NodeLost(lost.item.to, "the instance that runs it has not answered"));
+      ask.fail(
+          new AskFailure.NodeLost(lost.addressed.to, "the instance that runs it has not answered"));
     } else if (ask.isOpen()) {
-      deliver(lost.item);
+      deliver(lost.addressed);
     }
   }
 
-  private void take(Letter letter) {
-    InstanceRelayMessage text = InstanceRelayMessage.parse(letter.text());
-    if (!text.isAnswer()) {
-      serve(text, letter);
+  private void take(RelayEnvelope relayEnvelope) {
+    InstanceRelayMessage message = InstanceRelayMessage.parse(relayEnvelope.text());
+    if (!message.isAnswer()) {
+      serve(message, relayEnvelope);
       return;
     }
-    Sent question = sent.remove(text.number());
-    if (question != null && text.kind() == InstanceRelayMessage.Kind.LOST) {
+    Sent question = sent.remove(message.number());
+    if (question != null && message.kind() == InstanceRelayMessage.Kind.LOST) {
       repeat(question);
     } else if (question != null) {
-      complete(question, text);
+      complete(question, message);
     }
   }
 
   private void complete(Sent question, InstanceRelayMessage answer) {
-    Envelope envelope = question.item.envelope;
+    Envelope envelope = question.addressed.envelope;
     Object outcome;
     try {
-      outcome = answer.outcome(question.kind, envelope.message, translator(question.item));
+      outcome = answer.outcome(question.kind, envelope.message, translator(question.addressed));
     } catch (UnreadableStateException unreadable) {
       outcome = new AskFailure.Failed(unreadable);
     }
@@ -258,20 +266,21 @@ public final class InstanceRelay {
 
   // --- questions of other instances
 
-  private void serve(InstanceRelayMessage question, Letter letter) {
+  private void serve(InstanceRelayMessage question, RelayEnvelope relayEnvelope) {
     try {
       Translator translator = storage.translator(question.receiver().type());
       Envelope envelope =
           question.envelope(
-              translator, request -> new Served(request, question, letter, translator));
+              translator, request -> new Served(request, question, relayEnvelope, translator));
       if (envelope.ask().orElse(null) instanceof Served served) {
         served.timer =
             TimeSource.system()
-                .schedule(letter.life(), () -> served.complete(new AskFailure.Cancelled()));
+                .schedule(relayEnvelope.life(), () -> served.complete(new AskFailure.Cancelled()));
       }
-      deliver(new Item(question.receiver(), envelope));
+      deliver(new AddressedEnvelope(question.receiver(), envelope));
     } catch (RuntimeException unreadable) {
-      answers.add(() -> new Letter(letter.other(), LIFE, question.failed(unreadable).text()));
+      answers.add(
+          () -> new RelayEnvelope(relayEnvelope.other(), LIFE, question.failed(unreadable).text()));
     }
   }
 
@@ -282,27 +291,33 @@ public final class InstanceRelay {
     private final Translator translator;
     private volatile @Nullable Cancellable timer;
 
-    Served(Object request, InstanceRelayMessage question, Letter letter, Translator translator) {
+    Served(
+        Object request,
+        InstanceRelayMessage question,
+        RelayEnvelope relayEnvelope,
+        Translator translator) {
       super(
           InstanceRelay.this.system,
           null,
           request,
           question.receiver(),
           question.kind() == InstanceRelayMessage.Kind.REQUEST
-              ? letter.life().toNanos()
+              ? relayEnvelope.life().toNanos()
               : Long.MAX_VALUE);
       this.question = question;
-      this.asker = letter.other();
+      this.asker = relayEnvelope.other();
       this.translator = translator;
     }
 
     @Override
-    void completed() {
+    void onCompleted() {
       Optional.ofNullable(timer).ifPresent(Cancellable::cancel);
       Object outcome = Objects.requireNonNull(outcome());
       if (!(outcome instanceof AskFailure.Cancelled)) {
         answers.add(
-            () -> new Letter(asker, LIFE, question.answer(request, outcome, translator).text()));
+            () ->
+                new RelayEnvelope(
+                    asker, LIFE, question.answer(request, outcome, translator).text()));
         LockSupport.unpark(thread);
       }
     }

@@ -112,7 +112,7 @@ public final class InstanceWatcher {
       return;
     }
     if (hasFreed) {
-      system.registry().ownersChanged();
+      system.registry().onOwnersChanged();
     }
     if (!others.isEmpty()) {
       relay.start();

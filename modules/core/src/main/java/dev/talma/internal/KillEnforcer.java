@@ -73,7 +73,7 @@ final class KillEnforcer implements Runnable {
         more = takeStarted();
         kills.removeIf(Kill::look);
         if (failure != null) { // log only the last failure, as soon as there is memory for it
-          RuntimeLog.killsHeldUp(failure);
+          RuntimeLog.logKillCheckFailure(failure);
           failure = null;
         }
       } catch (Throwable again) { // most likely an OutOfMemoryError: look again
@@ -137,7 +137,7 @@ final class KillEnforcer implements Runnable {
       new SharedThread(
               "talma-give-up",
               () -> {
-                RuntimeLog.givenUp(cell, thread);
+                RuntimeLog.logIgnoredInterrupt(cell, thread);
                 cell.giveUp();
               })
           .start();

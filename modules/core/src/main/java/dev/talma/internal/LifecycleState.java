@@ -60,7 +60,7 @@ record LifecycleState(
     /// The actor has to end after its current message, and continues on another node.
     ///
     /// @param move gets the messages and the state of the actor
-    record Leave(Handoff move) implements Order {
+    record Move(Handoff move) implements Order {
       @Override
       public ExitReason reason() {
         return move.reason();
@@ -86,12 +86,12 @@ record LifecycleState(
 
   /// {@return the state after the cluster has told the actor to move to another node} If the actor
   /// was killed, or is already moving or ending, nothing changes.
-  LifecycleState leave(Handoff move) {
+  LifecycleState orderMove(Handoff move) {
     return order instanceof Order.Kill
-            || order instanceof Order.Leave
+            || order instanceof Order.Move
             || stage.compareTo(Stage.ENDING) >= 0
         ? this
-        : with(new Order.Leave(move));
+        : with(new Order.Move(move));
   }
 
   /// {@return the state of an actor that ends by itself before its move has begun} A stop replaces
@@ -122,7 +122,7 @@ record LifecycleState(
   /// {@return the state when the actor begins to end, and takes no more messages}
   ///
   /// @param to gets the messages of the actor; null if they become dead letters
-  LifecycleState end(ExitReason why, @Nullable MessagesForSuccessor to) {
+  LifecycleState beginEnding(ExitReason why, @Nullable MessagesForSuccessor to) {
     return stage.compareTo(Stage.ENDING) < 0
         ? new LifecycleState(Stage.ENDING, order, why, null, to)
         : this;
@@ -141,7 +141,7 @@ record LifecycleState(
   /// this thread cannot end the actor a second time.
   ///
   /// @param by the last stage from which the caller may end the actor
-  LifecycleState ended(ExitReason why, Stage by) {
+  LifecycleState finishEnding(ExitReason why, Stage by) {
     return stage.compareTo(by) <= 0
         ? new LifecycleState(Stage.ENDED, order, why, null, forSuccessor)
         : this;
@@ -159,12 +159,12 @@ record LifecycleState(
 
   /// {@return the move of this actor to another node; null if it does not move}
   @Nullable Handoff move() {
-    return order instanceof Order.Leave(Handoff move) ? move : null;
+    return order instanceof Order.Move(Handoff move) ? move : null;
   }
 
   /// Whether another actor gets the messages that come after the mailbox has closed.
   boolean hasSuccessor() {
-    return forSuccessor != null || order instanceof Order.Leave;
+    return forSuccessor != null || order instanceof Order.Move;
   }
 
   /// {@return why the actor ends, as far as that is known now; null if it is not ending}

@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 /// changes the stage to `ENDED`.
 final class LifecycleTermination {
   /// The phases, in order.
-  private enum Step {
-    MESSAGES_IN_HAND,
+  private enum Phase {
+    CURRENT_MESSAGES,
     WAITING_MESSAGES,
     RESOURCES,
     MOVE,
@@ -40,14 +40,14 @@ final class LifecycleTermination {
     STATE
   }
 
-  private static final Step[] STEPS = Step.values();
+  private static final Phase[] PHASES = Phase.values();
 
   private LifecycleTermination() {}
 
   /// Ends the actor after its children have ended. Only the receiver calls this.
   static void complete(ActorRuntime<?> cell, RestartDecision.End end) {
     if (!complete(cell, end, LifecycleState.Stage.ENDING)) {
-      cell.settleMessagesInHand(
+      cell.finishCurrentMessages(
           end.completed(), end.reason()); // the actor was given up, and another thread has ended it
     }
   }
@@ -61,19 +61,19 @@ final class LifecycleTermination {
   }
 
   /// Ends an actor that is counted and in the tree, but has never run.
-  static void afterFailedStart(ActorRuntime<?> cell) {
+  static void endAfterFailedStart(ActorRuntime<?> cell) {
     complete(cell, RestartDecision.End.as(ExitReason.killed()));
   }
 
   /// Ends an actor after an error in the runtime itself, most likely an `OutOfMemoryError`. Without
   /// this method, other threads would wait forever for the end of the actor.
-  static void afterBrokenRun(ActorRuntime<?> cell, Throwable failure) {
+  static void endAfterBrokenRun(ActorRuntime<?> cell, Throwable failure) {
     for (int pauses = 0; cell.isAlive(); pauses++) {
       try {
         cell.closeChildren();
         cell.childList().forEach(ActorCell::killHere);
         complete(cell, RestartDecision.End.as(ExitReason.crashed(failure)));
-        RuntimeLog.broken(cell, failure);
+        RuntimeLog.logFailedTermination(cell, failure);
         return;
       } catch (OutOfMemoryError stillFull) {
         if (!OutOfMemoryRetry.pause(pauses)) {
@@ -85,7 +85,7 @@ final class LifecycleTermination {
 
   /// Fails the asks of the current messages. Called by another thread if the thread of the actor
   /// does not return from the user's code.
-  static void failAsksInHand(ActorRuntime<?> cell, ExitReason reason) {
+  static void failCurrentAsks(ActorRuntime<?> cell, ExitReason reason) {
     // Only the actor's thread writes `received` and `current`, and it has been in the user's code
     // for a while. If the thread writes one of these fields at this moment, the ask already has an
     // outcome and keeps it.
@@ -104,9 +104,9 @@ final class LifecycleTermination {
       return;
     }
     ExitReason killed = ExitReason.killed();
-    failAsksInHand(cell, killed);
+    failCurrentAsks(cell, killed);
     if (!before.isEnding()) {
-      settleWaiting(cell, killed);
+      drainWaiting(cell, killed);
     }
     cell.stopChildren(() -> completeGivenUp(cell));
   }
@@ -124,12 +124,13 @@ final class LifecycleTermination {
     cell.system.systemCounters().dying();
     try {
       LifecycleState before =
-          cell.change(now -> HandoffDelay.atEnd(cell, now, end.reason()).ended(end.reason(), last));
+          cell.change(
+              now -> HandoffDelay.atEnd(cell, now, end.reason()).finishEnding(end.reason(), last));
       boolean ours = before.stage().compareTo(last) <= 0;
       if (ours) {
         int first = last == LifecycleState.Stage.ENDING ? 0 : 1;
-        for (int i = first; i < STEPS.length; i++) {
-          performUntilDone(cell, end, STEPS[i]);
+        for (int i = first; i < PHASES.length; i++) {
+          performUntilDone(cell, end, PHASES[i]);
         }
       }
       return ours;
@@ -141,7 +142,7 @@ final class LifecycleTermination {
   /// Frees the actor's name, or passes the name to its successor.
   private static void freeName(ActorRuntime<?> cell, ExitReason reason) {
     NamedActorRegistry named = cell.system.registry();
-    if (cell.lifecycle.move() == null && named.leavesMessages(cell, reason)) {
+    if (cell.lifecycle.move() == null && named.passesMessagesToSuccessor(cell, reason)) {
       cell.closeMailbox(reason); // first, because the next actor of this name gets the messages
     }
     MessagesForSuccessor forSuccessor = cell.lifecycle.forSuccessor();
@@ -152,18 +153,18 @@ final class LifecycleTermination {
     }
   }
 
-  private static void performUntilDone(ActorRuntime<?> cell, RestartDecision.End end, Step step) {
+  private static void performUntilDone(ActorRuntime<?> cell, RestartDecision.End end, Phase phase) {
     for (int pauses = 0; ; pauses++) {
       try {
-        perform(cell, end, step);
+        perform(cell, end, phase);
         return;
       } catch (OutOfMemoryError full) {
         if (!OutOfMemoryRetry.pause(pauses)) {
-          RuntimeLog.broken(cell, full);
+          RuntimeLog.logFailedTermination(cell, full);
           return;
         }
       } catch (Throwable failure) {
-        RuntimeLog.broken(cell, failure);
+        RuntimeLog.logFailedTermination(cell, failure);
         return;
       }
     }
@@ -171,29 +172,29 @@ final class LifecycleTermination {
 
   /// Runs one phase. After an `OutOfMemoryError`, this method is called again, and does only the
   /// part of the phase that is still missing.
-  private static void perform(ActorRuntime<?> cell, RestartDecision.End end, Step step) {
+  private static void perform(ActorRuntime<?> cell, RestartDecision.End end, Phase phase) {
     ExitReason reason = end.reason();
-    switch (step) {
-      case MESSAGES_IN_HAND -> cell.settleMessagesInHand(end.completed(), reason);
+    switch (phase) {
+      case CURRENT_MESSAGES -> cell.finishCurrentMessages(end.completed(), reason);
       case WAITING_MESSAGES -> {
         if (cell.move() == null) {
-          settleWaiting(cell, reason);
+          drainWaiting(cell, reason);
         }
       }
       case RESOURCES -> {
         ActorResources had = cell.resourcesIfAny();
         if (had != null) {
-          RuntimeLog.abandoned(cell, had, reason);
+          RuntimeLog.logAbandonedWork(cell, had, reason);
           Handoff move = cell.move();
           if (move != null) {
-            move.pack(cell, had);
+            move.collectSystemMessages(cell, had);
           }
           had.endRun(new AskFailure.Stopped(cell, reason));
           if (had.passivation != null) {
             had.passivation.cancel();
           }
         }
-        cell.commitHooks().end(NamedActorPassivation.hasEnded(cell));
+        cell.commitHooks().end(NamedActorPassivation.isPassivated(cell));
       }
       case MOVE -> {
         Handoff move = cell.move();
@@ -213,7 +214,7 @@ final class LifecycleTermination {
           cell.owner.children().remove(cell); // from here on, the owner can end
         }
       }
-      case RELATIONS -> tellRelations(cell, reason);
+      case RELATIONS -> notifySubscribers(cell, reason);
       case STORED_WORK -> cell.commitHooks().passWork(reason);
       case STATE -> {
         Thread running = cell.runningThread(); // code that was given up still needs its objects
@@ -227,7 +228,7 @@ final class LifecycleTermination {
   // --- messages that no actor will handle
 
   /// {@return the dead letter reason for the messages of an actor that ends with this exit reason}
-  static DeadLetter.Reason fate(ExitReason reason) {
+  static DeadLetter.Reason deadLetterReason(ExitReason reason) {
     return reason instanceof ExitReason.Crashed
         ? DeadLetter.Reason.CRASHED
         : DeadLetter.Reason.STOPPED;
@@ -235,7 +236,7 @@ final class LifecycleTermination {
 
   /// Closes the mailbox, and passes the waiting messages and the messages on hold to the next actor
   /// with the same name. If no such actor will get the messages, they become dead letters.
-  static void settleWaiting(ActorRuntime<?> cell, ExitReason reason) {
+  static void drainWaiting(ActorRuntime<?> cell, ExitReason reason) {
     MessagesForSuccessor forSuccessor = cell.lifecycle.forSuccessor();
     if (forSuccessor != null && forSuccessor.takesWaiting) {
       putBackHeld(cell);
@@ -245,11 +246,11 @@ final class LifecycleTermination {
       return;
     }
     Optional<Extension> cluster = cell.system.extension();
-    if (cluster.isPresent() && cell.system.registry().leavesMessages(cell, reason)) {
-      leaveToCluster(cell, reason, cluster.get());
+    if (cluster.isPresent() && cell.system.registry().passesMessagesToSuccessor(cell, reason)) {
+      passToCluster(cell, reason, cluster.get());
       return;
     }
-    DeadLetter.Reason fate = fate(reason);
+    DeadLetter.Reason fate = deadLetterReason(reason);
     AskFailure failure = new AskFailure.Stopped(cell, reason);
     discardFront(cell, fate, failure);
     cell.front = cell.inbox.close();
@@ -262,10 +263,10 @@ final class LifecycleTermination {
 
   /// Closes the inbox of a named actor in a cluster whose waiting messages become dead letters. A
   /// caller that learns of the crash must reach the next actor with its next message.
-  static void refuseLaterMessages(ActorRuntime<?> cell, ExitReason reason) {
+  static void rejectLaterMessages(ActorRuntime<?> cell, ExitReason reason) {
     if (!cell.isNamed
         || cell.system.extension().isEmpty()
-        || cell.system.registry().leavesMessages(cell, reason)) {
+        || cell.system.registry().passesMessagesToSuccessor(cell, reason)) {
       return;
     }
     Envelope waiting = cell.inbox.close();
@@ -279,19 +280,19 @@ final class LifecycleTermination {
 
   /// Closes the mailbox of a named actor, and passes its messages to the cluster, for the next
   /// actor with this name.
-  private static void leaveToCluster(ActorRuntime<?> cell, ExitReason reason, Extension cluster) {
+  private static void passToCluster(ActorRuntime<?> cell, ExitReason reason, Extension cluster) {
     putBackHeld(cell);
     List<RoutableEnvelope> left = new ArrayList<>();
     Consumer<Envelope> sort =
         each -> {
           if (each instanceof Adapter.Adapted) { // the next actor has other adapters
-            MessageRejections.noProcess(cell, each, reason);
+            MessageRejections.discardAsNoProcess(cell, each, reason);
           } else if (each.isCounted()) { // signals were meant for the ended actor
-            if (SystemStorage.wasLeftToHolder(cell)) {
-              each.taken();
+            if (SystemStorage.wasHeldElsewhere(cell)) {
+              each.onTaken();
               SystemStorage.relay(cell, each);
             } else {
-              each.leftToSuccessor();
+              each.onPassedToSuccessor();
               left.add(each);
             }
           }
@@ -302,7 +303,7 @@ final class LifecycleTermination {
     MailboxNode.drain(front, sort);
     MailboxNode.drain(later, sort);
     if (!left.isEmpty()) {
-      cluster.left(cell, left);
+      cluster.onUnhandledMessages(cell, left);
     }
   }
 
@@ -329,7 +330,7 @@ final class LifecycleTermination {
     putBackHeld(cell);
     Envelope first = cell.front;
     cell.front = null;
-    move.leave(state, first, cell.inbox.close());
+    move.sendAllToSuccessor(state, first, cell.inbox.close());
   }
 
   /// Moves all held messages back to the front of the mailbox, in their order.
@@ -342,7 +343,7 @@ final class LifecycleTermination {
 
   /// Notifies the links, monitors and callbacks of the actor's end. After a move, the monitors
   /// watch the successor instead.
-  private static void tellRelations(ActorCell<?> cell, ExitReason reason) {
+  private static void notifySubscribers(ActorCell<?> cell, ExitReason reason) {
     DeathWatchSubscribers told = cell.relationsAtEnd();
     if (told == null) {
       return;

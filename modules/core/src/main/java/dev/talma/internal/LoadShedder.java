@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 ///
 /// *Threading*: any thread.
 final class LoadShedder {
-  private static final int MOST_LOOKS = 1_000;
+  private static final int MAX_SCANNED = 1_000;
 
   /// How long abandoned requests remain in a mailbox before they are removed, in real time. The
   /// clock of a test also drives the ticker, which must not race with an actor that the test
@@ -37,7 +37,7 @@ final class LoadShedder {
   private final Map<Key, Meter> meters = new ConcurrentHashMap<>();
 
   /// The actors in whose mailboxes a request was abandoned since the last tick.
-  private final Set<ActorCell<?>> littered = ConcurrentHashMap.newKeySet();
+  private final Set<ActorCell<?>> withAbandonedRequests = ConcurrentHashMap.newKeySet();
 
   /// The actors that have handled a request too late since the last tick.
   private final Set<ActorCell<?>> tooLate = ConcurrentHashMap.newKeySet();
@@ -92,7 +92,7 @@ final class LoadShedder {
   LoadShedder(LocalSystem system) {
     this.system = system;
     this.ticker =
-        new Ticker(Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::tidy);
+        new Ticker(Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::onTick);
   }
 
   /// Decides whether an actor may handle a request that it has reached in its mailbox.
@@ -109,7 +109,7 @@ final class LoadShedder {
     if (isLate || (isNext && !meters.isEmpty())) {
       java.lang.invoke.VarHandle.fullFence();
       ask.isLate |= isLate;
-      admits = measure(cell, request, left, isLate) && !ask.isGivenUp();
+      admits = applyPolicy(cell, request, left, isLate) && !ask.isGivenUp();
     }
     ask.isReached = admits || wasReached;
     return admits;
@@ -117,7 +117,8 @@ final class LoadShedder {
 
   /// Applies the policy to a request, and begins a [Sample] if the request is admitted and its key
   /// has a meter. {@return false if the request is shed}
-  private boolean measure(ActorRuntime<?> cell, AskEnvelope request, long left, boolean isLate) {
+  private boolean applyPolicy(
+      ActorRuntime<?> cell, AskEnvelope request, long left, boolean isLate) {
     PendingAsk ask = request.pending;
     if (ask.timeoutNanos >= PendingAsk.LONGEST_NANOS
         || (ask.outcome() != null && ask.nanosLeft() > 0)) {
@@ -147,11 +148,11 @@ final class LoadShedder {
     if (left <= 0
         || ((isOverloaded || ask.needsMargin)
             && sheddingPolicy.lacksMargin(ask.timeoutNanos, left)
-            && (ask.needsMargin || isRefusalOfUse(cell, ask)))) {
+            && (ask.needsMargin || wouldRejectionHelp(cell, ask)))) {
       if (isOverloaded) {
         meter.sheddingPolicy = sheddingPolicy.refused(now);
       }
-      report(cell);
+      reportOverload(cell);
       return false;
     }
     ask.sample = new Sample(cell, meter, left);
@@ -160,29 +161,29 @@ final class LoadShedder {
 
   /// Whether rejecting a late request helps: a request with clearly more time waits behind it, or
   /// the mailbox is too long to scan. Otherwise, the late request may as well try.
-  private static boolean isRefusalOfUse(ActorRuntime<?> cell, PendingAsk late) {
+  private static boolean wouldRejectionHelp(ActorRuntime<?> cell, PendingAsk late) {
     Predicate<Envelope> gains =
         each ->
             each instanceof AskEnvelope later
                 && later.pending.deadline - late.deadline > late.timeoutNanos / 8;
-    int looks = 0;
+    int scanned = 0;
     for (Envelope each = cell.front; each != null; each = each.next) {
-      if (++looks > MOST_LOOKS || gains.test(each)) {
+      if (++scanned > MAX_SCANNED || gains.test(each)) {
         return true;
       }
     }
-    return cell.inbox.count(MOST_LOOKS) == MOST_LOOKS || cell.inbox.has(gains);
+    return cell.inbox.count(MAX_SCANNED) == MAX_SCANNED || cell.inbox.has(gains);
   }
 
-  private void report(ActorCell<?> cell) {
+  private void reportOverload(ActorCell<?> cell) {
     system.overload.behind(
         Telemetry.typeOf(cell), () -> "requests to " + cell + " run out of time in its mailbox");
   }
 
   /// Schedules the removal of a request whose asker has stopped waiting before the actor reached
   /// it.
-  void abandoned(ActorCell<?> cell) {
-    littered.add(cell);
+  void onAbandoned(ActorCell<?> cell) {
+    withAbandonedRequests.add(cell);
     unswept.putIfAbsent(cell, System.nanoTime());
     ticker.start();
   }
@@ -190,22 +191,22 @@ final class LoadShedder {
   /// An outage of the store is reported as a problem of its own, and not as overload.
   private boolean isStoreDown() {
     SystemStorage storage = system.storageIfAny();
-    return storage != null && storage.fails();
+    return storage != null && storage.isFailing();
   }
 
   /// Runs at each tick: reports overloaded actors, removes abandoned requests, and drops stale
   /// meters. {@return whether a further tick is needed}
-  private boolean tidy() {
+  private boolean onTick() {
     for (ActorCell<?> cell : List.copyOf(tooLate)) {
       tooLate.remove(cell);
       if (!isStoreDown() && !system.isClosing()) {
-        report(cell);
+        reportOverload(cell);
       }
     }
-    for (ActorCell<?> cell : List.copyOf(littered)) {
-      littered.remove(cell);
+    for (ActorCell<?> cell : List.copyOf(withAbandonedRequests)) {
+      withAbandonedRequests.remove(cell);
       if (cell.inbox.canRemove() && cell.inbox.has(LoadShedder::isAbandoned) && !isStoreDown()) {
-        report(cell);
+        reportOverload(cell);
       }
     }
     unswept.forEach(
@@ -227,7 +228,7 @@ final class LoadShedder {
     Envelope removed = cell.inbox.removeIf(LoadShedder::isAbandoned);
     if (removed != null) {
       for (Envelope each = removed; each != null; each = each.next) {
-        NamedActorPassivation.expired(cell, (AskEnvelope) each);
+        NamedActorPassivation.onAskExpired(cell, (AskEnvelope) each);
       }
       MessageRejections.discard(
           cell, removed, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
@@ -237,7 +238,7 @@ final class LoadShedder {
 
   /// Whether a crash only shows that the current request has come too late: an ask of the actor has
   /// inherited the little time that was left.
-  static boolean explainCrash(ActorRuntime<?> cell, Throwable thrown) {
+  static boolean isCausedByLateRequest(ActorRuntime<?> cell, Throwable thrown) {
     return cell.latest() instanceof AskEnvelope request
         && request.pending.isLate
         && !cell.blueprint().ownAskTimeouts()
@@ -246,9 +247,9 @@ final class LoadShedder {
   }
 
   /// Fails the current request with a timeout if [its lateness has caused the
-  /// crash][#explainCrash], before its asker can learn of that crash.
+  /// crash][#isCausedByLateRequest], before its asker can learn of that crash.
   static void timeOutIfLate(ActorRuntime<?> cell, Throwable thrown) {
-    if (explainCrash(cell, thrown) && cell.latest() instanceof AskEnvelope request) {
+    if (isCausedByLateRequest(cell, thrown) && cell.latest() instanceof AskEnvelope request) {
       boolean _ = request.pending.complete(new AskFailure.TimedOut());
     }
   }

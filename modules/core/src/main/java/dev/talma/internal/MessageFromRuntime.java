@@ -87,10 +87,9 @@ public class MessageFromRuntime extends Envelope {
   /// subscriber can use a bounded mailbox to limit the number of waiting events.
   public static final class OfEvent extends MessageFromRuntime {
     private final EventBus.Subscription subscription;
-    private final TelemetryListenerChain trail;
+    private final MessageEventTrail trail;
 
-    public OfEvent(
-        Object message, EventBus.Subscription subscription, TelemetryListenerChain trail) {
+    public OfEvent(Object message, EventBus.Subscription subscription, MessageEventTrail trail) {
       super(message, null, Trace.NONE);
       this.subscription = subscription;
       this.trail = trail;
@@ -102,7 +101,7 @@ public class MessageFromRuntime extends Envelope {
     }
 
     @Override
-    TelemetryListenerChain trail() {
+    MessageEventTrail trail() {
       return trail;
     }
 

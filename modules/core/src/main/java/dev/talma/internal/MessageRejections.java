@@ -25,52 +25,52 @@ public final class MessageRejections {
   /// Handles an envelope that the inbox has not accepted. Any thread may call this.
   ///
   /// @param push the reason: the inbox is closed or full
-  static void refuse(ActorCell<?> target, Envelope envelope, Inbox.Push push) {
+  static void onPushFailed(ActorCell<?> target, Envelope envelope, Inbox.Push push) {
     switch (push) {
       case CLOSED -> {
         LifecycleState lifecycle = target.lifecycle;
         Handoff move = lifecycle.move();
         if (envelope instanceof Adapter.Adapted) { // the successor has other adapters
-          noProcess(target, envelope, target.endReason());
+          discardAsNoProcess(target, envelope, target.endReason());
         } else if (move != null) {
           move.forwardLate(envelope);
         } else if (lifecycle.forSuccessor() != null) {
           lifecycle.forSuccessor().forwardLate(target, envelope);
         } else {
-          noProcess(target, envelope, target.endReason());
+          discardAsNoProcess(target, envelope, target.endReason());
         }
       }
-      case DROPPED -> overflow(target, envelope);
-      case REJECTED -> full(target, envelope);
+      case DROPPED -> discardAsOverflow(target, envelope);
+      case REJECTED -> onFull(target, envelope);
       case ACCEPTED, WAKE -> throw new AssertionError(push);
     }
   }
 
   /// Makes a dead letter of a message whose target has ended, and fails its ask.
-  static void noProcess(AbstractActorRef<?> target, Envelope envelope, ExitReason reason) {
+  static void discardAsNoProcess(AbstractActorRef<?> target, Envelope envelope, ExitReason reason) {
     discardOne(
         target, envelope, DeadLetter.Reason.NO_PROCESS, new AskFailure.NoProcess(target, reason));
   }
 
   /// Makes a dead letter of a message that a full mailbox has dropped, and fails its ask.
-  static void overflow(ActorCell<?> target, Envelope envelope) {
+  static void discardAsOverflow(ActorCell<?> target, Envelope envelope) {
     discardOne(target, envelope, DeadLetter.Reason.OVERFLOW, new AskFailure.Full(target));
   }
 
   /// Handles a message that a full mailbox has rejected: blocks the sender with `Overflow.BLOCK`,
   /// and otherwise throws an exception. If the thread must not wait, the message becomes a dead
   /// letter.
-  private static void full(ActorCell<?> target, Envelope envelope) {
+  private static void onFull(ActorCell<?> target, Envelope envelope) {
     if (!envelope.isCounted()) {
       return;
     }
     if (Gateway.AT_ONCE.isBound()) {
-      overflow(target, envelope);
+      discardAsOverflow(target, envelope);
       return;
     }
     BoundedInbox<Envelope> inbox = target.inbox.bounded();
     if (inbox.overflow() == Overflow.BLOCK) {
-      waitForRoom(target, inbox, envelope);
+      awaitCapacity(target, inbox, envelope);
       return;
     }
     target.system.systemCounters().rejected();
@@ -84,7 +84,7 @@ public final class MessageRejections {
 
   /// Blocks the sender until the mailbox accepts the message or closes. The wait also ends if the
   /// asker gives up, or if the thread is interrupted.
-  private static void waitForRoom(
+  private static void awaitCapacity(
       ActorCell<?> target, BoundedInbox<Envelope> inbox, Envelope envelope) {
     if (ActorThreadLookup.currentCell() == target) {
       target.system.systemCounters().rejected();
@@ -104,7 +104,7 @@ public final class MessageRejections {
     if (blocking != null) {
       blocking.waitsForRoom(inbox);
     }
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     Inbox.Push push;
     try {
       do {
@@ -135,7 +135,7 @@ public final class MessageRejections {
     if (push == Inbox.Push.WAKE) {
       target.wakeOrStrand();
     } else if (push != Inbox.Push.ACCEPTED) {
-      refuse(target, envelope, push);
+      onPushFailed(target, envelope, push);
     }
   }
 
@@ -149,7 +149,8 @@ public final class MessageRejections {
   /// given back for another delivery, or is rejected if the actor does not understand it.
   public static void discardOne(
       AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate, AskFailure failure) {
-    report(target, envelope, fate); // first: the asker may read the counters when its ask fails
+    reportDeadLetter(
+        target, envelope, fate); // first: the asker may read the counters when its ask fails
     switch (envelope) {
       case DurableRequestWork ask -> ask.endHandling(ask.notTaken(target, failure));
       case AskEnvelope ask -> ask.endHandling(failure);
@@ -165,12 +166,13 @@ public final class MessageRejections {
 
   /// Makes a dead letter of a message. The ask of the message, if there is one, already has an
   /// outcome. A stored message is no dead letter, because it is delivered again.
-  static void report(AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate) {
+  static void reportDeadLetter(
+      AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate) {
     if (envelope.isCounted()) {
-      envelope.taken();
+      envelope.onTaken();
       if (!(envelope instanceof DurableMessageWork
           || envelope instanceof DeliveryProbe.InMailbox)) {
-        target.system.deadLetter(target, envelope, fate);
+        target.system.reportDeadLetter(target, envelope, fate);
       }
     }
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// the idle timeout, a timer of the system's time source puts a [SignalEnvelope.IdleQuestion] into
 /// the mailbox. The actor then checks whether it is idle.
 ///
-/// *Threading*: only the actor uses this object, except for [#cancel()] and [#expired].
+/// *Threading*: only the actor uses this object, except for [#cancel()] and [#onAskExpired].
 public final class NamedActorPassivation {
   /// The shortest time between two checks, if the actor is not idle. Without this limit, a very
   /// short idle timeout would keep the actor busy.
@@ -31,14 +31,14 @@ public final class NamedActorPassivation {
   private final long limit;
 
   /// The time since which the actor has had no work.
-  private long since;
+  private long idleSince;
 
   /// Whether the actor has woken only for a [SignalEnvelope.IdleQuestion]. This signal does not count
   /// as work.
-  private boolean questioned;
+  private boolean wokenByQuestion;
 
   /// Whether the actor ends because it is passivated.
-  private boolean ended;
+  private boolean passivated;
 
   /// Tracks an actor whose initialization code has not succeeded yet. Null if the actor has started
   /// once, has moved here, or never restarts.
@@ -53,7 +53,7 @@ public final class NamedActorPassivation {
   private NamedActorPassivation(ActorCell<?> cell, long limit) {
     this.cell = cell;
     this.limit = limit;
-    this.since = cell.system.time().nanoTime();
+    this.idleSince = cell.system.time().nanoTime();
   }
 
   /// Starts the idle timeout of an actor. Must be called before the actor starts.
@@ -63,7 +63,7 @@ public final class NamedActorPassivation {
       made.namedStartFailures = new NamedStartFailures();
     }
     cell.resources().passivation = made;
-    made.lookAtLimit();
+    made.scheduleCheckAtTimeout();
   }
 
   /// {@return the [NamedActorPassivation] of an actor; null if the type of the actor has no idle timeout}
@@ -73,23 +73,26 @@ public final class NamedActorPassivation {
   }
 
   /// Schedules the next check for the time at which the idle timeout expires.
-  private synchronized void lookAtLimit() {
+  private synchronized void scheduleCheckAtTimeout() {
     if (!cancelled) {
-      alarm = cell.system.time().scheduleAt(since + limit, this::ask);
+      alarm = cell.system.time().scheduleAt(idleSince + limit, this::sendIdleQuestion);
     }
   }
 
   /// Schedules the next check of an actor whose idle timeout is over already.
-  private synchronized void poll(long nanos, boolean isAtRest) {
+  private synchronized void scheduleRecheck(long nanos, boolean isAtRest) {
     if (!cancelled) {
       Duration period = Duration.ofNanos(nanos);
       TimeSource time = cell.system.time();
       // a durable actor can come to rest by the work of its store alone, which no counter shows
-      alarm = !isAtRest ? time.schedule(period, this::ask) : time.schedulePoll(period, this::ask);
+      alarm =
+          !isAtRest
+              ? time.schedule(period, this::sendIdleQuestion)
+              : time.schedulePoll(period, this::sendIdleQuestion);
     }
   }
 
-  private void ask() {
+  private void sendIdleQuestion() {
     cell.deliver(new SignalEnvelope.IdleQuestion());
   }
 
@@ -102,7 +105,7 @@ public final class NamedActorPassivation {
   }
 
   /// Remembers an ask by `askAsync`. The asker is not idle while the ask has no outcome.
-  static void asked(@Nullable ActorCell<?> asker, PendingAsk ask) {
+  static void onAskAsync(@Nullable ActorCell<?> asker, PendingAsk ask) {
     if (asker != null && (of(asker) != null || asker.commitHooks().lastUse().isPresent())) {
       asker.resources().askedAsync(ask);
     }
@@ -113,73 +116,73 @@ public final class NamedActorPassivation {
   /// message.
   ///
   /// @param handled whether the actor has handled a message since its last wait
-  static void pauses(ActorCell<?> cell, boolean handled) {
+  static void onAboutToWait(ActorCell<?> cell, boolean handled) {
     if (handled && cell.gate != null) {
-      cell.commitHooks().used();
+      cell.commitHooks().onUsed();
     }
-    NamedActorPassivation kept = of(cell);
-    if (kept != null) {
-      if (handled || !kept.questioned) {
-        kept.since = cell.system.time().nanoTime();
+    NamedActorPassivation passivation = of(cell);
+    if (passivation != null) {
+      if (handled || !passivation.wokenByQuestion) {
+        passivation.idleSince = cell.system.time().nanoTime();
       }
-      kept.questioned = false;
+      passivation.wokenByQuestion = false;
     }
   }
 
   /// Handles a [SignalEnvelope.IdleQuestion]: passivates the actor if it has been idle for its
   /// timeout, and otherwise schedules the next check.
-  static void look(ActorRuntime<?> cell) {
-    NamedActorPassivation kept = of(cell);
-    if (kept != null) {
-      kept.questioned = true;
-      kept.lookNow(cell);
+  static void onIdleQuestion(ActorRuntime<?> cell) {
+    NamedActorPassivation passivation = of(cell);
+    if (passivation != null) {
+      passivation.wokenByQuestion = true;
+      passivation.passivateIfIdle(cell);
     }
   }
 
-  private void lookNow(ActorRuntime<?> self) {
-    if (self.system.time().nanoTime() - since < limit) {
-      lookAtLimit();
+  private void passivateIfIdle(ActorRuntime<?> self) {
+    if (self.system.time().nanoTime() - idleSince < limit) {
+      scheduleCheckAtTimeout();
       return;
     }
-    poll(Math.max(limit, SHORTEST_WAIT), self.commitHooks().isAtRest());
+    scheduleRecheck(Math.max(limit, SHORTEST_WAIT), self.commitHooks().isAtRest());
     if (isIdle(self)) {
-      end(self);
+      passivate(self);
     }
   }
 
   /// Stops tracking failed starts, because the initialization code has succeeded.
-  static void started(ActorCell<?> cell) {
-    NamedActorPassivation kept = of(cell);
-    if (kept != null) {
-      kept.namedStartFailures = null;
+  static void onStarted(ActorCell<?> cell) {
+    NamedActorPassivation passivation = of(cell);
+    if (passivation != null) {
+      passivation.namedStartFailures = null;
     }
   }
 
   /// Reports an abandoned ask that was removed from the mailbox to the [NamedStartFailures], if the
   /// actor has never started. Any thread may call this.
-  static void expired(ActorCell<?> cell, AskEnvelope ask) {
-    NamedActorPassivation kept = of(cell);
-    NamedStartFailures starts = kept == null ? null : kept.namedStartFailures;
+  static void onAskExpired(ActorCell<?> cell, AskEnvelope ask) {
+    NamedActorPassivation passivation = of(cell);
+    NamedStartFailures starts = passivation == null ? null : passivation.namedStartFailures;
     if (starts != null) {
-      starts.expired(ask);
+      starts.onAskExpired(ask);
     }
   }
 
   /// Schedules a new check instead of a [SignalEnvelope.IdleQuestion] that has arrived between two
   /// runs, and was dropped.
-  static void askAgain(ActorRuntime<?> cell) {
-    NamedActorPassivation kept = ofOrNew(cell);
-    kept.poll(Math.max(kept.limit, SHORTEST_WAIT), false);
+  static void rescheduleCheck(ActorRuntime<?> cell) {
+    NamedActorPassivation passivation = ofOrNew(cell);
+    passivation.scheduleRecheck(Math.max(passivation.limit, SHORTEST_WAIT), false);
   }
 
   /// {@return why an actor ends instead of its restart; null if it restarts} See [NamedStartFailures].
   static @Nullable ExitReason endBeforeRestart(ActorRuntime<?> cell) {
-    NamedActorPassivation kept = of(cell);
-    NamedStartFailures starts = kept == null ? null : kept.namedStartFailures;
-    if (kept == null || starts == null || !starts.isIdle(cell, kept.limit)) {
+    NamedActorPassivation passivation = of(cell);
+    NamedStartFailures starts = passivation == null ? null : passivation.namedStartFailures;
+    if (passivation == null || starts == null || !starts.isIdle(cell, passivation.limit)) {
       return null;
     }
-    RuntimeLog.neverStarted(cell);
+    RuntimeLog.logNeverStarted(cell);
     endUnused(cell);
     return REASON;
   }
@@ -193,22 +196,22 @@ public final class NamedActorPassivation {
   ///
   /// @param lastUse the actor is not evicted if it was used after this time
   /// @return whether the actor is evicted
-  static boolean leave(ActorRuntime<?> self, long lastUse) {
-    NamedActorPassivation kept = of(self);
-    if (kept != null) {
-      kept.questioned = true;
+  static boolean tryEvict(ActorRuntime<?> self, long lastUse) {
+    NamedActorPassivation passivation = of(self);
+    if (passivation != null) {
+      passivation.wokenByQuestion = true;
     }
-    boolean leaves =
+    boolean isEvicted =
         self.commitHooks().lastUse().equals(OptionalLong.of(lastUse))
             && !wouldLose(self)
             && !hasRelatives(self)
             && !self.commitHooks().isBusy()
             && self.front == null
             && isIdle(self);
-    if (leaves) {
-      ofOrNew(self).end(self);
+    if (isEvicted) {
+      ofOrNew(self).passivate(self);
     }
-    return leaves;
+    return isEvicted;
   }
 
   /// Withdraws the load of a durable actor whose askers have stopped waiting, unless the actor has
@@ -222,31 +225,31 @@ public final class NamedActorPassivation {
 
   /// Ends the run of an actor whose load was withdrawn. The next actor gets the later messages.
   static void endUnused(ActorRuntime<?> self) {
-    ofOrNew(self).ended = true;
+    ofOrNew(self).passivated = true;
     self.runEndReason = REASON;
   }
 
   private static NamedActorPassivation ofOrNew(ActorRuntime<?> self) {
-    NamedActorPassivation kept = of(self);
-    if (kept == null) {
-      kept = new NamedActorPassivation(self, Long.MAX_VALUE);
-      self.resources().passivation = kept;
+    NamedActorPassivation passivation = of(self);
+    if (passivation == null) {
+      passivation = new NamedActorPassivation(self, Long.MAX_VALUE);
+      self.resources().passivation = passivation;
     }
-    return kept;
+    return passivation;
   }
 
   /// Records whether a durable actor in the loop style must remain in memory during its next wait,
-  /// so that [#mayLeave] need not wake the actor.
-  static void waits(ActorRuntime<?> self, boolean isSelective) {
+  /// so that [#isEvictable] need not wake the actor.
+  static void onLoopAboutToWait(ActorRuntime<?> self, boolean isSelective) {
     if (self.gate != null) {
-      self.commitHooks().stays(isSelective || wouldLose(self));
+      self.commitHooks().setStaysInMemory(isSelective || wouldLose(self));
     }
   }
 
   /// Whether a [SignalEnvelope.MemoryQuestion] can evict an actor. Any thread may call this. A
   /// needless question costs memory: a loop that wakes gets a second stack of about 1 kB.
-  public static boolean mayLeave(ActorCell<?> cell) {
-    return !cell.commitHooks().stays() && !hasRelatives(cell);
+  public static boolean isEvictable(ActorCell<?> cell) {
+    return !cell.commitHooks().staysInMemory() && !hasRelatives(cell);
   }
 
   /// Whether an eviction would lose something that the next actor of the name cannot load.
@@ -263,21 +266,21 @@ public final class NamedActorPassivation {
     return cell.hasRelations(callbacksOfNode) || cell.hasChildren();
   }
 
-  private void end(ActorRuntime<?> self) {
+  private void passivate(ActorRuntime<?> self) {
     Extension node = self.system.extension().orElse(null);
     if (node != null) {
-      node.idle(self); // the cluster node decides whether the actor ends
+      node.onIdle(self); // the cluster node decides whether the actor ends
     } else if (self.runEndReason == null) {
-      ended = true;
+      passivated = true;
       self.runEndReason = REASON;
     }
   }
 
   /// Whether an actor ends because it is passivated. In a cluster, the node ends an idle actor by a
   /// [Handoff] instead, which this method does not report.
-  public static boolean hasEnded(ActorCell<?> cell) {
-    NamedActorPassivation kept = of(cell);
-    return kept != null && kept.ended;
+  public static boolean isPassivated(ActorCell<?> cell) {
+    NamedActorPassivation passivation = of(cell);
+    return passivation != null && passivation.passivated;
   }
 
   /// Whether the actor is idle. An idle actor has no messages, no messages on hold, no pending

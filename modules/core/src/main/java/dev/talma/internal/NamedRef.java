@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class NamedRef<M> extends AbstractActorRef<M> {
   private final ActorId id;
 
-  /// The [path segment][ActorNames#step(String, String)] of the actors.
-  private final String step;
+  /// The [path segment][ActorNames#segment(String, String)] of the actors.
+  private final String segment;
 
   /// The type of the last `system.actor` for this name; null if there was no such call.
   private volatile @Nullable ActorType<?> type;
@@ -46,10 +46,10 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
     }
   }
 
-  public NamedRef(LocalSystem system, ActorId id, String step) {
+  public NamedRef(LocalSystem system, ActorId id, String segment) {
     super(system);
     this.id = id;
-    this.step = step;
+    this.segment = segment;
   }
 
   @Override
@@ -96,7 +96,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
     if (known != null && !known.isEnding()) {
       return known;
     }
-    ActorCell<?> holder = system.registry().holder(step);
+    ActorCell<?> holder = system.registry().holder(segment);
     return holder == null ? known : holder;
   }
 
@@ -111,12 +111,12 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
 
   @Override
   public void deliver(Envelope envelope) {
-    pass(envelope, actor -> actor.take(envelope, false));
+    pass(envelope, actor -> actor.enqueue(envelope, false));
   }
 
   @Override
   void deliverOrDrop(Envelope envelope) {
-    pass(envelope, actor -> actor.take(envelope, true));
+    pass(envelope, actor -> actor.enqueue(envelope, true));
   }
 
   @Override
@@ -133,7 +133,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
       if (actor == before && !actor.isAlive()) { // it has ended just now, so the next actor is new
         pass(envelope, take);
       } else {
-        MessageRejections.noProcess(this, envelope, actor.endReason());
+        MessageRejections.discardAsNoProcess(this, envelope, actor.endReason());
       }
     }
   }
@@ -144,7 +144,8 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
     try {
       actor = running();
     } catch (SystemClosedException closed) {
-      MessageRejections.noProcess(this, envelope, exitReason().orElse(ExitReason.shutdown()));
+      MessageRejections.discardAsNoProcess(
+          this, envelope, exitReason().orElse(ExitReason.shutdown()));
       return null;
     } catch (RuntimeException notStarted) {
       if (type == null && system.registry().type(id.type()) == null) {
@@ -158,7 +159,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
         }
         throw notStarted;
       }
-      RuntimeLog.notStarted(this, notStarted);
+      RuntimeLog.logStartFailure(this, notStarted);
       MessageRejections.discardOne(
           this, envelope, DeadLetter.Reason.CRASHED, new AskFailure.Failed(notStarted));
       return null;
@@ -216,12 +217,12 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
       return before.actor;
     }
     ActorCell<?> actor = latest();
-    return actor == null ? AbstractActorRef.of(system.ended(step)) : actor;
+    return actor == null ? AbstractActorRef.of(system.deadRef(segment)) : actor;
   }
 
   @Override
   boolean isSame(ActorCell<?> cell) {
-    return cell.system == system && step.equals(cell.givenName) && latest() == cell;
+    return cell.system == system && segment.equals(cell.givenName) && latest() == cell;
   }
 
   @Override
@@ -231,7 +232,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
 
   @Override
   public String path() {
-    return "/" + step;
+    return "/" + segment;
   }
 
   @Override

@@ -8,14 +8,14 @@ import java.util.OptionalLong;
 /// further restart serves anybody. An actor that nobody has asked runs for its own sake, as a poller
 /// does, and keeps restarting.
 ///
-/// *Threading*: only the actor, except for [#expired].
+/// *Threading*: only the actor, except for [#onAskExpired].
 final class NamedStartFailures {
   /// When the last ask of the program has expired; empty if none has.
   @GuardedBy("this")
   private OptionalLong lastExpiry = OptionalLong.empty();
 
   /// Called for an ask whose asker has stopped waiting. The question of a tool does not count.
-  synchronized void expired(AskEnvelope ask) {
+  synchronized void onAskExpired(AskEnvelope ask) {
     if (!ask.isSystem()) {
       long now = ask.pending.system.time().nanoTime();
       long end = now + Math.min(0, ask.pending.deadline - now);
@@ -40,12 +40,12 @@ final class NamedStartFailures {
       }
       cell.front = first.next;
       first.next = null;
-      boolean _ = cell.inbox.leaveFirst(first);
+      boolean _ = cell.inbox.releaseFirstSlot(first);
       if (first instanceof AskEnvelope ask && ask.isCounted()) {
-        expired(ask);
-        Envelope _ = cell.abandoned(ask);
+        onAskExpired(ask);
+        Envelope _ = cell.discardAbandoned(ask);
       } else if (first instanceof SignalEnvelope.IdleQuestion) {
-        NamedActorPassivation.askAgain(cell);
+        NamedActorPassivation.rescheduleCheck(cell);
       }
     }
   }

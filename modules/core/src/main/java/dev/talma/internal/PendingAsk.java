@@ -52,8 +52,8 @@ public abstract class PendingAsk implements PendingReply {
   final long timeoutNanos;
   public final long deadline;
 
-  /// The [TelemetryListenerChain] of the ask: the events that led to it.
-  final @Nullable TelemetryListenerChain trail;
+  /// The [MessageEventTrail] of the ask: the events that led to it.
+  final @Nullable MessageEventTrail trail;
 
   /// The trace of the request, see [dev.talma.spi.Tracing]. Written before the request is sent.
   Trace trace = Trace.NONE;
@@ -93,13 +93,13 @@ public abstract class PendingAsk implements PendingReply {
 
   // These plain fields serve estimates, so another thread may miss their values.
   LoadShedder.@Nullable Sample sample;
-  @Nullable AskProgressCheck watch;
+  @Nullable AskProgressCheck progressCheck;
 
   /// The last blocking ask of the actor that handles the request.
   @Nullable PendingAsk inner;
 
   /// The reason of the last release. A plain field: [#release] writes it before it changes
-  /// `others`, and [#leaveToOthers()] reads it after it has changed `others`. So the write
+  /// `others`, and [#releaseAfterForward()] reads it after it has changed `others`. So the write
   /// happens-before the read.
   private @Nullable AskFailure lastFailure;
 
@@ -111,7 +111,7 @@ public abstract class PendingAsk implements PendingReply {
       Object asked,
       long timeoutNanos) {
     this.system = system;
-    this.trail = TelemetryListenerChain.onward(asker);
+    this.trail = MessageEventTrail.onward(asker);
     this.request = request;
     this.asked = asked;
     this.timeoutNanos = timeoutNanos;
@@ -139,10 +139,10 @@ public abstract class PendingAsk implements PendingReply {
   }
 
   /// Passes the outcome to the asker. Called once, on the thread that has set the outcome.
-  abstract void completed();
+  abstract void onCompleted();
 
   /// Tells the ask that its request no longer waits in a mailbox. Does nothing by default.
-  void requestTaken() {}
+  void onRequestTaken() {}
 
   /// Sets the outcome and tells the asker. Returns false if there is an outcome already. Any thread
   /// may call this.
@@ -157,22 +157,22 @@ public abstract class PendingAsk implements PendingReply {
       return false;
     }
     if (observer != null) {
-      observer.asked(this, counted(value));
+      observer.asked(this, outcomeForMetrics(value));
     }
     LoadByType load = isMeasured ? system.diagnostics.load() : null;
     if (load != null) {
-      load.asked(this, counted(value));
+      load.asked(this, outcomeForMetrics(value));
     }
-    completed();
+    onCompleted();
     if (sample != null || value instanceof AskFailure) {
-      noteEnd(value);
+      reportToLoadShedder(value);
     }
     return true;
   }
 
   /// {@return the outcome as the metrics count it} The timeout of a [Poll] is no failure, so it
   /// counts as a cancellation.
-  private Object counted(Object value) {
+  private Object outcomeForMetrics(Object value) {
     return value instanceof AskFailure.TimedOut && request instanceof Poll
         ? new AskFailure.Cancelled()
         : value;
@@ -180,14 +180,14 @@ public abstract class PendingAsk implements PendingReply {
 
   /// Reports the outcome to the [LoadShedder]: as the end of a sample, or as a request that was
   /// abandoned before the actor has reached it.
-  private void noteEnd(Object value) {
+  private void reportToLoadShedder(Object value) {
     try {
       LoadShedder.Sample measured = sample;
       ActorCell<?> target = !isReached && isAbandoned() ? AbstractActorRef.here(asked) : null;
       if (measured != null) {
         measured.end(this, value);
       } else if (target != null) {
-        target.system.loadShedder.abandoned(target);
+        target.system.loadShedder.onAbandoned(target);
       }
     } catch (VirtualMachineError _) {
       // the asker has its outcome, and the actor drops an abandoned request when it reaches it
@@ -232,7 +232,7 @@ public abstract class PendingAsk implements PendingReply {
   }
 
   /// Adds one to the number of actors that may reply, for example before the request is forwarded.
-  final void share() {
+  final void addResponsibleActor() {
     OTHERS.getAndAdd(this, 1);
   }
 
@@ -249,7 +249,7 @@ public abstract class PendingAsk implements PendingReply {
   /// Ends the responsibility of an actor that has forwarded the request and has finished with it.
   /// If no other actor can still reply, the ask fails with the reason of the last actor that will
   /// not reply.
-  final void leaveToOthers() {
+  final void releaseAfterForward() {
     StackReserve.require(2);
     if ((int) OTHERS.getAndAdd(this, -1) == 0) {
       boolean _ = finish(Objects.requireNonNull(lastFailure));
@@ -301,7 +301,7 @@ public abstract class PendingAsk implements PendingReply {
   }
 
   /// {@return the exception that the asker gets for a failure}
-  final AskException failed(AskFailure failure) {
+  final AskException toException(AskFailure failure) {
     return failure instanceof AskFailure.TimedOut
         ? AskTimeoutReasons.explain(this, delayOf(asked))
         : failure.exception(request, String.valueOf(asked), Duration.ofNanos(timeoutNanos));

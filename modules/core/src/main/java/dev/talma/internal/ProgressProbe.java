@@ -20,7 +20,7 @@ public record ProgressProbe(long nanos)
     PendingAsk ask =
         new PendingAsk(target.system, null, probe, target, nanos) {
           @Override
-          void completed() {}
+          void onCompleted() {}
         };
     try {
       target.deliverOrDrop(new Carrier(probe, ask));
@@ -52,12 +52,12 @@ public record ProgressProbe(long nanos)
     }
 
     @Override
-    boolean enter(ActorCell<?> cell, boolean atOnce) {
-      taken();
-      var watch = new AskProgressCheck(cell);
+    boolean deliverLocally(ActorCell<?> cell, boolean atOnce) {
+      onTaken();
+      var progressCheck = new AskProgressCheck(cell);
       Runnable reply =
           () -> {
-            boolean _ = pending.complete(watch.hasSeenProgress() && cell.waiting() > 0);
+            boolean _ = pending.complete(progressCheck.hasSeenProgress() && cell.waiting() > 0);
           };
       Cancellable _ =
           cell.system

@@ -31,16 +31,16 @@ final class RemoteAsk extends PendingAsk {
   }
 
   @Override
-  void requestTaken() {
+  void onRequestTaken() {
     taken.run();
   }
 
   @Override
-  void completed() {
+  void onCompleted() {
     taken.run();
     switch (Objects.requireNonNull(outcome())) {
-      case AskFailure failure -> origin.failed(failure);
-      case Object value -> origin.answered(value);
+      case AskFailure failure -> origin.onFailure(failure);
+      case Object value -> origin.onReply(value);
     }
   }
 }

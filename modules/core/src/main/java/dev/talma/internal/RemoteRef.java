@@ -70,9 +70,9 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     }
     ExitReason reason = ended;
     if (reason != null) {
-      MessageRejections.noProcess(this, envelope, reason);
+      MessageRejections.discardAsNoProcess(this, envelope, reason);
     } else if (envelope instanceof SignalEnvelope.LinkExit) {
-      carryIfPossible(envelope);
+      sendSignalOrLog(envelope);
     } else {
       route.carry(envelope);
     }
@@ -103,11 +103,11 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
 
   /// Sends an exit or unlink signal. A failure is only logged, because the caller still has to
   /// notify other actors.
-  private void carryIfPossible(Envelope envelope) {
+  private void sendSignalOrLog(Envelope envelope) {
     try {
       route.carry(envelope);
     } catch (TalmaException e) {
-      RuntimeLog.signalNotSent(this, e);
+      RuntimeLog.logSignalNotSent(this, e);
     }
   }
 
@@ -140,7 +140,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   }
 
   @Override
-  boolean linkedBy(AbstractActorRef<?> other) {
+  boolean addLinkFrom(AbstractActorRef<?> other) {
     synchronized (this) {
       if (ended != null || !relations().link(other)) {
         return false;
@@ -156,14 +156,14 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   }
 
   @Override
-  void unlinkedBy(AbstractActorRef<?> other) {
+  void removeLinkFrom(AbstractActorRef<?> other) {
     if (relations().unlink(other) && ended == null) {
-      carryIfPossible(new SignalEnvelope.Call(RoutableEnvelope.Kind.UNLINK, other, this));
+      sendSignalOrLog(new SignalEnvelope.Call(RoutableEnvelope.Kind.UNLINK, other, this));
     }
   }
 
   @Override
-  synchronized boolean watchedBy(DeathWatchMonitor watch) {
+  synchronized boolean addMonitor(DeathWatchMonitor watch) {
     if (ended != null || !relations().watch(watch)) {
       return false;
     }
@@ -172,14 +172,14 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   }
 
   @Override
-  synchronized void unwatchedBy(DeathWatchMonitor watch) {
+  synchronized void removeMonitor(DeathWatchMonitor watch) {
     relations().unwatch(watch);
     endWatch();
   }
 
   @Override
-  public synchronized boolean onEnd(Consumer<? super ExitReason> callback) {
-    if (ended != null || !relations().onEnd(callback)) {
+  public synchronized boolean addEndCallback(Consumer<? super ExitReason> callback) {
+    if (ended != null || !relations().addEndCallback(callback)) {
       return false;
     }
     beginWatch(false);
@@ -187,8 +187,8 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   }
 
   @Override
-  public synchronized void offEnd(Consumer<? super ExitReason> callback) {
-    relations().offEnd(callback);
+  public synchronized void removeEndCallback(Consumer<? super ExitReason> callback) {
+    relations().removeEndCallback(callback);
     endWatch();
   }
 
@@ -224,13 +224,13 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
 
   @Override
   public Runnable forget(ExitReason reason) {
-    return forget(reason, null);
+    return removeSubscribers(reason, null);
   }
 
   @Override
   public void end(ExitReason reason) {
     ended = Objects.requireNonNull(reason, "reason");
-    forget(reason, DeathWatchSubscribers.CLOSED).run();
+    removeSubscribers(reason, DeathWatchSubscribers.CLOSED).run();
   }
 
   /// Removes all links, monitors and callbacks. {@return the task that notifies them, which the
@@ -238,7 +238,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   ///
   /// @param following replaces them: null if the actor may run again, or the closed set if it will
   ///   not
-  private synchronized Runnable forget(
+  private synchronized Runnable removeSubscribers(
       ExitReason reason, @Nullable DeathWatchSubscribers following) {
     watched = false;
     monitored = false;

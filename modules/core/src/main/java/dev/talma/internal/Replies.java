@@ -22,7 +22,7 @@ final class Replies {
               + " is null; nothing was sent. If a reply may have no value, use a type such as"
               + " Optional");
     }
-    switch (open(cell, request)) {
+    switch (requireOpen(cell, request)) {
       case AskEnvelope ask -> {
         if (cell.gate == null) {
           ask.pending.answer(value);
@@ -40,12 +40,12 @@ final class Replies {
   ///
   /// @return an object with which any thread can reply later
   static <R> ReplyTo<R> defer(ActorRuntime<?> cell, Object request) {
-    return switch (open(cell, request)) {
+    return switch (requireOpen(cell, request)) {
       case AskEnvelope ask -> {
         ask.duty = AskEnvelope.Duty.DEFERRED;
         cell.resources().deferred(ask.pending);
         if (ask instanceof DurableRequestWork once) {
-          DurableWorkDispatcher.defer(cell, once);
+          DurableWorkDispatcher.onReplyDeferred(cell, once);
         }
         yield new DeferredReply<>(ask.pending, cell.gate != null ? cell : null);
       }
@@ -83,7 +83,7 @@ final class Replies {
               + " reply, or call ctx.deferReply(request) and reply later");
     }
     RequestTypeArguments.of(request).check(request);
-    ask.pending.share();
+    ask.pending.addResponsibleActor();
     PendingAsk replies =
         ask instanceof DurableRequestWork once
             ? DurableWorkDispatcher.forward(cell, once, message, to)
@@ -103,7 +103,7 @@ final class Replies {
   ///
   /// @throws IllegalStateException if the actor does not handle this request now, or has already
   ///   replied, deferred or forwarded it
-  private static Envelope open(ActorRuntime<?> cell, Object request) {
+  private static Envelope requireOpen(ActorRuntime<?> cell, Object request) {
     Envelope envelope = RequestsInProgress.find(cell, Objects.requireNonNull(request, "request"));
     if (envelope == null) {
       throw new IllegalStateException(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param protocol the class for M, or Object if the request class leaves M open
 /// @param answer the class for R, or Object if the request class leaves R open
 public record RequestTypeArguments(Class<?> type, Class<?> protocol, Class<?> answer) {
-  private static final ClassValue<RequestTypeArguments> SHAPES =
+  private static final ClassValue<RequestTypeArguments> BY_REQUEST_CLASS =
       new ClassValue<>() {
         @Override
         protected RequestTypeArguments computeValue(Class<?> type) {
@@ -30,7 +30,7 @@ public record RequestTypeArguments(Class<?> type, Class<?> protocol, Class<?> an
       };
 
   public static RequestTypeArguments of(Object request) {
-    return SHAPES.get(request.getClass());
+    return BY_REQUEST_CLASS.get(request.getClass());
   }
 
   public void check(Object request) {

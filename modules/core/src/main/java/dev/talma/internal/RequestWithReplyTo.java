@@ -26,7 +26,7 @@ final class RequestWithReplyTo extends PendingAsk {
   static <M, R> void send(
       AbstractActorRef<M> target, Request<M, R> request, ActorRef<? super R> replies) {
     StackReserve.require(3);
-    AbstractActorRef.message(target, request);
+    AbstractActorRef.requireMessage(target, request);
     RequestTypeArguments.of(request).check(request);
     AbstractActorRef<?> taker = AbstractActorRef.of(Objects.requireNonNull(replies, "replies"));
     ActorCell<?> self = ActorThreadLookup.currentCell();
@@ -35,7 +35,7 @@ final class RequestWithReplyTo extends PendingAsk {
   }
 
   @Override
-  void completed() {
+  void onCompleted() {
     Object reply = Objects.requireNonNull(outcome());
     if (!(reply instanceof AskFailure)) {
       ActorCell<?> self = ActorThreadLookup.currentCell();

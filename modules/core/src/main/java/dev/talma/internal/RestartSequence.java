@@ -17,12 +17,12 @@ final class RestartSequence {
   /// may be the receiver, so call this method before the delay.
   static void prepare(ActorRuntime<?> cell, RestartDecision.Again again) {
     if (HandoffTrials.isReason(again.reason())) {
-      HandoffTrials.carry(cell);
+      HandoffTrials.prepareNextRun(cell);
       return;
     }
     ActorResources has = cell.resourcesIfAny();
     if (has != null) {
-      RuntimeLog.abandoned(cell, has, again.reason());
+      RuntimeLog.logAbandonedWork(cell, has, again.reason());
       has.endRun(new AskFailure.Stopped(cell, again.reason()));
       has.stateSource = null;
       has.saved = null; // the next run must not inherit this state
@@ -30,7 +30,7 @@ final class RestartSequence {
     cell.commitHooks().prepareRestart();
     LifecycleTermination.putBackHeld(cell);
     if (cell.lifecycle == LifecycleState.RUNNING) { // otherwise the actor has an order to end
-      RuntimeLog.restarting(cell, again.delay());
+      RuntimeLog.logRestart(cell, again.delay());
       if (again.delay().isPositive()) {
         cell.system.overload.backsOff(Telemetry.typeOf(cell), cell.toString(), again.delay());
       }

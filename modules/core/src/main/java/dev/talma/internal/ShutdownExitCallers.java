@@ -75,7 +75,7 @@ final class ShutdownExitCallers {
   /// First fails all asks that wait for this actor, because one of its children may be waiting for
   /// a reply. Then stops the children in order, and ends the actor without waiting for its thread.
   private static void giveUp(ActorCell<?> cell) {
-    RuntimeLog.inExit(cell);
+    RuntimeLog.logSystemExitCall(cell);
     ActorRuntime<?> caller = (ActorRuntime<?>) cell;
     caller.closeMailboxAndFailAsks();
     caller.stopChildren(

@@ -28,18 +28,18 @@ final class ShutdownGracePeriod {
 
   /// Called by the thread that shuts the system down, when the shutdown timeout is over.
   static void give(LocalSystem system) throws InterruptedException {
-    ShutdownOrder close = system.plannedClose();
-    if (close == null
-        || !close.hasKilled
+    ShutdownOrder order = system.plannedShutdown();
+    if (order == null
+        || !order.hasKilled
         || system.companions.isTimeoutSet()
-        || hasActorThatNeedsItsTime(close.top)) {
+        || hasActorThatNeedsItsTime(order.top)) {
       return;
     }
     long end = System.nanoTime() + NANOS;
-    close.shutdownStarts.isOpen = false;
-    awaitingTheirTurn(close.top).forEach(each -> each.stopAtOnce(ExitReason.shutdown()));
+    order.shutdownStarts.isOpen = false;
+    awaitingTheirTurn(order.top).forEach(each -> each.stopAtOnce(ExitReason.shutdown()));
     // An actor whose turn has come just before the end gets this time, too.
-    boolean _ = close.top.awaitTermination(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+    boolean _ = order.top.awaitTermination(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
   }
 
   /// {@return the actors whose owners are stopping their children, and have not come to them yet} The

@@ -58,7 +58,7 @@ final class ShutdownJobDrain {
         jobs.stream().filter(Job::runs).<ActorCell<?>>map(Job::actor).toList();
     if (!late.isEmpty()
         && !Thread.currentThread().isInterrupted()) { // an interrupt kills all actors
-      RuntimeLog.killingAll(late, "their stop timeout");
+      RuntimeLog.logKillAll(late, "their stop timeout");
       late.forEach(ActorCell::killHere);
     }
     return isShared ? Math.max(0, timeout - (System.nanoTime() - begin)) : timeout;

@@ -31,16 +31,16 @@ final class ShutdownOrder {
   private final long begin = System.nanoTime();
 
   /// The actors that have not been told to stop yet, in the order in which they stop.
-  private final Deque<ActorCell<?>> left = new ArrayDeque<>();
+  private final Deque<ActorCell<?>> remaining = new ArrayDeque<>();
 
   /// Whether this shutdown has killed an actor at its stop timeout. Any thread may use this field.
   volatile boolean hasKilled;
 
   /// The type of the named actors that are stopping; null if there are none.
-  private @Nullable String measured;
+  private @Nullable String stoppingType;
 
   /// The value of [#elapsed()] when the current batch was chosen.
-  private long toldAt;
+  private long batchStartedAt;
 
   /// @param timeout the nanoseconds until the system is killed
   ShutdownOrder(ActorCell<?> top, long timeout) {
@@ -65,26 +65,26 @@ final class ShutdownOrder {
   /// {@return the next batch of actors to stop; empty if all have ended} The previous batch must
   /// have ended, because the time since the last call counts as its duration.
   List<ActorCell<?>> next() {
-    if (left.isEmpty()) {
+    if (remaining.isEmpty()) {
       plan();
     }
     long now = elapsed();
-    if (measured != null) {
-      pace.stopped(measured, now - toldAt);
+    if (stoppingType != null) {
+      pace.onStopped(stoppingType, now - batchStartedAt);
     }
-    toldAt = now;
-    measured = null;
-    if (left.isEmpty()) {
+    batchStartedAt = now;
+    stoppingType = null;
+    if (remaining.isEmpty()) {
       return List.of();
     }
-    String type = typeOf(left.getFirst());
+    String type = typeOf(remaining.getFirst());
     if (type == null) {
-      return List.of(left.removeFirst());
+      return List.of(remaining.removeFirst());
     }
-    List<ActorCell<?>> next = take(type, pace.batch(type, now));
+    List<ActorCell<?>> next = takeBatch(type, pace.batch(type, now));
     pace.add(type, -next.size());
-    measured = type;
-    next.forEach(shutdownStarts::stops);
+    stoppingType = type;
+    next.forEach(shutdownStarts::onStopping);
     return next;
   }
 
@@ -92,26 +92,26 @@ final class ShutdownOrder {
   private void plan() {
     List<ActorCell<?>> last = new ArrayList<>();
     for (ActorCell<?> cell : top.childList().reversed()) {
-      (ShutdownStreamFlush.stage(cell) < 0 ? left : last).add(cell);
+      (ShutdownStreamFlush.stage(cell) < 0 ? remaining : last).add(cell);
       String type = typeOf(cell);
       if (type != null) {
         pace.add(type, 1);
       }
     }
     last.sort(Comparator.comparingInt(ShutdownStreamFlush::stage));
-    left.addAll(last);
+    remaining.addAll(last);
   }
 
   /// Removes a batch of named actors of one type from the queue. Skips the named actors of other
   /// types, but stops at the first spawned actor.
-  private List<ActorCell<?>> take(String type, int most) {
+  private List<ActorCell<?>> takeBatch(String type, int max) {
     List<ActorCell<?>> taken = new ArrayList<>();
     List<ActorCell<?>> passed = new ArrayList<>();
-    while (taken.size() < most && !left.isEmpty() && left.getFirst().isNamed) {
-      ActorCell<?> cell = left.removeFirst();
+    while (taken.size() < max && !remaining.isEmpty() && remaining.getFirst().isNamed) {
+      ActorCell<?> cell = remaining.removeFirst();
       (type.equals(typeOf(cell)) ? taken : passed).add(cell);
     }
-    passed.reversed().forEach(left::addFirst);
+    passed.reversed().forEach(remaining::addFirst);
     return taken;
   }
 }

@@ -44,7 +44,7 @@ final class ShutdownPace {
   }
 
   /// Called when an actor or a batch has stopped.
-  void stopped(String type, long took) {
+  void onStopped(String type, long took) {
     OfType known = of(type);
     known.stopped++;
     known.sum += took;

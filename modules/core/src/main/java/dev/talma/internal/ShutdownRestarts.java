@@ -80,7 +80,7 @@ final class ShutdownRestarts {
       if (isFailing
           && child.isAlive()
           && !child.isRestarting()) { // its attempt could take any time
-        RuntimeLog.killingAll(List.of(child), "the time for restarts at a close");
+        RuntimeLog.logKillAll(List.of(child), "the time for restarts at a close");
         child.killHere();
       }
     } else if (child.isAlive()) {

@@ -26,7 +26,7 @@ final class ShutdownStarts {
   }
 
   /// Called before the shutdown stops an actor.
-  void stops(ActorCell<?> cell) {
+  void onStopping(ActorCell<?> cell) {
     if (cell.isNamed && cell.givenName != null && cell.commitHooks() == CommitHooks.NONE) {
       stopped.add(cell.givenName);
     }

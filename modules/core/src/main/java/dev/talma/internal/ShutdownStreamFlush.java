@@ -64,7 +64,7 @@ public final class ShutdownStreamFlush {
   }
 
   /// Called after a message was sent to the actor of a topic.
-  public static void fed(ActorRef<?> topic) {
+  public static void onPublished(ActorRef<?> topic) {
     LocalSystem system = AbstractActorRef.of(topic).system;
     if (!system.hasPublished) {
       system.hasPublished = true;
@@ -76,7 +76,7 @@ public final class ShutdownStreamFlush {
     return AbstractActorRef.of(actor).system.isClosing();
   }
 
-  boolean needFlush() {
+  boolean needsFlush() {
     return system.hasPublished && nanosLeft > 0 && !all.isEmpty();
   }
 

@@ -30,10 +30,10 @@ final class ShutdownWaiter {
     } catch (InterruptedException e) {
       interrupted = true;
     }
-    List<ActorCell<?>> late = interrupted ? List.of() : living(cell);
+    List<ActorCell<?>> late = interrupted ? List.of() : liveDescendants(cell);
     cell.killHere();
     if (!late.isEmpty()) {
-      RuntimeLog.killingAll(late, "the shutdown timeout");
+      RuntimeLog.logKillAll(late, "the shutdown timeout");
     }
     long ended;
     boolean over = false;
@@ -47,7 +47,7 @@ final class ShutdownWaiter {
       }
     } while (!over && cell.system.systemCounters().ended() != ended);
     if (!over) {
-      RuntimeLog.notClosed(cell, STANDSTILL);
+      RuntimeLog.logStalledShutdown(cell, STANDSTILL);
     }
     if (interrupted) {
       Thread.currentThread().interrupt();
@@ -56,7 +56,7 @@ final class ShutdownWaiter {
 
   /// {@return the descendants of an actor that have not been killed yet, without scopes and
   /// adapters}
-  private static List<ActorCell<?>> living(ActorCell<?> root) {
+  private static List<ActorCell<?>> liveDescendants(ActorCell<?> root) {
     List<ActorCell<?>> all = new ArrayList<>(root.childList());
     for (int i = 0; i < all.size(); i++) {
       all.addAll(all.get(i).childList());

@@ -35,7 +35,7 @@ public abstract sealed class SignalEnvelope extends Envelope {
     }
 
     @Override
-    boolean enter(ActorCell<?> cell, boolean atOnce) {
+    boolean deliverLocally(ActorCell<?> cell, boolean atOnce) {
       return cell.stop(this, atOnce);
     }
 
@@ -134,7 +134,7 @@ public abstract sealed class SignalEnvelope extends Envelope {
 
     /// Called if the reference leads to an actor in this JVM.
     @Override
-    boolean enter(ActorCell<?> cell, boolean atOnce) {
+    boolean deliverLocally(ActorCell<?> cell, boolean atOnce) {
       switch (kind) {
         case KILL -> cell.kill();
         case LINK -> {
@@ -151,7 +151,7 @@ public abstract sealed class SignalEnvelope extends Envelope {
     }
 
     @Override
-    void undelivered(AbstractActorRef<?> target, ExitReason end) {
+    void onUndelivered(AbstractActorRef<?> target, ExitReason end) {
       if (kind == Kind.LINK) {
         notLinked(end);
       }
@@ -188,7 +188,7 @@ public abstract sealed class SignalEnvelope extends Envelope {
     }
 
     @Override
-    boolean enter(ActorCell<?> cell, boolean atOnce) {
+    boolean deliverLocally(ActorCell<?> cell, boolean atOnce) {
       if (kind == Kind.KILL) {
         cell.kill();
         return true;
@@ -201,9 +201,9 @@ public abstract sealed class SignalEnvelope extends Envelope {
         case LINK -> {
           // the remote reference tells `cell` if the other node is lost
           boolean _ = linked.relations().link(cell);
-          if (!cell.linkedBy(linked)) {
+          if (!cell.addLinkFrom(linked)) {
             boolean _ = linked.relations().unlink(cell);
-            undelivered(cell, cell.endOfLink());
+            onUndelivered(cell, cell.endOfLink());
           }
         }
         case UNLINK -> {
@@ -217,7 +217,7 @@ public abstract sealed class SignalEnvelope extends Envelope {
     }
 
     @Override
-    void undelivered(AbstractActorRef<?> target, ExitReason end) {
+    void onUndelivered(AbstractActorRef<?> target, ExitReason end) {
       if (kind == Kind.LINK) {
         Objects.requireNonNull(other).deliver(new LinkExit(target, end));
       }

@@ -95,7 +95,7 @@ public final class StreamInbox<E> implements DirectSubscriber<E>, Cancellable {
 
   private MessageFromRuntime messageFor(E event) {
     try {
-      return new Item(SignalHandler.made(toMessage.apply(event)), true);
+      return new StreamEnvelope(SignalProcessor.requireMessage(toMessage.apply(event)), true);
     } catch (VirtualMachineError fatal) {
       throw fatal;
     } catch (Throwable thrown) {
@@ -107,15 +107,15 @@ public final class StreamInbox<E> implements DirectSubscriber<E>, Cancellable {
   private MessageFromRuntime lastMessage(TaskResult<Done> end) {
     hasEnded = true;
     ofRun.cancel();
-    return new Item(SignalHandler.made(onEnd.apply(end)), false);
+    return new StreamEnvelope(SignalProcessor.requireMessage(onEnd.apply(end)), false);
   }
 
   /// A message of this subscription. A stash or a selective receive can keep it beyond the run.
-  private final class Item extends MessageFromRuntime {
+  private final class StreamEnvelope extends MessageFromRuntime {
     /// Whether this event has a place in the window. A stash lets the actor take it again.
     private boolean isInWindow;
 
-    Item(Object message, boolean isInWindow) {
+    StreamEnvelope(Object message, boolean isInWindow) {
       super(message, null, Trace.NONE);
       this.isInWindow = isInWindow;
     }
@@ -126,7 +126,7 @@ public final class StreamInbox<E> implements DirectSubscriber<E>, Cancellable {
     }
 
     @Override
-    public void taken() {
+    public void onTaken() {
       if (isInWindow) {
         isInWindow = false;
         Objects.requireNonNull(stream).request(1);

@@ -144,12 +144,12 @@ public final class StreamOutlet<E> {
     if (isBroken) {
       return false;
     }
-    var letter = new Tracked(event, room != Room.NEEDED);
+    var envelope = new Tracked(event, room != Room.NEEDED);
     AbstractActorRef<?> target = AbstractActorRef.of(to);
     if (room == Room.AWAITED) {
-      target.deliver(letter);
+      target.deliver(envelope);
     }
-    boolean isSent = (room == Room.AWAITED || target.offer(letter)) && letter.confirm();
+    boolean isSent = (room == Room.AWAITED || target.offer(envelope)) && envelope.confirm();
     if (isSent) {
       isGapMarked = false;
     }
@@ -211,7 +211,7 @@ public final class StreamOutlet<E> {
     }
 
     @Override
-    synchronized void undelivered(AbstractActorRef<?> target, ExitReason end) {
+    synchronized void onUndelivered(AbstractActorRef<?> target, ExitReason end) {
       isDropped = true;
       if (countsAsSent) {
         isBroken = true;

@@ -14,7 +14,7 @@ public final class SystemMessageSender {
   public static void send(ActorRef<?> target, SystemMessage message) {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
     ActorCell<?> self = ActorThreadLookup.currentCell();
-    to.sendFrom(self, self, AbstractActorRef.message(to, message), true);
+    to.sendFrom(self, self, AbstractActorRef.requireMessage(to, message), true);
   }
 
   /// Sends a system request and waits for the reply.

@@ -23,7 +23,7 @@ final class SystemRegistry {
   static synchronized void add(LocalSystem system) {
     if (OPEN.isEmpty()) {
       Dispatcher.SHARED.open(SystemRegistry::wakeStranded);
-      Dispatcher.SHARED.onBusyCarriers(
+      Dispatcher.SHARED.setStarvationListener(
           seconds -> all().forEach(it -> it.overload.carriersBusy(seconds)));
       RuntimeTimers.SHARED.open();
     }
@@ -75,10 +75,10 @@ final class SystemRegistry {
 
   private static void endOrMarkAgain(ActorRuntime<?> cell) {
     try {
-      LifecycleTermination.afterFailedStart(cell);
+      LifecycleTermination.endAfterFailedStart(cell);
     } catch (OutOfMemoryError full) {
       cell.rescue = ActorCell.NEEDS_END;
-      Dispatcher.isDisturbed = true;
+      Dispatcher.hasLostWakeUp = true;
     }
   }
 }

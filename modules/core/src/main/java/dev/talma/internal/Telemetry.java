@@ -73,7 +73,7 @@ public final class Telemetry {
       return Objects.requireNonNull(call.get(), "The metrics or the tracing returned null");
     } catch (Throwable failure) {
       if (failed.compareAndSet(false, true)) {
-        RuntimeLog.instrumentFailed(failure);
+        RuntimeLog.logTelemetryFailure(failure);
       }
       return otherwise;
     }
@@ -135,11 +135,11 @@ public final class Telemetry {
   /// {@return an inbox that also counts its messages for the metrics} Actors of the runtime itself
   /// are not counted.
   Inbox<Envelope> counted(
-      Inbox<Envelope> inbox, @Nullable String step, ActorBlueprint<?> blueprint) {
+      Inbox<Envelope> inbox, @Nullable String segment, ActorBlueprint<?> blueprint) {
     if (metrics == null) {
       return inbox;
     }
-    String type = typeOf(step, blueprint);
+    String type = typeOf(segment, blueprint);
     return type.startsWith(OWN_PACKAGE) ? inbox : inbox.metered(waiting(type));
   }
 
@@ -174,8 +174,8 @@ public final class Telemetry {
 
   /// {@return the type of an actor in the metrics} The type of a named actor is the name of its
   /// [dev.talma.ActorType]. The type of another actor is the class that contains its code.
-  static String typeOf(@Nullable String step, ActorBlueprint<?> blueprint) {
-    String type = ActorNames.typeIn(step);
+  static String typeOf(@Nullable String segment, ActorBlueprint<?> blueprint) {
+    String type = ActorNames.typeIn(segment);
     return type == null ? blueprint.code() : type;
   }
 

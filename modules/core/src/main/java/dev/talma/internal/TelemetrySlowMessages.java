@@ -49,7 +49,7 @@ final class TelemetrySlowMessages {
           telemetry.report(recorder -> recorder.slowMessage(type, name, took));
           long omitted = nanos > LOG_NANOS ? throttle.admit(type) : -1;
           if (omitted >= 0) {
-            RuntimeLog.slowMessage(cell, name, took, omitted);
+            RuntimeLog.logSlowMessage(cell, name, took, omitted);
           }
         });
   }

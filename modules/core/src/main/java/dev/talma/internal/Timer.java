@@ -60,8 +60,8 @@ final class Timer implements Cancellable {
   /// The reference that gets the reply, if the message is a request; otherwise null.
   private final @Nullable AbstractActorRef<?> replies;
 
-  /// The [TelemetryListenerChain] of the action that has set the timer.
-  private final @Nullable TelemetryListenerChain trail;
+  /// The [MessageEventTrail] of the action that has set the timer.
+  private final @Nullable MessageEventTrail trail;
 
   /// The trace of the action that has set the timer. The messages of a periodic timer belong to no
   /// trace, because the trace would never end.
@@ -102,7 +102,7 @@ final class Timer implements Cancellable {
             ? Origin.START
             : Origin.MESSAGE;
     this.replies = replies;
-    this.trail = TelemetryListenerChain.onward(cell);
+    this.trail = MessageEventTrail.onward(cell);
     this.trace = repeat == Repeat.NONE ? Telemetry.current(cell.system) : Trace.NONE;
   }
 
@@ -205,8 +205,8 @@ final class Timer implements Cancellable {
     StackReserve.require(2);
     setForNanos = delayNanos;
     if (key == null) {
-      HandoffLossChecks.uses(cell, HandoffLoss.TIMER);
-      HandoffLossChecks.uses(cell, HandoffLoss.TIMEOUT);
+      HandoffLossChecks.onCreated(cell, HandoffLoss.TIMER);
+      HandoffLossChecks.onCreated(cell, HandoffLoss.TIMEOUT);
     }
     due = cell.system.time().nanoTime() + delayNanos;
     cell.resources().timers.add(this);
@@ -320,7 +320,7 @@ final class Timer implements Cancellable {
     }
 
     @Override
-    @Nullable TelemetryListenerChain trail() {
+    @Nullable MessageEventTrail trail() {
       return trail;
     }
 
@@ -341,7 +341,7 @@ final class Timer implements Cancellable {
     }
 
     @Override
-    public void taken() {
+    public void onTaken() {
       if (taken) {
         return;
       }

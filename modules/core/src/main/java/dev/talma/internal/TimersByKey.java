@@ -73,7 +73,7 @@ final class TimersByKey<M> implements Context.Timers<M> {
     }
     Timer replacement = has.keysOfStartCode.get(moved.key());
     if (replacement != null && !replacement.matches(moved)) {
-      HandoffLossChecks.discards(cell, moved);
+      HandoffLossChecks.onMovedTimerReplaced(cell, moved);
     } else if (replacement == null) {
       var key = new TimerKeyEncoder.Moved(moved.key());
       // A test may advance its clock during a trial move, which must not delay the timer.
@@ -98,7 +98,7 @@ final class TimersByKey<M> implements Context.Timers<M> {
         && actor.moveStage != HandoffLossChecks.UNWATCHED
         && !(key instanceof String)
         && TimerKeyEncoder.text(key).isEmpty()) {
-      HandoffLossChecks.uses(cell, HandoffLoss.KEY);
+      HandoffLossChecks.onCreated(cell, HandoffLoss.KEY);
     }
   }
 

@@ -51,7 +51,11 @@ public final class TopicDelivery<M> implements Consumer<M> {
     }
     Envelope envelope =
         Envelope.sent(
-            child.system, AbstractActorRef.message(subscriber, message), child, child, false);
+            child.system,
+            AbstractActorRef.requireMessage(subscriber, message),
+            child,
+            child,
+            false);
     if (behindSince.isPresent() && child.waiting() < MOST_QUEUED / 2) {
       behindSince = OptionalLong.empty();
     }
@@ -63,7 +67,7 @@ public final class TopicDelivery<M> implements Consumer<M> {
     if (push == Inbox.Push.WAKE) {
       subscriber.wakeOrStrand();
     } else if (push != Inbox.Push.ACCEPTED) {
-      MessageRejections.refuse(subscriber, envelope, push);
+      MessageRejections.onPushFailed(subscriber, envelope, push);
     }
   }
 
@@ -81,7 +85,7 @@ public final class TopicDelivery<M> implements Consumer<M> {
     BoundedInbox<Envelope> inbox = subscriber.inbox.bounded();
     long end = System.nanoTime() + RECHECK.toNanos();
     Cancellable alarm = TimeSource.system().schedule(RECHECK, inbox::recheckWaiters);
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     try {
       inbox.awaitRoom(() -> System.nanoTime() - end >= 0);
       return true;

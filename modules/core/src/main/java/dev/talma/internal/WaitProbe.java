@@ -40,7 +40,7 @@ public record WaitProbe(ActorRef<?> origin, long ask, ActorRef<?> asker, List<St
     }
 
     @Override
-    boolean enter(ActorCell<?> cell, boolean atOnce) {
+    boolean deliverLocally(ActorCell<?> cell, boolean atOnce) {
       AskDeadlockDetector.arrived(probe, cell);
       return true;
     }

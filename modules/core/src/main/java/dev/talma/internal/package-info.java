@@ -69,11 +69,11 @@
 /// 2. If the actor sleeps, the sender wakes it. A loop actor ([LoopCell]) has its own virtual
 ///    thread, which the sender unparks. A handler actor ([HandlerCell]) goes into a queue of
 ///    the [Dispatcher], whose [Worker]s run the actors.
-/// 3. The actor takes the envelope ([ActorRuntime#advance()]) and checks whether the message still
+/// 3. The actor takes the envelope ([ActorRuntime#nextMessage()]) and checks whether the message still
 ///    needs work. A message needs no work if its asker has stopped waiting or its timer is
 ///    cancelled. A signal may end the run.
 /// 4. The user's code handles the message. When the actor takes the next message, this message
-///    counts as handled ([ActorRuntime#settle]). If the message was an ask without a reply, the ask
+///    counts as handled ([ActorRuntime#markHandled]). If the message was an ask without a reply, the ask
 ///    fails at this moment.
 ///
 /// If the inbox is closed or full, [MessageRejections] decides what happens to the message.

@@ -42,7 +42,7 @@ public interface Instances {
   /// @param other the receiver of an outgoing envelope, or the sender of an incoming one
   /// @param life how much longer the envelope is valid
   /// @param text the content
-  record Letter(long other, Duration life, String text) {}
+  record RelayEnvelope(long other, Duration life, String text) {}
 
   /// {@return the instances of a store, if it knows them}
   ///
@@ -86,7 +86,7 @@ public interface Instances {
   /// {@return whether another instance has missed its heartbeats since a moment} Never waits.
   ///
   /// @param nanoTime the moment, as `System.nanoTime()` has given it
-  boolean hasSeenSilenceSince(long nanoTime);
+  boolean hasSeenMissedHeartbeatsSince(long nanoTime);
 
   /// {@return the reply to a request for a [Pinned] actor} The holder of that actor may have died,
   /// which takes longer to notice than an ask waits by default. So the request is repeated if it has
@@ -105,7 +105,7 @@ public interface Instances {
         // An ask ends early at an overloaded actor, or at the deadline of its own caller.
         if (waited.multipliedBy(2).compareTo(system.settings().askTimeout()) < 0
             || SystemStorage.instancesOf(system)
-                .filter(it -> it.hasSeenSilenceSince(begin))
+                .filter(it -> it.hasSeenMissedHeartbeatsSince(begin))
                 .isEmpty()) {
           throw late;
         }
@@ -146,5 +146,5 @@ public interface Instances {
   ///
   /// @param outgoing the envelopes for other instances
   /// @return the incoming envelopes, in the order of each sender
-  List<Letter> exchange(List<Letter> outgoing);
+  List<RelayEnvelope> exchange(List<RelayEnvelope> outgoing);
 }

@@ -8,8 +8,8 @@ public interface EndListener {
   /// The actor has ended.
   ///
   /// @param reason the exit reason
-  void ended(ExitReason reason);
+  void onEnded(ExitReason reason);
 
   /// Called when the actor has moved to another node.
-  void departed();
+  void onMoved();
 }

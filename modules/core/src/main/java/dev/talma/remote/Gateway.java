@@ -36,8 +36,8 @@ public interface Gateway {
 
   /// Call this before the current thread blocks. If the thread runs a handler actor, another
   /// thread then runs the other actors.
-  static void aboutToBlock() {
-    dev.talma.internal.ClusterGateway.aboutToBlock();
+  static void prepareToBlock() {
+    dev.talma.internal.ClusterGateway.prepareToBlock();
   }
 
   /// Notes that the calling actor holds a lock of the cluster, so that it is not evicted, and a move is
@@ -58,14 +58,14 @@ public interface Gateway {
 
   /// Call this when named actors may have got other owner nodes. The system then looks at once for
   /// the actors that have to run even if they get no messages.
-  void ownersChanged();
+  void onOwnersChanged();
 
   /// Call this when the node leaves, before it waits for the end of its actors. If the JVM shuts
   /// down, the node does not wait for actors that have called `System.exit`. The call waits for the
   /// [drain][dev.talma.durable.Companion#drain] of running work.
   ///
   /// @param beforeWait runs once no further work begins, if there is running work to wait for
-  void aboutToClose(Runnable beforeWait);
+  void prepareShutdown(Runnable beforeWait);
 
   /// Says that this system only sends to named actors. So it needs no store for durable types, and
   /// does not look for actors that have to run. Call this method before [#learn].
@@ -75,7 +75,7 @@ public interface Gateway {
   /// once if only the copy is durable or strict.
   ///
   /// @param copy the type of the call
-  void ignoresCopy(ActorType<?> copy);
+  void onTypeCopyIgnored(ActorType<?> copy);
 
   /// {@return whether the calls of this system's store fail now; false if it has no store}
   boolean storeFails();
@@ -202,7 +202,7 @@ public interface Gateway {
   /// ended by itself before it has handled any message.
   ///
   /// @param ended a named actor of this system that has ended
-  boolean leavesMessages(ActorRef<?> ended);
+  boolean passesMessagesToSuccessor(ActorRef<?> ended);
 
   /// Watches an actor of this system.
   ///
@@ -228,7 +228,7 @@ public interface Gateway {
   /// @param type the name of the actor's type
   /// @param name the name of the actor
   static String path(String type, String name) {
-    return "/" + dev.talma.internal.support.ActorNames.step(type, name);
+    return "/" + dev.talma.internal.support.ActorNames.segment(type, name);
   }
 
   /// {@return the type and name of an actor of this system; empty if it is no named actor}

@@ -33,18 +33,18 @@ public interface PendingReply {
   /// actor takes that copy, even if the copy returns to this node.
   ///
   /// @param type the class of the [message][RoutableEnvelope#message()] that is sent
-  default void requestCopied(Class<?> type) {}
+  default void onRequestCopied(Class<?> type) {}
 
   /// Gets the outcome of an ask from another node.
   interface Outcome {
     /// An actor has replied.
     ///
     /// @param value the reply
-    void answered(Object value);
+    void onReply(Object value);
 
     /// No actor will reply.
     ///
     /// @param failure the reason
-    void failed(AskFailure failure);
+    void onFailure(AskFailure failure);
   }
 }

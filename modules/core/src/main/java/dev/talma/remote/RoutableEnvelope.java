@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A message or signal to or from an actor on another node. The code that has the envelope must
-/// send it, deliver it, or [report it][#undeliverable] as undeliverable.
+/// send it, deliver it, or [report it][#reportUndeliverable] as undeliverable.
 public interface RoutableEnvelope {
 
   /// The kinds of envelopes.
@@ -67,7 +67,7 @@ public interface RoutableEnvelope {
 
   /// Call this when an envelope from another node was sent to the next node, and does not wait on
   /// this node any more. Further calls have no effect.
-  void taken();
+  void onTaken();
 
   /// Reports that no actor will handle the envelope: its message becomes a dead letter, and its ask
   /// fails.
@@ -75,13 +75,13 @@ public interface RoutableEnvelope {
   /// @param target the actor to which the envelope was sent
   /// @param reason the reason for the dead letter
   /// @param failure the failure for the asker
-  void undeliverable(ActorRef<?> target, DeadLetter.Reason reason, AskFailure failure);
+  void reportUndeliverable(ActorRef<?> target, DeadLetter.Reason reason, AskFailure failure);
 
-  /// As [#undeliverable], if the ask already has an outcome.
+  /// As [#reportUndeliverable], if the ask already has an outcome.
   ///
   /// @param target the actor to which the envelope was sent
   /// @param reason the reason for the dead letter
-  void deadLetter(ActorRef<?> target, DeadLetter.Reason reason);
+  void reportDeadLetter(ActorRef<?> target, DeadLetter.Reason reason);
 
   /// {@return whether this message for a spawned actor is queued even if the connection is full, as a
   /// reply is} Its sender waits only if very many of them are queued.

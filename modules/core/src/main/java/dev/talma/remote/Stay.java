@@ -30,7 +30,7 @@ public interface Stay {
   void restart();
 
   /// Gives the stay the limit of a closing node. Called if the new node cannot pass messages back.
-  void limit();
+  void applyShutdownLimit();
 
   /// Ends the stay after the current message, because this node may not run the actor any more.
   void end();

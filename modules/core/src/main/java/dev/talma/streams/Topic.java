@@ -48,7 +48,7 @@ public final class Topic<E> {
     Objects.requireNonNull(message, "message");
     ActorRef<E> topic = actor();
     SystemMessages.send(topic, new Published<>(type.protocol().cast(message)));
-    ShutdownStreamFlush.fed(topic);
+    ShutdownStreamFlush.onPublished(topic);
   }
 
   /// Subscribes an actor, and waits until the subscription is confirmed. The subscription ends when

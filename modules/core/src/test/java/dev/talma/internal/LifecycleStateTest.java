@@ -18,18 +18,20 @@ import org.junit.jupiter.api.Test;
 class LifecycleStateTest {
   private static final int MOST = 6;
 
-  private static final Map<String, UnaryOperator<LifecycleState>> STEPS =
+  private static final Map<String, UnaryOperator<LifecycleState>> TRANSITIONS =
       Map.of(
           "stop a", lifecycle -> lifecycle.stop(ExitReason.shutdown("a")),
           "stop b", lifecycle -> lifecycle.stop(ExitReason.shutdown("b")),
           "kill", LifecycleState::kill,
           "wait for restart", lifecycle -> lifecycle.restartAfter(new RestartDelay(() -> {})),
           "run again", LifecycleState::runAgain,
-          "end", lifecycle -> lifecycle.end(ExitReason.normal(), null),
+          "end", lifecycle -> lifecycle.beginEnding(ExitReason.normal(), null),
           "give up", LifecycleState::giveUp,
-          "ended", lifecycle -> lifecycle.ended(ExitReason.normal(), LifecycleState.Stage.ENDING),
+          "ended",
+              lifecycle -> lifecycle.finishEnding(ExitReason.normal(), LifecycleState.Stage.ENDING),
           "ended by the runtime",
-              lifecycle -> lifecycle.ended(ExitReason.killed(), LifecycleState.Stage.GIVEN_UP));
+              lifecycle ->
+                  lifecycle.finishEnding(ExitReason.killed(), LifecycleState.Stage.GIVEN_UP));
 
   private int seen;
 
@@ -44,10 +46,10 @@ class LifecycleStateTest {
     if (path.size() == MOST) {
       return;
     }
-    STEPS.forEach(
-        (name, step) -> {
+    TRANSITIONS.forEach(
+        (name, transition) -> {
           List<String> longer = append(path, name);
-          LifecycleState next = step.apply(lifecycle);
+          LifecycleState next = transition.apply(lifecycle);
           check(lifecycle, next, longer);
           explore(next, longer);
         });

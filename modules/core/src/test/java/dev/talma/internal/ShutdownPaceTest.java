@@ -23,7 +23,7 @@ class ShutdownPaceTest {
     for (long now = 0; alone < actors && pace.batch("page", now) == 1; alone++) {
       long took = alone < 2 ? first : usual;
       pace.add("page", -1);
-      pace.stopped("page", took);
+      pace.onStopped("page", took);
       now += took;
     }
     assertEquals(expected, alone);
@@ -38,7 +38,7 @@ class ShutdownPaceTest {
       int batch = pace.batch("page", now);
       assertTrue(batch <= largest && now < 9_000, batch + " at " + now);
       pace.add("page", -batch);
-      pace.stopped("page", 50);
+      pace.onStopped("page", 50);
       stopped += batch;
     }
   }

@@ -137,11 +137,11 @@ final class Agent implements Handler<Question> {
     switch (question) {
       case Question.Quiet() -> ctx.stop();
       case Question.Pulse ask ->
-          reply(ask, ctx, () -> pulse(look(ctx), ctx.system(), ask.listed()));
-      case Question.Children ask -> reply(ask, ctx, () -> children(look(ctx), ask));
-      case Question.Search ask -> reply(ask, ctx, () -> search(look(ctx), ask));
+          reply(ask, ctx, () -> pulse(recentSnapshot(ctx), ctx.system(), ask.listed()));
+      case Question.Children ask -> reply(ask, ctx, () -> children(recentSnapshot(ctx), ask));
+      case Question.Search ask -> reply(ask, ctx, () -> search(recentSnapshot(ctx), ask));
       case Question.Details ask ->
-          reply(ask, ctx, () -> details(look(ctx), ctx.system(), ask.path()));
+          reply(ask, ctx, () -> details(recentSnapshot(ctx), ctx.system(), ask.path()));
       case Question.Stop ask -> reply(ask, ctx, () -> stop(ctx.system(), ask));
       case Question.Inventory ask -> askStore(ask, ctx, store -> store.inventory(ask));
       case Question.StoredActors ask -> askStore(ask, ctx, store -> store.entries(ask));
@@ -163,7 +163,7 @@ final class Agent implements Handler<Question> {
       case Question.SearchWorkflows ask -> askStore(ask, ctx, store -> store.search(ask.text()));
       case Question.ParkedIds ask -> askStore(ask, ctx, store -> store.parkedIds(ask));
       case Question.Mend ask ->
-          askStore(ask, ctx, store -> store.mender(ask.by()).make(ask.change()));
+          askStore(ask, ctx, store -> store.changeExecutor(ask.by()).make(ask.change()));
     }
   }
 
@@ -212,7 +212,7 @@ final class Agent implements Handler<Question> {
     }
   }
 
-  private ActorsSnapshot look(Context<Question> ctx) {
+  private ActorsSnapshot recentSnapshot(Context<Question> ctx) {
     ActorSystem system = ctx.system();
     long now = system.settings().timeSource().nanoTime();
     ActorsSnapshot known = last;

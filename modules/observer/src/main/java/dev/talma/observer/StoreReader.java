@@ -279,12 +279,12 @@ record StoreReader(ActorSystem system) {
             .toList());
   }
 
-  ChangeExecutor mender(Optional<String> by) {
+  ChangeExecutor changeExecutor(Optional<String> by) {
     return new ChangeExecutor(system, admin(), by.orElse("the observer"));
   }
 
   Reply intervene(Question.Intervene ask) {
-    ChangeExecutor changeExecutor = mender(ask.by());
+    ChangeExecutor changeExecutor = changeExecutor(ask.by());
     return changeExecutor.one(
         new Intervention(ask.action(), ask.actorType(), ask.name(), changeExecutor.by()));
   }

@@ -128,9 +128,9 @@ class AgentTest {
     gate.awaitArrival();
     assertEquals(List.of(), kinds(pulse()));
     // the clock moves only while all actors are idle, so the snapshots get their own times
-    ActorsSnapshot first = look(Duration.ZERO, null);
-    assertEquals(List.of(), troubles(look(Duration.ofSeconds(4), first)));
-    Trouble stuck = troubles(look(Duration.ofSeconds(9), first)).getFirst();
+    ActorsSnapshot first = snapshotAt(Duration.ZERO, null);
+    assertEquals(List.of(), troubles(snapshotAt(Duration.ofSeconds(4), first)));
+    Trouble stuck = troubles(snapshotAt(Duration.ofSeconds(9), first)).getFirst();
     assertEquals(Kind.STUCK, stuck.kind());
     assertEquals("/payments has been in one message for at least 9 s", stuck.title());
     assertTrue(stuck.detail().startsWith("It handles AgentTest.Text, at "), stuck.detail());
@@ -145,10 +145,11 @@ class AgentTest {
         system.spawn("asker", Actor.<Text>handler(() -> (text, _) -> asked.ask(text, AGES)));
     asker.send(new Text("pay"));
     gate.awaitArrival();
-    ActorsSnapshot first = look(Duration.ZERO, null);
+    ActorsSnapshot first = snapshotAt(Duration.ZERO, null);
     system.await(
-        "the ask is visible", () -> look(SECOND, first).busy().get("/asker").awaits().isPresent());
-    List<Trouble> troubles = troubles(look(Duration.ofSeconds(9), first));
+        "the ask is visible",
+        () -> snapshotAt(SECOND, first).busy().get("/asker").awaits().isPresent());
+    List<Trouble> troubles = troubles(snapshotAt(Duration.ofSeconds(9), first));
     assertEquals(List.of("/asked"), troubles.stream().flatMap(t -> t.actors().stream()).toList());
     assertTrue(troubles.getFirst().detail().contains("1 actor waits for its reply"));
     gate.open();
@@ -158,12 +159,12 @@ class AgentTest {
   void growingMailboxIsTrouble() {
     Gate gate = system.gate("press");
     ActorRef<Text> actor = blocked("reports", gate);
-    ActorsSnapshot first = look(Duration.ZERO, null);
+    ActorsSnapshot first = snapshotAt(Duration.ZERO, null);
     for (int i = 0; i < 3_001; i++) {
       actor.send(new Text("sale"));
     }
     gate.awaitArrival();
-    Trouble flooded = troubles(look(SECOND, first)).getFirst();
+    Trouble flooded = troubles(snapshotAt(SECOND, first)).getFirst();
     assertEquals("/reports has 3,000 waiting messages", flooded.title());
     assertEquals(
         "The mailbox grows by 3,000 messages per second. Most of them are AgentTest.Text.",
@@ -172,7 +173,7 @@ class AgentTest {
     gate.open();
   }
 
-  private ActorsSnapshot look(Duration time, ActorsSnapshot before) {
+  private ActorsSnapshot snapshotAt(Duration time, ActorsSnapshot before) {
     return ActorsSnapshot.at(system.snapshot(), time.toNanos(), before, agent::equals);
   }
 

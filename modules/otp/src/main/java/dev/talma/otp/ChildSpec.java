@@ -34,7 +34,7 @@ public final class ChildSpec<M> {
   private static final int MAX_LENGTH = 255;
 
   private final String id;
-  private final ChildFactory<M> code;
+  private final ChildFactory<M> childFactory;
   private final RestartType restart;
   private final Shutdown shutdown;
   private final boolean significant;
@@ -43,14 +43,14 @@ public final class ChildSpec<M> {
 
   private ChildSpec(
       String id,
-      ChildFactory<M> code,
+      ChildFactory<M> childFactory,
       RestartType restart,
       Shutdown shutdown,
       boolean significant,
       Optional<Backoff> backoff,
       Optional<Duration> initTimeout) {
     this.id = id;
-    this.code = code;
+    this.childFactory = childFactory;
     this.restart = Objects.requireNonNull(restart, "restart");
     this.shutdown = Objects.requireNonNull(shutdown, "shutdown");
     this.significant = significant;
@@ -58,13 +58,13 @@ public final class ChildSpec<M> {
     this.initTimeout = initTimeout;
   }
 
-  private static <M> ChildSpec<M> of(String id, ChildFactory<M> code) {
+  private static <M> ChildSpec<M> of(String id, ChildFactory<M> childFactory) {
     checkId(id);
     return new ChildSpec<>(
         id,
-        code,
+        childFactory,
         RestartType.PERMANENT,
-        code.type() == ChildType.SUPERVISOR
+        childFactory.type() == ChildType.SUPERVISOR
             ? Shutdown.infinity()
             : Shutdown.within(DEFAULT_SHUTDOWN),
         /* significant= */ false,
@@ -154,21 +154,22 @@ public final class ChildSpec<M> {
   /// @throws IllegalArgumentException if the id is empty or too long
   public ChildSpec<M> withId(String value) {
     checkId(value);
-    return new ChildSpec<>(value, code, restart, shutdown, significant, backoff, initTimeout);
+    return new ChildSpec<>(
+        value, childFactory, restart, shutdown, significant, backoff, initTimeout);
   }
 
   /// {@return this spec with another type of restart}
   ///
   /// @param value when the child is restarted
   public ChildSpec<M> withRestart(RestartType value) {
-    return new ChildSpec<>(id, code, value, shutdown, significant, backoff, initTimeout);
+    return new ChildSpec<>(id, childFactory, value, shutdown, significant, backoff, initTimeout);
   }
 
   /// {@return this spec with another way to stop the child}
   ///
   /// @param value how the supervisor stops the child
   public ChildSpec<M> withShutdown(Shutdown value) {
-    return new ChildSpec<>(id, code, restart, value, significant, backoff, initTimeout);
+    return new ChildSpec<>(id, childFactory, restart, value, significant, backoff, initTimeout);
   }
 
   /// {@return this spec, with the child declared as significant or as not significant} The end of a
@@ -177,7 +178,7 @@ public final class ChildSpec<M> {
   ///
   /// @param value whether the child is significant
   public ChildSpec<M> withSignificant(boolean value) {
-    return new ChildSpec<>(id, code, restart, shutdown, value, backoff, initTimeout);
+    return new ChildSpec<>(id, childFactory, restart, shutdown, value, backoff, initTimeout);
   }
 
   /// {@return this spec with a back-off for this child} A child without its own back-off has the
@@ -186,7 +187,7 @@ public final class ChildSpec<M> {
   /// @param value the wait before each restart
   public ChildSpec<M> withBackoff(Backoff value) {
     Optional<Backoff> given = Optional.of(Objects.requireNonNull(value, "backoff"));
-    return new ChildSpec<>(id, code, restart, shutdown, significant, given, initTimeout);
+    return new ChildSpec<>(id, childFactory, restart, shutdown, significant, given, initTimeout);
   }
 
   /// {@return this spec with a limit for the time that `init` may take} If `init` takes longer, the
@@ -199,12 +200,12 @@ public final class ChildSpec<M> {
   /// @throws IllegalArgumentException if the time is not positive, or the child is made by
   ///   [#actor(String, Actor)], which has no `init`
   public ChildSpec<M> withInitTimeout(Duration value) {
-    if (!code.hasInit()) {
+    if (!childFactory.hasInit()) {
       throw new IllegalArgumentException(
           "The child \"" + id + "\" is a plain actor without init, so it has no init timeout");
     }
     Optional<Duration> given = Optional.of(Start.checkInitTimeout(value));
-    return new ChildSpec<>(id, code, restart, shutdown, significant, backoff, given);
+    return new ChildSpec<>(id, childFactory, restart, shutdown, significant, backoff, given);
   }
 
   /// {@return this spec with a changed actor} For example, the actor can get a bounded mailbox. The
@@ -222,7 +223,7 @@ public final class ChildSpec<M> {
   public ChildSpec<M> withActor(UnaryOperator<Actor<M>> change) {
     return new ChildSpec<>(
         id,
-        code.changed(Objects.requireNonNull(change, "change")),
+        childFactory.changed(Objects.requireNonNull(change, "change")),
         restart,
         shutdown,
         significant,
@@ -239,7 +240,7 @@ public final class ChildSpec<M> {
 
   /// {@return whether the child is a supervisor}
   public ChildType type() {
-    return code.type();
+    return childFactory.type();
   }
 
   /// {@return when the child is restarted}
@@ -273,7 +274,7 @@ public final class ChildSpec<M> {
     return "ChildSpec["
         + id
         + ", "
-        + code
+        + childFactory
         + ", "
         + restart
         + ", "
@@ -288,13 +289,13 @@ public final class ChildSpec<M> {
 
   /// {@return whether the child reports the end of its `init`}
   boolean hasInit() {
-    return code.hasInit();
+    return childFactory.hasInit();
   }
 
   /// {@return the actor to spawn}
   Actor<M> actor(Start.Report report) {
     return Objects.requireNonNull(
-            code.actor(report), () -> "withActor of the child \"" + id + "\" returned null")
+            childFactory.actor(report), () -> "withActor of the child \"" + id + "\" returned null")
         .stopTimeout(shutdown.asStopTimeout());
   }
 

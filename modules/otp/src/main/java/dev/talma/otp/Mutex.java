@@ -8,19 +8,19 @@ import org.jspecify.annotations.Nullable;
 final class Mutex {
   private final ReentrantLock lock = new ReentrantLock();
 
-  void run(Runnable step) {
+  void run(Runnable action) {
     boolean _ =
         get(
             () -> {
-              step.run();
+              action.run();
               return true;
             });
   }
 
-  <T extends @Nullable Object> T get(Supplier<T> step) {
+  <T extends @Nullable Object> T get(Supplier<T> action) {
     lock.lock();
     try {
-      return step.get();
+      return action.get();
     } finally {
       lock.unlock();
     }

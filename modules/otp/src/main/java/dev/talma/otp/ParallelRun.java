@@ -131,7 +131,7 @@ final class ParallelRun<T, R> {
   private final class InOrder implements Iterator<TaskResult<R>> {
     private final Map<Integer, TaskResult<R>> early = new HashMap<>();
     private int index;
-    private @Nullable ResultBufferLimit room;
+    private @Nullable ResultBufferLimit bufferLimit;
 
     @Override
     public boolean hasNext() {
@@ -142,11 +142,11 @@ final class ParallelRun<T, R> {
     public TaskResult<R> next() {
       while (!early.containsKey(index)) {
         if (early.size() < options.limit()) {
-          room = null;
-        } else if (room == null) {
-          room = new ResultBufferLimit();
+          bufferLimit = null;
+        } else if (bufferLimit == null) {
+          bufferLimit = new ResultBufferLimit();
         }
-        Ended<R> ended = ParallelRun.this.next(room, early.size());
+        Ended<R> ended = ParallelRun.this.next(bufferLimit, early.size());
         early.put(ended.index, ended.result);
       }
       return Objects.requireNonNull(early.remove(index++));
@@ -171,14 +171,14 @@ final class ParallelRun<T, R> {
 
   /// Waits until one more task has ended. If the wait fails, cancels all tasks.
   ///
-  /// @param room bounds the waiting results; null while they are few
-  private Ended<R> next(@Nullable ResultBufferLimit room, int waiting) {
+  /// @param bufferLimit bounds the waiting results; null while they are few
+  private Ended<R> next(@Nullable ResultBufferLimit bufferLimit, int waiting) {
     if (!hasNext()) {
       throw new NoSuchElementException("there are no more results");
     }
     boolean succeeded = false;
     try {
-      Reply reply = awaitReply(room, waiting);
+      Reply reply = awaitReply(bufferLimit, waiting);
       if (reply.failure instanceof AskTimeoutException) {
         throw new AskTimeoutException(
             "The asker of the request in hand waits no longer; "
@@ -202,11 +202,12 @@ final class ParallelRun<T, R> {
     }
   }
 
-  private Reply awaitReply(@Nullable ResultBufferLimit room, int waiting)
+  private Reply awaitReply(@Nullable ResultBufferLimit bufferLimit, int waiting)
       throws InterruptedException {
     boolean hasItems = true;
     while (true) {
-      ResultBufferLimit full = room == null || room.allows(waiting) ? null : room;
+      ResultBufferLimit full =
+          bufferLimit == null || bufferLimit.allows(waiting) ? null : bufferLimit;
       if (full == null && hasItems) {
         hasItems = startItems();
       }

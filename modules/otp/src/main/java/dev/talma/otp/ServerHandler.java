@@ -342,7 +342,7 @@ final class ServerHandler<M, S> implements Handler<M> {
     boolean isNew = next != state;
     state = next;
     if (isNew) {
-      sys().inspection().ifPresent(inspection -> inspection.newState(next));
+      sys().debugState().ifPresent(debugState -> debugState.newState(next));
     }
   }
 
@@ -406,11 +406,11 @@ final class ServerHandler<M, S> implements Handler<M> {
   /// Called before each callback. Throws an exception if the server was killed.
   private void begin(ServerEvent.Kind kind, Object message) {
     boolean _ = ctx().isReplyWanted(); // the context refuses a killed actor
-    sys().inspection().ifPresent(inspection -> inspection.received(kind, message));
+    sys().debugState().ifPresent(debugState -> debugState.received(kind, message));
   }
 
   private void traceReply(Object value) {
-    sys().inspection().ifPresent(inspection -> inspection.replied(value));
+    sys().debugState().ifPresent(debugState -> debugState.replied(value));
   }
 
   private void cancelTimeout() {

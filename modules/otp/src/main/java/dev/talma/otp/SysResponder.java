@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class SysResponder<M, S> {
   private final ServerHandler<M, S> server;
   private final BehaviourContext<M> ctx;
-  private @Nullable SysDebugState inspection;
+  private @Nullable SysDebugState debugState;
 
   SysResponder(ServerHandler<M, S> server, BehaviourContext<M> ctx) {
     this.server = server;
@@ -32,24 +32,24 @@ final class SysResponder<M, S> {
         server.resume();
       }
       case SysRequest.Trace trace -> {
-        startInspection().add(trace.listener());
+        ensureDebugState().add(trace.listener());
         ctx.replySystem(trace, true);
       }
       case SysRequest.NoTrace trace -> {
-        startInspection().remove(trace.listener());
+        ensureDebugState().remove(trace.listener());
         ctx.replySystem(trace, true);
       }
       case SysRequest.Statistics statistics -> {
-        startInspection().count(statistics.on());
+        ensureDebugState().count(statistics.on());
         ctx.replySystem(statistics, true);
       }
       case SysRequest.GetStatistics get ->
-          replyOrFail(get, startInspection().statistics(), "The statistics are off");
+          replyOrFail(get, ensureDebugState().statistics(), "The statistics are off");
       case SysRequest.Log log -> {
-        startInspection().log(log.size());
+        ensureDebugState().log(log.size());
         ctx.replySystem(log, true);
       }
-      case SysRequest.GetLog get -> replyOrFail(get, startInspection().log(), "The log is off");
+      case SysRequest.GetLog get -> replyOrFail(get, ensureDebugState().log(), "The log is off");
     }
   }
 
@@ -75,15 +75,15 @@ final class SysResponder<M, S> {
   }
 
   /// {@return the traces, the statistics and the log; empty if none of them was ever turned on}
-  Optional<SysDebugState> inspection() {
-    return Optional.ofNullable(inspection);
+  Optional<SysDebugState> debugState() {
+    return Optional.ofNullable(debugState);
   }
 
-  private SysDebugState startInspection() {
-    SysDebugState existing = inspection;
+  private SysDebugState ensureDebugState() {
+    SysDebugState existing = debugState;
     if (existing == null) {
       existing = new SysDebugState(ctx.self(), ctx.system().settings().timeSource());
-      inspection = existing;
+      debugState = existing;
     }
     return existing;
   }

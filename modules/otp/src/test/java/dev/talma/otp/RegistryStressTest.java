@@ -46,7 +46,7 @@ class RegistryStressTest {
   @Tag("RG-3")
   void lookupsNeverFindEndedActorsUnderLoad() throws InterruptedException {
     long seed = Long.getLong("talma.seed", System.nanoTime());
-    int steps = System.getProperty("talma.quick") == null ? 5_000 : 200;
+    int rounds = System.getProperty("talma.quick") == null ? 5_000 : 200;
     System.out.println("RegistryStressTest: -Dtalma.seed=" + seed);
     try (var system = TestSystem.create("stress", TestSettings::toleratingCrashes)) {
       UniqueRegistry<Integer, Die> names = Registry.unique(system, "names");
@@ -57,7 +57,7 @@ class RegistryStressTest {
         threads.add(
             Thread.ofVirtual()
                 .uncaughtExceptionHandler((_, failure) -> wrong.add("threw " + failure))
-                .start(() -> live(system, names, groups, random, steps)));
+                .start(() -> live(system, names, groups, random, rounds)));
       }
       for (Thread thread : threads) {
         thread.join();
@@ -74,8 +74,8 @@ class RegistryStressTest {
       UniqueRegistry<Integer, Die> names,
       DuplicateRegistry<Integer, Die> groups,
       Random random,
-      int steps) {
-    for (int step = 0; step < steps; step++) {
+      int rounds) {
+    for (int round = 0; round < rounds; round++) {
       ActorRef<Die> actor = system.spawn(mortal());
       boolean killedMeanwhile = random.nextInt(10) == 0;
       if (killedMeanwhile) {

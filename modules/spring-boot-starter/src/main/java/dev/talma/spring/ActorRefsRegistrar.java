@@ -88,47 +88,47 @@ final class ActorRefsRegistrar implements BeanDefinitionRegistryPostProcessor {
   }
 
   static final class LazyRefs<M> implements ActorRefs<M> {
-    private final LazyTypeLookup<ActorType<M>> beans;
+    private final LazyTypeLookup<ActorType<M>> lookup;
 
     LazyRefs(String type, BeanFactory beans) {
-      this.beans = new LazyTypeLookup<>(type, beans);
+      this.lookup = new LazyTypeLookup<>(type, beans);
     }
 
     @Override
     public ActorType<M> type() {
-      return beans.type();
+      return lookup.type();
     }
 
     @Override
     public <E> List<Event<E>> events(Class<E> events, String name, long after, int limit) {
-      return beans.system().events(type(), events, name, after, limit);
+      return lookup.system().events(type(), events, name, after, limit);
     }
 
     @Override
     public void sendInTransaction(String name, M message) {
-      Connection connection = beans.connection();
-      Transactions.of(beans.system()).send(connection, type(), name, message);
+      Connection connection = lookup.connection();
+      Transactions.of(lookup.system()).send(connection, type(), name, message);
     }
 
     @Override
     public List<String> names(String after, int limit) {
-      return beans.system().names(type(), after, limit);
+      return lookup.system().names(type(), after, limit);
     }
 
     @Override
     public List<String> find(Index<?> index, String key, String after, int limit) {
-      return beans.system().find(type(), index, key, after, limit);
+      return lookup.system().find(type(), index, key, after, limit);
     }
 
     @Override
     public ActorRef<M> get(String name) {
-      return beans.system().actor(type(), name);
+      return lookup.system().actor(type(), name);
     }
 
     @Override
     public <E> ActorStream<E> stream(
         String name, Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message) {
-      return ActorStream.of(beans.system(), type(), name, message);
+      return ActorStream.of(lookup.system(), type(), name, message);
     }
   }
 }

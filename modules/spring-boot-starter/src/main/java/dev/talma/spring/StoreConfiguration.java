@@ -65,10 +65,10 @@ class StoreConfiguration {
     // The nodes of a cluster on one machine share the file.
     Function<Path, Store> shared =
         properties.flush() ? Stores::sharedSqlite : Stores::sharedSqliteWithoutFlush;
-    TestStoreSharing turn = beans.getBean(TestStoreSharing.class);
+    TestStoreSharing sharing = beans.getBean(TestStoreSharing.class);
     Function<Path, Store> sqlite =
         file -> {
-          turn.take(file.toAbsolutePath().normalize());
+          sharing.take(file.toAbsolutePath().normalize());
           return beans.containsBean(ClusterConfiguration.FACTORY)
               ? shared.apply(file)
               : Stores.sqlite(file);
@@ -76,7 +76,7 @@ class StoreConfiguration {
     if (properties.file() != null) {
       return Optional.of(sqlite.apply(properties.file()));
     }
-    return dataSource(properties, beans).map(source -> open(source, properties, sqlite, turn));
+    return dataSource(properties, beans).map(source -> open(source, properties, sqlite, sharing));
   }
 
   static Optional<DataSource> dataSource(StoreProperties properties, BeanFactory beans) {
@@ -87,7 +87,7 @@ class StoreConfiguration {
       DataSource source,
       StoreProperties properties,
       Function<Path, Store> sqlite,
-      TestStoreSharing turn) {
+      TestStoreSharing sharing) {
     String product;
     try (Connection connection = source.getConnection()) {
       product = connection.getMetaData().getDatabaseProductName();
@@ -95,7 +95,7 @@ class StoreConfiguration {
         return sqlite.apply(file(connection));
       }
       if (product.equals("PostgreSQL")) {
-        turn.take(connection.getMetaData().getURL() + " " + connection.getSchema());
+        sharing.take(connection.getMetaData().getURL() + " " + connection.getSchema());
         return postgres(source, properties);
       }
     } catch (SQLException e) {

@@ -23,7 +23,7 @@ final class TestStoreSharingListener implements TestExecutionListener, Ordered {
   @Override
   public void beforeTestClass(TestContext test) {
     leave();
-    if (turnOf(test).filter(TestStoreSharing::isStale).isPresent()) {
+    if (sharingOf(test).filter(TestStoreSharing::isStale).isPresent()) {
       test.markApplicationContextDirty(HierarchyMode.CURRENT_LEVEL);
     }
     enter(test);
@@ -45,16 +45,16 @@ final class TestStoreSharingListener implements TestExecutionListener, Ordered {
   @Override
   public void afterTestClass(TestContext test) {
     leave();
-    turnOf(test).ifPresent(TestStoreSharing::leave);
+    sharingOf(test).ifPresent(TestStoreSharing::leave);
   }
 
   private static void enter(TestContext test) {
     leave();
-    turnOf(test)
+    sharingOf(test)
         .ifPresent(
-            turn -> {
-              ENTERED.set(turn);
-              turn.enter();
+            sharing -> {
+              ENTERED.set(sharing);
+              sharing.enter();
             });
   }
 
@@ -66,7 +66,7 @@ final class TestStoreSharingListener implements TestExecutionListener, Ordered {
     }
   }
 
-  private static Optional<TestStoreSharing> turnOf(TestContext test) {
+  private static Optional<TestStoreSharing> sharingOf(TestContext test) {
     try {
       return test.hasApplicationContext()
           ? Optional.ofNullable(

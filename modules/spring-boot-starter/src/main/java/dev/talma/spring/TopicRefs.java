@@ -11,16 +11,16 @@ import org.springframework.beans.factory.BeanFactory;
 ///
 /// @param <E> the type of the messages
 public final class TopicRefs<E> {
-  private final LazyTypeLookup<TopicType<E>> beans;
+  private final LazyTypeLookup<TopicType<E>> lookup;
 
   TopicRefs(String type, BeanFactory beans) {
-    this.beans = new LazyTypeLookup<>(type, beans);
+    this.lookup = new LazyTypeLookup<>(type, beans);
   }
 
   /// {@return a topic} Nothing starts.
   ///
   /// @param name the name of the topic: any string of 1 to 255 characters
   public Topic<E> get(String name) {
-    return beans.type().on(beans.system(), name);
+    return lookup.type().on(lookup.system(), name);
   }
 }

@@ -23,17 +23,17 @@ import org.springframework.beans.factory.BeanFactory;
 /// @param <I> the type of the input
 /// @param <R> the type of the result
 public final class WorkflowRefs<I, R> {
-  private final LazyTypeLookup<WorkflowType<I, R>> beans;
+  private final LazyTypeLookup<WorkflowType<I, R>> lookup;
 
   WorkflowRefs(String type, BeanFactory beans) {
-    this.beans = new LazyTypeLookup<>(type, beans);
+    this.lookup = new LazyTypeLookup<>(type, beans);
   }
 
   /// {@return the handle of a workflow} Nothing starts.
   ///
   /// @param name the name of the workflow: any string of 1 to 255 characters
   public WorkflowHandle<I, R> get(String name) {
-    return type().on(beans.system(), name);
+    return type().on(lookup.system(), name);
   }
 
   /// Starts a workflow with the commit of a durable actor: see [WorkflowType#start(Context, String,
@@ -84,7 +84,7 @@ public final class WorkflowRefs<I, R> {
   /// @return the handle. Wait for its result only after the commit
   /// @throws IllegalStateException if no transaction is active on the data source of the store
   public WorkflowHandle<I, R> startInTransaction(String name, I input) {
-    return get(name).start(beans.connection(), input);
+    return get(name).start(lookup.connection(), input);
   }
 
   /// {@return a page of the names of the workflows in a phase, sorted}
@@ -93,18 +93,18 @@ public final class WorkflowRefs<I, R> {
   /// @param after the page begins after this name; the empty string for the first page
   /// @param limit the greatest number of names
   public List<String> list(Phase phase, String after, int limit) {
-    return type().list(beans.system(), phase, after, limit);
+    return type().list(lookup.system(), phase, after, limit);
   }
 
   /// {@return a page of the workflows that match a query, the newest first} See [WorkflowType#find].
   ///
   /// @param query selects the workflows
   public WorkflowPage<I, R> find(WorkflowQuery query) {
-    return type().find(beans.system(), query);
+    return type().find(lookup.system(), query);
   }
 
   /// {@return the type of these workflows, as for `flow.child`} See [ActorRefs#type()].
   public WorkflowType<I, R> type() {
-    return beans.type();
+    return lookup.type();
   }
 }

@@ -217,7 +217,7 @@ public final class Projection {
   }
 
   private boolean hasReached(ActorSystem system, long head) {
-    ProjectionPosition at = bookmark(system);
+    ProjectionPosition at = projectionPosition(system);
     return at.position() >= head && feed.history(system).conflict(at).isEmpty();
   }
 
@@ -227,7 +227,7 @@ public final class Projection {
   /// @throws StoreException if a database cannot be reached
   public Status status(ActorSystem system) {
     Optional<Failure> failure = driver(system).ask(new ProjectionCommand.ShowFailure()).failure();
-    ProjectionPosition at = bookmark(system);
+    ProjectionPosition at = projectionPosition(system);
     long position = at.position();
     ProjectionRewindCheck.Conflict conflict = feed.history(system).conflict(at).orElse(null);
     if (conflict != null) {
@@ -249,7 +249,7 @@ public final class Projection {
   /// @return false if the next event has another position; nothing has changed then
   /// @throws StoreException if a database cannot be reached
   public boolean skip(ActorSystem system, long position) {
-    ProjectionPosition at = bookmark(system);
+    ProjectionPosition at = projectionPosition(system);
     long from = at.position();
     Optional<String> event =
         feed.next(system, from).filter(next -> next.getKey() == position).map(feed::describe);
@@ -280,7 +280,7 @@ public final class Projection {
           "The %s cannot go on after position %d: the store has the positions 0 to %d"
               .formatted(this, position, head));
     }
-    ProjectionPosition at = bookmark(system);
+    ProjectionPosition at = projectionPosition(system);
     if (feed.history(system).conflict(at).isEmpty() || !move(system, at.position(), position)) {
       return false;
     }
@@ -320,12 +320,12 @@ public final class Projection {
     return system.actor(actors, ProjectionActors.DRIVER);
   }
 
-  private ProjectionPosition bookmark(ActorSystem system) {
-    return withDatabase(() -> target.bookmark(system));
+  private ProjectionPosition projectionPosition(ActorSystem system) {
+    return withDatabase(() -> target.projectionPosition(system));
   }
 
   private boolean move(ActorSystem system, long from, long to) {
-    return withDatabase(() -> target.move(system, from, feed.history(system).bookmark(to)));
+    return withDatabase(() -> target.move(system, from, feed.history(system).positionAt(to)));
   }
 
   private <T> T withDatabase(Callable<T> call) {

@@ -33,10 +33,10 @@ final class Draft {
     this.revision = revision;
   }
 
-  /// {@return a draft of a change} `steps` is 1 for the first change after the actor was loaded, 2
+  /// {@return a draft of a change} `changeNumber` is 1 for the first change after the actor was loaded, 2
   /// for the second change, and so on.
-  static Draft after(ActorId actor, Loaded loaded, int steps) {
-    return new Draft(actor, loaded.epoch(), loaded.revision() + steps);
+  static Draft after(ActorId actor, Loaded loaded, int changeNumber) {
+    return new Draft(actor, loaded.epoch(), loaded.revision() + changeNumber);
   }
 
   Draft state(String text) {

@@ -182,27 +182,33 @@ final class EachCall implements References {
     assertEquals(Map.of("kept", 2L), marks.read("account"));
     List<Loaded> loaded = store.load(actors, NOW, PAGE);
     List<Loaded> running = store.load(flows, NOW, PAGE);
-    for (int step = 1; step <= 3; step++) {
+    for (int changeNumber = 1; changeNumber <= 3; changeNumber++) {
       List<Change> changes = new ArrayList<>();
       List<Remarks> remarks = new ArrayList<>();
-      List<Change> steps = new ArrayList<>();
+      List<Change> flowChanges = new ArrayList<>();
       for (int i = 0; i < actors.size(); i++) {
         ActorId actor = actors.get(i);
-        changes.add(draft(Draft.after(actor, loaded.get(i), step), step, actor).change());
-        remarks.add(remarks(step, actor));
-        Draft flow = Draft.after(flows.get(i), running.get(i), step);
-        steps.add((step < 3 ? flow.state("1") : flow.deleted().expires(OLD)).change());
+        changes.add(
+            draft(Draft.after(actor, loaded.get(i), changeNumber), changeNumber, actor).change());
+        remarks.add(remarks(changeNumber, actor));
+        Draft flow = Draft.after(flows.get(i), running.get(i), changeNumber);
+        flowChanges.add(
+            (changeNumber < 3 ? flow.state("1") : flow.deleted().expires(OLD)).change());
       }
       var journal =
-          step < 3
+          changeNumber < 3
               ? new JournalChange(
-                  false, List.of(new JournalEntry(step, "step", "1")), Optional.of("RUNNING"), true)
+                  false,
+                  List.of(new JournalEntry(changeNumber, "step", "1")),
+                  Optional.of("RUNNING"),
+                  true)
               : new JournalChange(true, List.of(), Optional.empty(), false);
       var entries = new Remarks(List.of(), List.of(), Map.of(), Optional.of(journal));
       var stored = Collections.nCopies(actors.size(), StoreFixture.STORED);
       assertEquals(stored, store.commit(changes, remarks));
       assertEquals(stored, store.commit(changes, remarks));
-      assertEquals(stored, store.commit(steps, Collections.nCopies(steps.size(), entries)));
+      assertEquals(
+          stored, store.commit(flowChanges, Collections.nCopies(flowChanges.size(), entries)));
       var _ = store.due("account", NOW, PAGE);
       var _ = store.messages(actors.getFirst(), Optional.of(actors.getFirst()), 1, 9, PAGE);
       var _ = admin.backlog(Set.of("account", "flow"), NOW);
@@ -211,9 +217,9 @@ final class EachCall implements References {
     end(flows.stream().map(it -> new ActorId(it.type(), it.name() + " ended")).toList());
   }
 
-  private static Draft draft(Draft draft, int step, ActorId actor) {
+  private static Draft draft(Draft draft, int changeNumber, ActorId actor) {
     var handled = Optional.of(new StoredReply.MessageId(actor, Long.MAX_VALUE));
-    return switch (step) {
+    return switch (changeNumber) {
       case 1 ->
           draft
               .state("1")
@@ -227,7 +233,7 @@ final class EachCall implements References {
     };
   }
 
-  private Remarks remarks(int step, ActorId actor) {
+  private Remarks remarks(int changeNumber, ActorId actor) {
     String id = actor.name();
     var parked =
         new StoredFailure(
@@ -243,15 +249,17 @@ final class EachCall implements References {
             0,
             NOW,
             "error");
-    return step == 3
+    return changeNumber == 3
         ? Remarks.none()
         : new Remarks(
-            step == 1 ? List.of(parked) : List.of(),
-            step == 2 ? List.of(id) : List.of(),
+            changeNumber == 1 ? List.of(parked) : List.of(),
+            changeNumber == 2 ? List.of(id) : List.of(),
             Map.of(),
             Optional.empty(),
-            Map.of("status", Set.of("step " + step)),
-            Optional.of(new EventChange(step - 1, List.of(new Event<>(id, step, NOW, "1")))),
+            Map.of("status", Set.of("step " + changeNumber)),
+            Optional.of(
+                new EventChange(
+                    changeNumber - 1, List.of(new Event<>(id, changeNumber, NOW, "1")))),
             inbox.messages(actor, PAGE).stream().map(StoredMessage::number).toList());
   }
 

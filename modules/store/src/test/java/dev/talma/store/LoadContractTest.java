@@ -188,14 +188,14 @@ class LoadContractTest extends OnEachStore {
       Collections.shuffle(order, random);
       List<ActorId> actors = order.stream().map(LoadContractTest::fighter).toList();
       List<Loaded> loaded = unblocked(() -> store.load(actors, NOW));
-      for (int step = 1; step <= 2; step++) {
+      for (int changeNumber = 1; changeNumber <= 2; changeNumber++) {
         List<Change> changes = new ArrayList<>();
         for (int i = 0; i < actors.size(); i++) {
           Loaded each = loaded.get(i);
           changes.add(
-              Draft.after(actors.get(i), each, step)
+              Draft.after(actors.get(i), each, changeNumber)
                   .state("" + each.epoch())
-                  .sent(message(each.revision() + step, BOB))
+                  .sent(message(each.revision() + changeNumber, BOB))
                   .change());
         }
         List<Outcome> outcomes = unblocked(() -> store.commit(changes));

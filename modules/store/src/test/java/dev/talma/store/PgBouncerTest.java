@@ -67,8 +67,8 @@ class PgBouncerTest extends StoreFixture {
     store.close();
     store = Stores.postgresWithPreparedStatements(pooled);
     Loaded loaded = load(ANN);
-    for (int step = 1; step <= 10; step++) {
-      assertEquals(STORED, commit(Draft.after(ANN, loaded, step).state("" + step)));
+    for (int changeNumber = 1; changeNumber <= 10; changeNumber++) {
+      assertEquals(STORED, commit(Draft.after(ANN, loaded, changeNumber).state("" + changeNumber)));
     }
     assertEquals(
         List.of("1"),
@@ -83,9 +83,10 @@ class PgBouncerTest extends StoreFixture {
     assertEquals(3, Set.copyOf(inThreeSessions("select pg_backend_pid()")).size());
     Loaded loaded = load(ANN);
     Sql.watchSettings(direct, "synchronous_commit");
-    for (int step = 1; step <= 30; step++) {
-      Draft change = Draft.after(ANN, loaded, step).state("" + step);
-      assertEquals(STORED, commit(step % 2 == 0 ? change : change.sent(message(step, BOB))));
+    for (int changeNumber = 1; changeNumber <= 30; changeNumber++) {
+      Draft change = Draft.after(ANN, loaded, changeNumber).state("" + changeNumber);
+      assertEquals(
+          STORED, commit(changeNumber % 2 == 0 ? change : change.sent(message(changeNumber, BOB))));
     }
     assertEquals(Collections.nCopies(30, "on"), Sql.run(direct, "select settings from seen"));
     assertEquals(15, load(ANN).outbox().size());

@@ -58,9 +58,9 @@ class PreparedStatementsTest extends StoreFixture {
     List<ActorId> actors = List.of(ANN, BOB).subList(0, size);
     List<Loaded> loaded = store.load(actors, NOW);
     int beforeLastMixes = 0;
-    for (int step = 1; step < MIXES; step++) {
-      int mix = MIXES - step;
-      int number = step;
+    for (int changeNumber = 1; changeNumber < MIXES; changeNumber++) {
+      int mix = MIXES - changeNumber;
+      int number = changeNumber;
       List<Change> changes =
           IntStream.range(0, size)
               .mapToObj(i -> change(Draft.after(actors.get(i), loaded.get(i), number), mix))
@@ -78,16 +78,17 @@ class PreparedStatementsTest extends StoreFixture {
   @Test
   void lockedTableStopsNoCommitThatDoesNotUseIt() throws SQLException {
     Loaded loaded = load(ANN);
-    int step = 0;
+    int changeNumber = 0;
     for (int mix = MIXES - 1; mix >= 27; mix--) {
       assertEquals(
-          List.of(STORED), store.commit(List.of(change(Draft.after(ANN, loaded, ++step), mix))));
+          List.of(STORED),
+          store.commit(List.of(change(Draft.after(ANN, loaded, ++changeNumber), mix))));
     }
     int before = prepared();
     try (Connection other = DriverManager.getConnection(url, "postgres", "")) {
       Sql.run(other, "begin");
       Sql.run(other, "lock table talma_timer in share mode");
-      assertEquals(STORED, commit(Draft.after(ANN, loaded, ++step).sent(message(1, BOB))));
+      assertEquals(STORED, commit(Draft.after(ANN, loaded, ++changeNumber).sent(message(1, BOB))));
     }
     assertEquals(before, prepared());
   }

@@ -200,7 +200,7 @@ class RandomGroupsTest {
       }
       assertTrue(Collections.frequency(all, STORED) > GROUPS, "too few changes were stored");
       assertTrue(Collections.frequency(all, NOT_OWNER) > GROUPS / 10, "too few were stale");
-      for (int step = 0; step < 2; step++) {
+      for (int changeNumber = 0; changeNumber < 2; changeNumber++) {
         for (ActorId actor : ACTORS) {
           assertSame(model.dataOf(actor), tested.dataOf(actor), actor);
         }

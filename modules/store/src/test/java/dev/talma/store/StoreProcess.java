@@ -49,13 +49,16 @@ final class StoreProcess implements AutoCloseable {
   public static void main(String... args) {
     try (Store store = Stores.sqlite(Path.of(args[0]))) {
       List<Loaded> loaded = store.load(ACTORS, StoreFixture.NOW);
-      for (int step = 1; ; step++) {
+      for (int changeNumber = 1; ; changeNumber++) {
         List<Change> changes = new ArrayList<>();
         for (int i = 0; i < ACTORS.size(); i++) {
-          changes.add(Draft.after(ACTORS.get(i), loaded.get(i), step).state("" + step).change());
+          changes.add(
+              Draft.after(ACTORS.get(i), loaded.get(i), changeNumber)
+                  .state("" + changeNumber)
+                  .change());
         }
         List<Store.Outcome> _ = store.commit(changes);
-        System.out.println(step);
+        System.out.println(changeNumber);
       }
     } catch (StoreException e) {
       System.out.println(e.getMessage());

@@ -14,8 +14,8 @@ final class ClockAdvancer implements AutoCloseable {
   /// Starts an advancer, which moves the clock again and again until the advancer is closed.
   ///
   /// @param patience the wait before the first move, in real time
-  /// @param step how far the clock moves each time
-  static ClockAdvancer start(VirtualTime time, Duration patience, Duration step) {
+  /// @param increment how far the clock moves each time
+  static ClockAdvancer start(VirtualTime time, Duration patience, Duration increment) {
     ClockAdvancer advancer = new ClockAdvancer();
     Thread.ofVirtual()
         .name("talma-clock-advancer")
@@ -23,7 +23,7 @@ final class ClockAdvancer implements AutoCloseable {
             () -> {
               Duration wait = patience;
               while (!advancer.awaitClosed(wait)) {
-                time.advance(step);
+                time.advance(increment);
                 wait = BETWEEN_MOVES;
               }
             });

@@ -104,7 +104,7 @@ final class FaultInjector {
     }
   }
 
-  private PendingStoreWork openWork(ActorSystem system) {
+  private PendingStoreWork pendingWork(ActorSystem system) {
     Store real = FaultyStore.of(system).real;
     References references = Storage.of(system).references();
     return new PendingStoreWork(
@@ -117,7 +117,7 @@ final class FaultInjector {
   /// {@return the stored work; empty while a fault keeps the trial from reading it}
   Optional<PendingStoreWork> pendingStoreWork() {
     try {
-      return first().map(this::openWork);
+      return first().map(this::pendingWork);
     } catch (StoreException _) {
       return Optional.empty();
     }

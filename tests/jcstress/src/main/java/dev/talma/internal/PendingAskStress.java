@@ -46,7 +46,7 @@ public final class PendingAskStress {
     }
 
     @Override
-    void completed() {
+    void onCompleted() {
       completions.incrementAndGet();
     }
 
@@ -234,7 +234,7 @@ public final class PendingAskStress {
     private final Ask ask = new Ask(SYSTEM);
 
     public BothGiveUp() {
-      ask.share();
+      ask.addResponsibleActor();
     }
 
     @Actor
@@ -270,12 +270,12 @@ public final class PendingAskStress {
     private final Ask ask = new Ask(SYSTEM);
 
     public LeaveToOneWhoDies() {
-      ask.share();
+      ask.addResponsibleActor();
     }
 
     @Actor
     public void between() {
-      ask.leaveToOthers();
+      ask.releaseAfterForward();
     }
 
     @Actor

@@ -397,13 +397,14 @@ class EffectsTest {
     }
 
     @Override
-    public void idle(ActorRef<?> ref) {}
+    public void onIdle(ActorRef<?> ref) {}
 
     @Override
-    public void left(ActorRef<?> ref, List<RoutableEnvelope> messages) {
+    public void onUnhandledMessages(ActorRef<?> ref, List<RoutableEnvelope> messages) {
       messages.forEach(
           each ->
-              each.undeliverable(ref, DeadLetter.Reason.STOPPED, new AskFailure.NotAnswered(ref)));
+              each.reportUndeliverable(
+                  ref, DeadLetter.Reason.STOPPED, new AskFailure.NotAnswered(ref)));
     }
   }
 }

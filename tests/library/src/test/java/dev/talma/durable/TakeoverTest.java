@@ -21,7 +21,7 @@ class TakeoverTest extends AtDesk {
     desk.send("receiver", "first", "second");
     Await.until("the receiver has begun", () -> desk.attempts("first") == 1);
     desk.store.hold();
-    AbstractActorRef.of(desk.at("receiver")).system().registry().ownersChanged();
+    AbstractActorRef.of(desk.at("receiver")).system().registry().onOwnersChanged();
     hasTakenOver.countDown();
 
     Await.until("the second message is handled", () -> desk.attempts("second") == 1);

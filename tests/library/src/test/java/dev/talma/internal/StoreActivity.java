@@ -16,7 +16,7 @@ public final class StoreActivity {
         .filter(system -> system.time().equals(clock))
         .map(LocalSystem::storageIfAny)
         .filter(Objects::nonNull)
-        .filter(storage -> !storage.fails())
+        .filter(storage -> !storage.isFailing())
         .map(storage -> storage.durable.writer.idleStamp())
         .toList();
   }

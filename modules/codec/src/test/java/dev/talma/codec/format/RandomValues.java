@@ -5,10 +5,10 @@ import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
@@ -49,12 +49,12 @@ final class RandomValues {
       List.of("Europe/Berlin", "UTC", "+02:00", "America/New_York", "Z", "UTC+01:00");
 
   private final Random random;
-  private final Map<String, LocalTypeDescriptor> shapes;
+  private final Map<String, LocalTypeDescriptor> descriptors;
   private final NamedRefs refs;
 
-  RandomValues(Random random, Map<String, LocalTypeDescriptor> shapes, NamedRefs refs) {
+  RandomValues(Random random, Map<String, LocalTypeDescriptor> descriptors, NamedRefs refs) {
     this.random = random;
-    this.shapes = shapes;
+    this.descriptors = descriptors;
     this.refs = refs;
   }
 
@@ -64,7 +64,7 @@ final class RandomValues {
 
   /// {@return a random value of the type with this name}
   Object of(String name) {
-    return of(new ShapeType(shapes.get(name)), 6);
+    return of(new NamedType(descriptors.get(name)), 6);
   }
 
   private Object of(JavaType type, int depth) {
@@ -89,12 +89,12 @@ final class RandomValues {
       case JavaType.ConvertedType _ ->
           throw new IllegalArgumentException(type + " has no generator");
       case RefType _ -> refs.ref("/shop/cart-" + random.nextInt(5));
-      case ShapeType(LocalTypeDescriptor shape) -> ofShape(shape, depth);
+      case NamedType(LocalTypeDescriptor descriptor) -> ofNamedType(descriptor, depth);
     };
   }
 
-  private Object ofShape(LocalTypeDescriptor shape, int depth) {
-    return switch (shape) {
+  private Object ofNamedType(LocalTypeDescriptor descriptor, int depth) {
+    return switch (descriptor) {
       case LocalRecord record -> {
         Object[] parts =
             record.components().stream().map(each -> of(each.type(), depth - 1)).toArray();
@@ -112,22 +112,22 @@ final class RandomValues {
       case LocalUnion union -> {
         List<Integer> members = ((TypeDescriptor.OfUnion) union.descriptor()).members();
         List<LocalTypeDescriptor> choice =
-            shapes.values().stream()
+            descriptors.values().stream()
                 .filter(each -> members.contains(each.number))
                 .filter(each -> depth > 0 || isLeaf(each))
                 .toList();
-        yield ofShape(choice.get(random.nextInt(choice.size())), depth);
+        yield ofNamedType(choice.get(random.nextInt(choice.size())), depth);
       }
       case LocalValue value -> of(value.javaType(), depth);
     };
   }
 
-  private static boolean isLeaf(LocalTypeDescriptor shape) {
-    return !(shape instanceof LocalRecord record)
+  private static boolean isLeaf(LocalTypeDescriptor descriptor) {
+    return !(descriptor instanceof LocalRecord record)
         || record.components().stream()
             .noneMatch(
                 each ->
-                    each.type() instanceof ShapeType(LocalTypeDescriptor part)
+                    each.type() instanceof NamedType(LocalTypeDescriptor part)
                         && part instanceof LocalUnion);
   }
 

@@ -225,10 +225,10 @@ class RoundTripTest {
     List<Type> roots = new ArrayList<>(List.of(Counter.class));
     roots.addAll(List.of(All.class, Samples.Arrays.class));
     WireSchema second = WireSchema.of(roots);
-    for (int i = 0; i < first.shapes(TypeTable.VERSION_WITH_NULLS).size(); i++) {
+    for (int i = 0; i < first.typeTable(TypeTable.VERSION_WITH_NULLS).size(); i++) {
       assertEquals(
-          first.shapes(TypeTable.VERSION_WITH_NULLS).shape(i),
-          second.shapes(TypeTable.VERSION_WITH_NULLS).shape(i));
+          first.typeTable(TypeTable.VERSION_WITH_NULLS).descriptor(i),
+          second.typeTable(TypeTable.VERSION_WITH_NULLS).descriptor(i));
     }
     assertTrue(first.knows(Counter.Increment.class));
     assertFalse(first.knows(All.Empty.class));

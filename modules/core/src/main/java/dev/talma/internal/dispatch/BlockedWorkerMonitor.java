@@ -136,12 +136,14 @@ final class BlockedWorkerMonitor implements Runnable {
   }
 
   private boolean hasWork() {
-    for (CpuSlot slot : dispatcher.lanes) {
+    for (CpuSlot slot : dispatcher.slots) {
       if (slot.owner.get() != null) {
         return true;
       }
     }
-    return Dispatcher.isDisturbed || dispatcher.hasQueuedWork() || !OutOfMemoryRetryQueue.isEmpty();
+    return Dispatcher.hasLostWakeUp
+        || dispatcher.hasQueuedWork()
+        || !OutOfMemoryRetryQueue.isEmpty();
   }
 
   /// Checks all slots once. Also does work that other threads could not do because of an error:
@@ -155,17 +157,17 @@ final class BlockedWorkerMonitor implements Runnable {
     long now = System.nanoTime();
     dispatcher.totals.watch(now - lastLook);
     lastLook = now;
-    if (Dispatcher.isDisturbed) {
-      Dispatcher.isDisturbed = false;
+    if (Dispatcher.hasLostWakeUp) {
+      Dispatcher.hasLostWakeUp = false;
       try {
         wakeStranded.run();
       } catch (OutOfMemoryError full) {
-        Dispatcher.isDisturbed = true; // the search for the actors has to begin again
+        Dispatcher.hasLostWakeUp = true; // the search for the actors has to begin again
         throw full;
       }
     }
     OutOfMemoryRetryQueue.begin();
-    for (CpuSlot slot : dispatcher.lanes) {
+    for (CpuSlot slot : dispatcher.slots) {
       Worker owner = slot.owner.get();
       if (owner == null) {
         continue;
@@ -189,17 +191,17 @@ final class BlockedWorkerMonitor implements Runnable {
         slot.seenTicks = owner.ticks();
         slot.seenSince = now;
       } else {
-        stuck(slot, owner, now - slot.seenSince);
+        onStuck(slot, owner, now - slot.seenSince);
       }
     }
-    wakeWorkerForIdleLane(now);
+    wakeWorkerForIdleSlot(now);
     return (open && dispatcher.carriers.look(now)) || hasWork();
   }
 
   /// No worker is woken while another one searches. So a search that takes too long counts as ended:
   /// otherwise one lost worker would stop all actors.
-  private void wakeWorkerForIdleLane(long now) {
-    if (!dispatcher.hasWorkForIdleLane()) {
+  private void wakeWorkerForIdleSlot(long now) {
+    if (!dispatcher.hasWorkForIdleSlot()) {
       unservedSince = now;
       return;
     }
@@ -210,7 +212,7 @@ final class BlockedWorkerMonitor implements Runnable {
     dispatcher.signal();
   }
 
-  private void stuck(CpuSlot slot, Worker owner, long nanos) {
+  private void onStuck(CpuSlot slot, Worker owner, long nanos) {
     if (Dispatcher.isBlocked(owner)) {
       dispatcher.takeOver(slot, owner);
     } else if (owner.current() == null) {
@@ -218,7 +220,7 @@ final class BlockedWorkerMonitor implements Runnable {
         dispatcher.takeOver(slot, owner);
       }
     } else if (nanos > PATIENCE_NANOS && dispatcher.hasWorkFor(slot)) {
-      runaways.removeIf(worker -> worker.current() == null || worker.hasLane());
+      runaways.removeIf(worker -> worker.current() == null || worker.hasSlot());
       if (runaways.size() < MAX_RUNAWAYS && dispatcher.takeOver(slot, owner)) {
         runaways.add(owner);
       }

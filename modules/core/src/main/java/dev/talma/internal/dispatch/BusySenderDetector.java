@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// receiver would wait for them in [CpuSlot#runNext], although a core may be idle. So the receivers
 /// of such a sender go to a queue that all workers read.
 ///
-/// Each actor has a [score][SchedulableActor#lingerScore()]. Above 0, it is the number of further
+/// Each actor has a [score][SchedulableActor#busySenderScore()]. Above 0, it is the number of further
 /// messages for which the actor counts as a busy sender. Below 0, it counts the wake-ups until the
 /// next timed one.
 ///
@@ -26,15 +26,15 @@ class BusySenderDetector {
 
   private long wokeAt;
 
-  static boolean hasLingered(SchedulableActor sender) {
-    return sender.lingerScore() > 0;
+  static boolean isBusySender(SchedulableActor sender) {
+    return sender.busySenderScore() > 0;
   }
 
   /// Called when the running actor wakes another one.
   final void onWakeUp(SchedulableActor sender) {
-    int score = sender.lingerScore();
+    int score = sender.busySenderScore();
     if (score < 0) {
-      sender.lingerScore(score + 1);
+      sender.busySenderScore(score + 1);
     } else if (timed == null) {
       wokeAt = now();
       timed = sender;
@@ -46,11 +46,11 @@ class BusySenderDetector {
     SchedulableActor sender = timed;
     if (sender != null) {
       timed = null;
-      int score = sender.lingerScore();
+      int score = sender.busySenderScore();
       if (now() - wokeAt > LONG_NANOS) {
-        sender.lingerScore(REMEMBERED_MESSAGES);
+        sender.busySenderScore(REMEMBERED_MESSAGES);
       } else {
-        sender.lingerScore(score > 0 ? score - 1 : -UNTIMED_WAKE_UPS);
+        sender.busySenderScore(score > 0 ? score - 1 : -UNTIMED_WAKE_UPS);
       }
     }
   }

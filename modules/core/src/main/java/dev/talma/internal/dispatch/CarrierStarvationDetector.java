@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// With the JDK's scheduler, no actor waits for the probe. The probe may be in a queue that no carrier
 /// reads, and the actor that waits for it would admit nobody.
 ///
-/// *Threading*: the monitor calls [#look]; any thread may call [#stepAside] and [#waitingProbes].
+/// *Threading*: the monitor calls [#look]; any thread may call [#giveWay] and [#waitingProbes].
 final class CarrierStarvationDetector {
   private static final long PERIOD_NANOS = 10_000_000;
 
@@ -34,7 +34,7 @@ final class CarrierStarvationDetector {
 
   final CarrierQueues queues = new CarrierQueues();
 
-  /// Whether the next actor has to call [#stepAside].
+  /// Whether the next actor has to call [#giveWay].
   volatile boolean isWanted;
 
   /// The probe while actors have to wait for it; otherwise null.
@@ -106,7 +106,7 @@ final class CarrierStarvationDetector {
   }
 
   /// @param pending counts an admission while it is queued; null if the caller needs no count
-  void stepAside(@Nullable AtomicInteger pending) {
+  void giveWay(@Nullable AtomicInteger pending) {
     CountDownLatch awaited = late;
     if (awaited == null) {
       isWanted = false;

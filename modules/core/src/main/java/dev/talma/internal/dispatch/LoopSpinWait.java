@@ -28,7 +28,7 @@ public final class LoopSpinWait {
   private static final long TRIAL_NANOS = 30_000;
 
   private static final int CORES =
-      Math.min(Runtime.getRuntime().availableProcessors(), Dispatcher.SHARED.lanes.length);
+      Math.min(Runtime.getRuntime().availableProcessors(), Dispatcher.SHARED.slots.length);
 
   private static final LongSupplier WAITING_THREADS = Dispatcher.SHARED.carriers.queues::threads;
 

@@ -19,9 +19,9 @@ abstract sealed class PaddedActorReference extends Padded {
     }
     // The JVM links each call of a VarHandle at its first use, which needs memory.
     // In a full heap, a woken actor would then get into no queue.
-    PaddedActorReference slot = empty();
-    slot.setOpaque(slot.getOpaque());
-    boolean _ = slot.compareAndSet(slot.getAndSet(null), null);
+    PaddedActorReference reference = empty();
+    reference.setOpaque(reference.getOpaque());
+    boolean _ = reference.compareAndSet(reference.getAndSet(null), null);
   }
 
   @SuppressWarnings("unused") // the fields only take up space

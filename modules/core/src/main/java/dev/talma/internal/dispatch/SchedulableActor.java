@@ -9,12 +9,12 @@ public interface SchedulableActor extends OutOfMemoryRetryQueue.Retry {
   boolean activate(Worker worker);
 
   /// {@return the score that [BusySenderDetector] has given the actor} It is only a hint, so a race does no harm.
-  default int lingerScore() {
+  default int busySenderScore() {
     return 0;
   }
 
   /// Sets the score, which fits into a byte.
-  default void lingerScore(int score) {}
+  default void busySenderScore(int score) {}
 
   @Override
   default void beginAgain() {

@@ -48,7 +48,7 @@ public final class DurableActor implements CommitHooks {
   private volatile LoadedActorComponents components;
 
   private volatile long lastUse = System.nanoTime();
-  private volatile boolean stays;
+  private volatile boolean staysInMemory;
 
   /// Null until the actor has read the loaded data.
   private @Nullable ActorData data;
@@ -91,7 +91,7 @@ public final class DurableActor implements CommitHooks {
   }
 
   public ReminderOperations reminders() {
-    return data().reminderCalls(isStarting);
+    return data().reminderOperations(isStarting);
   }
 
   public OutputBuffer outputs() {
@@ -116,8 +116,8 @@ public final class DurableActor implements CommitHooks {
   }
 
   @Override
-  public void killed() {
-    committer().killed();
+  public void onKilled() {
+    committer().onKilled();
   }
 
   @Override
@@ -171,7 +171,7 @@ public final class DurableActor implements CommitHooks {
   }
 
   /// Called when a behaviour has made its initial state.
-  public void stateFrom(Supplier<?> source, @Nullable Consumer<Object> restorer) {
+  public void setStateSource(Supplier<?> source, @Nullable Consumer<Object> restorer) {
     stateSource = source;
     stateRestorer = restorer;
     Object state = Objects.requireNonNull(presentState());
@@ -179,9 +179,9 @@ public final class DurableActor implements CommitHooks {
   }
 
   @Override
-  public void started() {
+  public void onStarted() {
     if (isStarting && data != null) {
-      data.started();
+      data.onStarted();
     }
     isStarting = false;
   }
@@ -281,7 +281,7 @@ public final class DurableActor implements CommitHooks {
   }
 
   @Override
-  public void used() {
+  public void onUsed() {
     lastUse = System.nanoTime();
   }
 
@@ -291,13 +291,13 @@ public final class DurableActor implements CommitHooks {
   }
 
   @Override
-  public void stays(boolean value) {
-    stays = value;
+  public void setStaysInMemory(boolean value) {
+    staysInMemory = value;
   }
 
   @Override
-  public boolean stays() {
-    return stays || !type.isEvictable() || type.companion().isPresent();
+  public boolean staysInMemory() {
+    return staysInMemory || !type.isEvictable() || type.companion().isPresent();
   }
 
   /// An actor that has handled messages and uses no state may keep its data in local variables. A
@@ -319,7 +319,7 @@ public final class DurableActor implements CommitHooks {
 
   /// Called when the store's wake-up time for this actor has come. If the actor knows of no work,
   /// it writes its own wake-up time. The store refuses that change if it was restored meanwhile.
-  public void woken() {
+  public void onWakeUp() {
     gate().started(id.name());
     components.outbox.readMore(); // other senders may have made room
     data().reminders.followClock();
@@ -378,7 +378,7 @@ public final class DurableActor implements CommitHooks {
   // --- work
 
   @Override
-  public void handled(@Nullable DurableWork work) {
+  public void onHandled(@Nullable DurableWork work) {
     hasHandled = true;
     if (work != null) {
       data().incoming.finish(work);
@@ -409,14 +409,14 @@ public final class DurableActor implements CommitHooks {
   // --- the end of a unit of work
 
   @Override
-  public void endStep() {
+  public void endUnitOfWork() {
     StackReserve.require(3); // an overflow could lose a reply, or the end of a store call
 
-    store(presentState(), actor.inHand(), !actor.isHandling());
+    store(presentState(), actor.inProgress(), !actor.isHandling());
   }
 
   private void store(@Nullable Object present, List<DurableWork> inHand, boolean isComplete) {
-    boolean hasContent = data().endStep(outputs().unit(), present, inHand, isComplete);
+    boolean hasContent = data().endUnitOfWork(outputs().unit(), present, inHand, isComplete);
     if (isComplete && !isStarting) {
       data().endMessage();
     }
@@ -438,7 +438,7 @@ public final class DurableActor implements CommitHooks {
     }
     try {
       hasHandled |= actor.isHandling();
-      actor.inHand().forEach(data.incoming::finish);
+      actor.inProgress().forEach(data.incoming::finish);
       store(presentState(), List.of(), true);
     } catch (RuntimeException refused) { // the run has ended, so this is only logged
       system.log.notStored(id, refused);

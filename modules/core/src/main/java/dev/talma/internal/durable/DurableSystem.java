@@ -52,7 +52,7 @@ public final class DurableSystem {
     this.log = new DurabilityLogging(host);
     this.unsaved = new UnsavedStateCheck(log);
     this.writer = new StoreWriter(new StoreCapabilities(store), host, log);
-    this.failedWork = new FailedWorkHandler(writer.adapter, host, log);
+    this.failedWork = new FailedWorkHandler(writer.capabilities, host, log);
     this.admission = new AdmissionControl(host, writer);
     this.outboxes = new Outboxes(writer, host, log, failedWork, admission);
     this.sql = new SqlCatalogPublisher(writer, host, log);
@@ -63,7 +63,7 @@ public final class DurableSystem {
 
   /// Tells the store of a type. Refuses a type with settings that the store cannot keep.
   public void learn(ActorType<?> type) {
-    writer.adapter.require(type);
+    writer.capabilities.require(type);
     if (!served.contains(type.name())) {
       try {
         store.serves(type.name());
@@ -87,7 +87,7 @@ public final class DurableSystem {
 
   /// See [dev.talma.ActorSystem#parkedWork()].
   public ParkedWork parkedWork() {
-    writer.adapter.requireParkedWork();
+    writer.capabilities.requireParkedWork();
     return new StoredParkedWork(store, host);
   }
 

@@ -97,7 +97,10 @@ final class LoadedActorComponents implements Committer.Owner {
                     reader,
                     data.journal(),
                     new InputIndexKeys(
-                        type, system.writer.adapter.inputIndexes(type), system.host, system.log))
+                        type,
+                        system.writer.capabilities.inputIndexes(type),
+                        system.host,
+                        system.log))
                 : null,
             data.events()
                 .map(it -> new EmittedEvents(id, type.events().orElseThrow(), self.time(), it))
@@ -114,7 +117,7 @@ final class LoadedActorComponents implements Committer.Owner {
                     system.log,
                     rows -> system.checkOf(type, rows.name(), rows.values().type())));
     committer.begin(reminders.wake(), loaded == null ? null : loaded.writer());
-    outbox.begin(committer, actor::courier);
+    outbox.begin(committer, actor::transportTo);
     if (repairs.hasChange()) {
       committer.addInternal(repairs);
     }

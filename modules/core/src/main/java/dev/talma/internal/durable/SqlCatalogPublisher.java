@@ -43,7 +43,7 @@ public final class SqlCatalogPublisher {
 
   /// Publishes a type that this system runs, in the background.
   public void publish(ActorType<?> type, Optional<Companion> companion) {
-    SqlCatalog catalog = writer.adapter.sqlCatalog().orElse(null);
+    SqlCatalog catalog = writer.capabilities.sqlCatalog().orElse(null);
     if (catalog != null) {
       var done = new CountDownLatch(1);
       awaited.add(done);

@@ -48,7 +48,7 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   @GuardedBy("lock")
   private int overdue;
 
-  /// How many messages have lost their slots to newer ones since [#leaveFirst] last kept a message.
+  /// How many messages have lost their slots to newer ones since [#releaseFirstSlot] last kept a message.
   @GuardedBy("lock")
   private long displaced;
 
@@ -248,7 +248,7 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   @Override
-  public void leave(E entry) {
+  public void releaseSlot(E entry) {
     if (entry.isExempt()) {
       return;
     }
@@ -263,7 +263,7 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   @Override
-  public boolean leaveFirst(E entry) {
+  public boolean releaseFirstSlot(E entry) {
     if (entry.isExempt()) {
       return true;
     }
@@ -285,7 +285,7 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   /// {@return how many messages `DROP_OLDEST` has dropped directly before the current one} The
-  /// *current* message is the last one that [#leaveFirst] has kept, and that is not exempt. Only a
+  /// *current* message is the last one that [#releaseFirstSlot] has kept, and that is not exempt. Only a
   /// receiver that takes all messages in their order may call this.
   public long gapBeforeCurrent() {
     return gapBeforeCurrent;
@@ -298,7 +298,7 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   @Override
-  public int leaveOverdue() {
+  public int takeEvictions() {
     if (overflow != Overflow.DROP_OLDEST) {
       return 0;
     }
@@ -324,7 +324,7 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   @Override
-  public void comeBack(E entry) {
+  public void reclaimSlot(E entry) {
     if (entry.isExempt()) {
       return;
     }

@@ -82,20 +82,20 @@ public abstract sealed class Inbox<E extends MailboxNode<E>>
 
   /// Releases the *slot* of a message that the receiver has removed from its own list. A slot is
   /// one unit of the capacity of a bounded mailbox.
-  public void leave(E entry) {}
+  public void releaseSlot(E entry) {}
 
   /// Releases the slot of the first message of the receiver's own list, which the receiver has
   /// removed. Returns false if a newer message has already taken this slot. The removed message
   /// then becomes a dead letter.
-  public boolean leaveFirst(E entry) {
-    leave(entry);
+  public boolean releaseFirstSlot(E entry) {
+    releaseSlot(entry);
     return true;
   }
 
   /// Newer messages may have taken the slots of the oldest messages in the receiver's own list.
   /// Returns how many of these old messages the receiver must drop now. Only the receiver calls
   /// this.
-  public int leaveOverdue() {
+  public int takeEvictions() {
     return 0;
   }
 
@@ -107,7 +107,7 @@ public abstract sealed class Inbox<E extends MailboxNode<E>>
 
   /// Called when this message was dropped to make room for a newer message. Any thread may call
   /// this.
-  public void evicted(E entry) {}
+  public void onEvicted(E entry) {}
 
   /// {@return the inbox with the limit of this mailbox} Call this only if a push was refused for
   /// lack of room.
@@ -117,7 +117,7 @@ public abstract sealed class Inbox<E extends MailboxNode<E>>
 
   /// Occupies a slot of a bounded mailbox for a message that the receiver has put back into its own
   /// list.
-  public void comeBack(E entry) {}
+  public void reclaimSlot(E entry) {}
 
   /// Returns whether the inbox contains such a message. Any thread may call this. If the receiver
   /// takes messages at the same time, the result may be wrong.

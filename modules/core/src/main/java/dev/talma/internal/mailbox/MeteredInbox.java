@@ -51,7 +51,7 @@ final class MeteredInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   @Override
-  public void evicted(E entry) {
+  public void onEvicted(E entry) {
     add(-1, entry);
   }
 
@@ -66,20 +66,20 @@ final class MeteredInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   @Override
-  public void leave(E entry) {
-    inbox.leave(entry);
+  public void releaseSlot(E entry) {
+    inbox.releaseSlot(entry);
     add(-1, entry);
   }
 
   @Override
-  public boolean leaveFirst(E entry) {
+  public boolean releaseFirstSlot(E entry) {
     add(-1, entry);
-    return inbox.leaveFirst(entry);
+    return inbox.releaseFirstSlot(entry);
   }
 
   @Override
-  public void comeBack(E entry) {
-    inbox.comeBack(entry);
+  public void reclaimSlot(E entry) {
+    inbox.reclaimSlot(entry);
     add(1, entry);
   }
 
@@ -130,8 +130,8 @@ final class MeteredInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   @Override
-  public int leaveOverdue() {
-    return inbox.leaveOverdue();
+  public int takeEvictions() {
+    return inbox.takeEvictions();
   }
 
   @Override

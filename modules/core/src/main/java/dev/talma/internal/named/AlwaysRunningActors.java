@@ -21,8 +21,8 @@ final class AlwaysRunningActors {
   private final LocalSystem system;
   private final ActorType<?> type;
 
-  /// The [path segments][ActorNames#step(String, String)] of the actors.
-  private final List<String> steps;
+  /// The [path segments][ActorNames#segment(String, String)] of the actors.
+  private final List<String> segments;
 
   /// How many looks were requested, and are not finished.
   private final AtomicInteger requests = new AtomicInteger();
@@ -33,8 +33,8 @@ final class AlwaysRunningActors {
   AlwaysRunningActors(LocalSystem system, ActorType<?> type) {
     this.system = system;
     this.type = type;
-    this.steps =
-        type.alwaysRunning().stream().map(name -> ActorNames.step(type.name(), name)).toList();
+    this.segments =
+        type.alwaysRunning().stream().map(name -> ActorNames.segment(type.name(), name)).toList();
   }
 
   /// Called when the system gets to know a type.
@@ -84,8 +84,8 @@ final class AlwaysRunningActors {
   }
 
   private boolean allRunHere() {
-    for (String step : steps) {
-      ActorCell<?> actor = system.registry().holder(step);
+    for (String segment : segments) {
+      ActorCell<?> actor = system.registry().holder(segment);
       if (actor == null || actor.isEnding()) {
         return false;
       }
@@ -107,10 +107,10 @@ final class AlwaysRunningActors {
         }
         // In a cluster, wake() only sends a message, and the owner node logs a failing factory.
         if (system.extension().isEmpty() || !(notStarted instanceof TalmaException)) {
-          RuntimeLog.notKeptRunning(type, name, notStarted);
+          RuntimeLog.logAlwaysRunningNotStarted(type, name, notStarted);
         } else {
           if (!isUnreachable && !wasUnreachable) {
-            RuntimeLog.waitsForCluster(type, name, notStarted);
+            RuntimeLog.logWaitForCluster(type, name, notStarted);
           }
           isUnreachable = true;
         }

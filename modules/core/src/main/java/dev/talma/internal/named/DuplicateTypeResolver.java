@@ -43,7 +43,7 @@ final class DuplicateTypeResolver {
 
   private void warn(ActorType<?> type, String option) {
     if (warned.add(type.name())) {
-      RuntimeLog.optionIsLost(type.name(), option);
+      RuntimeLog.logLostTypeOption(type.name(), option);
     }
   }
 }

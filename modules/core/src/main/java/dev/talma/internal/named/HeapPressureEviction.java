@@ -18,23 +18,23 @@ import org.slf4j.LoggerFactory;
 
 /// Evicts the least recently used durable actors when the heap is nearly full, as far as the
 /// [EvictionRule] allows. Each actor decides itself whether it would lose anything: see
-/// [NamedActorPassivation#leave].
+/// [NamedActorPassivation#tryEvict].
 ///
 /// A default idle timeout would also end the actors of programs that fit into their heap. A limit
 /// on the number of actors would not work, because states differ in size by a factor of thousands.
 /// An actor in the loop style records before each wait whether it must remain in memory, because
 /// waking it for that question would allocate a second stack.
 ///
-/// *Threading*: any thread may call [#look()]; one background thread at a time does the rest.
+/// *Threading*: any thread may call [#checkHeap()]; one background thread at a time does the rest.
 public final class HeapPressureEviction {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-  private static final long BETWEEN_LOOKS = Duration.ofMillis(20).toNanos();
+  private static final long CHECK_INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
 
   /// A round evicts at most one of this many durable actors, rounded up.
   private static final int SHARE = 3;
 
   /// The end of an actor needs memory, too. So only this many actors are asked at a time.
-  private static final int ASKED = 200;
+  private static final int BATCH_SIZE = 200;
 
   /// How long a round waits for the next answer. An actor that takes longer is busy.
   private static final long ANSWER_MILLIS = 200;
@@ -46,7 +46,7 @@ public final class HeapPressureEviction {
   private final DurableSystemHost host;
   private final HeapPressure heap = new HeapPressure();
   private final AtomicBoolean isRunning = new AtomicBoolean();
-  private volatile long looked = System.nanoTime();
+  private volatile long lastCheck = System.nanoTime();
 
   /// Whether the last check has found the heap nearly full.
   private volatile boolean isHigh;
@@ -55,17 +55,17 @@ public final class HeapPressureEviction {
   private boolean isLogged;
 
   /// How many evictable actors have remained after the last round.
-  private long staying = Integer.MAX_VALUE;
+  private long remaining = Integer.MAX_VALUE;
 
   private record Candidate(ActorCell<?> cell, long lastUse) {}
 
   /// Collects the answers of the actors that were asked together.
   public static final class Answers {
     private final Semaphore given = new Semaphore(0);
-    private final AtomicInteger leaving = new AtomicInteger();
+    private final AtomicInteger evicted = new AtomicInteger();
 
-    public void add(boolean leaves) {
-      leaving.addAndGet(leaves ? 1 : 0);
+    public void add(boolean isEvicted) {
+      evicted.addAndGet(isEvicted ? 1 : 0);
       given.release();
     }
   }
@@ -77,10 +77,10 @@ public final class HeapPressureEviction {
   /// Starts a check of the heap in the background, if the heap may be nearly full. Never blocks,
   /// and does nothing within 20 ms of the last check. So it can be called regularly, and whenever
   /// the durable actors may need more memory.
-  public void look() {
+  public void checkHeap() {
     long now = System.nanoTime();
-    if (now - looked >= BETWEEN_LOOKS) {
-      looked = now;
+    if (now - lastCheck >= CHECK_INTERVAL_NANOS) {
+      lastCheck = now;
       if ((isHigh || HeapPressure.mayBeTight()) && isRunning.compareAndSet(false, true)) {
         host.inBackground("talma-memory", this::run);
       }
@@ -95,7 +95,7 @@ public final class HeapPressureEviction {
         rounds = 0;
         host.problems().clear(Kind.LOW_MEMORY, "");
       } else if (state == HeapPressure.State.TIGHT && !host.isClosing()) {
-        makeRoom();
+        evict();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -106,11 +106,11 @@ public final class HeapPressureEviction {
 
   /// Runs one round of eviction, the least recently used actors first. Reports the problem
   /// `LOW_MEMORY` if too few actors could be evicted, or if several rounds have not helped.
-  private void makeRoom() throws InterruptedException {
+  private void evict() throws InterruptedException {
     Queue<Candidate> oldest = candidates();
     int all = oldest.size();
     int wanted = Math.ceilDiv(all, SHARE);
-    oldest.removeIf(each -> !NamedActorPassivation.mayLeave(each.cell));
+    oldest.removeIf(each -> !NamedActorPassivation.isEvictable(each.cell));
     long size = oldest.stream().mapToLong(each -> each.cell.commitHooks().size()).sum();
     var rule =
         new EvictionRule(
@@ -118,25 +118,26 @@ public final class HeapPressureEviction {
             heap.used(),
             oldest.size(),
             size,
-            oldest.size() > staying + staying / 50);
+            oldest.size() > remaining + remaining / 50);
     long unused = rule.unusedFor().map(Duration::toNanos).orElse(Long.MAX_VALUE);
     long now = System.nanoTime();
     oldest.removeIf(each -> now - each.lastUse < unused);
-    int left = 0;
-    while (left < wanted && !oldest.isEmpty() && !host.isClosing()) {
-      left += ask(oldest, Math.min(Math.min(ASKED, oldest.size()), wanted - left));
+    int evicted = 0;
+    while (evicted < wanted && !oldest.isEmpty() && !host.isClosing()) {
+      evicted +=
+          askToPassivate(oldest, Math.min(Math.min(BATCH_SIZE, oldest.size()), wanted - evicted));
     }
-    staying = (long) rule.actors() - left;
-    if (left > 0 && !isLogged) {
+    remaining = (long) rule.actors() - evicted;
+    if (evicted > 0 && !isLogged) {
       isLogged = true;
       LOG.info(
           "The heap is {} % full, so {} unused durable actors have left the memory. Their next messages load them again",
-          heap.percent(), left);
+          heap.percent(), evicted);
     }
-    if (++rounds >= ROUNDS || left < Math.max(1, wanted)) {
+    if (++rounds >= ROUNDS || evicted < Math.max(1, wanted)) {
       String detail =
           "The heap is %d %% full after a collection. Only %d of %d durable actors could leave the memory"
-              .formatted(heap.percent(), left, all);
+              .formatted(heap.percent(), evicted, all);
       host.problems().report(Kind.LOW_MEMORY, "", detail);
     }
   }
@@ -152,7 +153,8 @@ public final class HeapPressureEviction {
 
   /// Asks the next candidates to passivate, and waits for their answers. {@return how many of them
   /// are evicted}
-  private static int ask(Queue<Candidate> oldest, int count) throws InterruptedException {
+  private static int askToPassivate(Queue<Candidate> oldest, int count)
+      throws InterruptedException {
     Answers answers = new Answers();
     for (int i = 0; i < count; i++) {
       Candidate next = oldest.remove();
@@ -162,6 +164,6 @@ public final class HeapPressureEviction {
     while (answered < count && answers.given.tryAcquire(ANSWER_MILLIS, TimeUnit.MILLISECONDS)) {
       answered++;
     }
-    return answers.leaving.get();
+    return answers.evicted.get();
   }
 }

@@ -69,7 +69,7 @@ public final class NamedActorRegistry {
 
   public final SharedHandlerCheck sharedHandlerCheck = new SharedHandlerCheck();
 
-  private final DuplicateTypeResolver copies = new DuplicateTypeResolver();
+  private final DuplicateTypeResolver duplicateTypes = new DuplicateTypeResolver();
 
   private volatile boolean runsNone;
 
@@ -171,12 +171,12 @@ public final class NamedActorRegistry {
 
   /// Searches at once for the actors that have to run without a message, because this node or
   /// instance may now be responsible for further actors. See
-  /// [dev.talma.remote.Gateway#ownersChanged()].
-  public void ownersChanged() {
+  /// [dev.talma.remote.Gateway#onOwnersChanged()].
+  public void onOwnersChanged() {
     alwaysRunning.forEach(AlwaysRunningActors::lookNow);
     SystemStorage storage = system.storageIfAny();
     if (storage != null) {
-      storage.ownersChanged();
+      storage.onOwnersChanged();
     }
   }
 
@@ -198,8 +198,8 @@ public final class NamedActorRegistry {
   /// {@return the actor of this type and name in this system, started if it does not run}
   ///
   /// @param state the state that the former actor with this name has saved
-  public <M> ActorRef<M> get(ActorType<M> type, String name, Optional<Object> state) {
-    String key = ActorNames.step(type.name(), ActorNames.checkNamed(type.name(), name));
+  public <M> ActorRef<M> getOrStart(ActorType<M> type, String name, Optional<Object> state) {
+    String key = ActorNames.segment(type.name(), ActorNames.checkNamed(type.name(), name));
     learn(type); // after the checks of the arguments
     while (true) {
       ActorCell<?> there = owner.children().byName(key);
@@ -209,7 +209,7 @@ public final class NamedActorRegistry {
       ActorType<M> chosen = choose(type);
       try {
         return system.start(
-            owner, key, recipe(chosen, name), new NamedActorSetup(chosen, name, state));
+            owner, key, createActor(chosen, name), new NamedActorSetup(chosen, name, state));
       } catch (NameTakenException takenMeanwhile) {
         Thread.onSpinWait();
       }
@@ -219,16 +219,16 @@ public final class NamedActorRegistry {
   @SuppressWarnings("unchecked") // learn() has checked the protocol of the type
   private <M> ActorType<M> choose(ActorType<M> given) {
     var known = (ActorType<M>) types.getOrDefault(given.name(), given);
-    return known == given ? given : copies.choose(known, given, system.settings().types());
+    return known == given ? given : duplicateTypes.choose(known, given, system.settings().types());
   }
 
   /// Warns if a call has passed a copy of a registered type, and only the copy is durable or
-  /// strict. See [dev.talma.remote.Gateway#ignoresCopy].
-  public void ignoresCopy(ActorType<?> copy) {
-    copies.warnOfLoss(types.getOrDefault(copy.name(), copy), copy);
+  /// strict. See [dev.talma.remote.Gateway#onTypeCopyIgnored].
+  public void onTypeCopyIgnored(ActorType<?> copy) {
+    duplicateTypes.warnOfLoss(types.getOrDefault(copy.name(), copy), copy);
   }
 
-  private static <M> Actor<M> recipe(ActorType<M> type, String name) {
+  private static <M> Actor<M> createActor(ActorType<M> type, String name) {
     Actor<M> made = type.factory().apply(name);
     if (made == null) {
       throw new NullPointerException(
@@ -242,7 +242,7 @@ public final class NamedActorRegistry {
 
   /// {@return the current actor with this type and name, started if it does not run}
   public ActorCell<?> currentActor(ActorType<?> type, String name) {
-    return (ActorCell<?>) get(type, name, Optional.empty());
+    return (ActorCell<?>) getOrStart(type, name, Optional.empty());
   }
 
   /// Decides what happens to the waiting messages of a named actor that ends. Either the next actor
@@ -252,19 +252,20 @@ public final class NamedActorRegistry {
   ///   crash or a kill, and when the system shuts down. The messages also become dead letters if
   ///   the actor ends by itself and has never taken a message. Without this rule, an actor that
   ///   always ends at once would be started again and again
-  public boolean leavesMessages(ActorRuntime<?> cell, ExitReason reason) {
+  public boolean passesMessagesToSuccessor(ActorRuntime<?> cell, ExitReason reason) {
     boolean inOrder = reason instanceof ExitReason.Normal || reason instanceof ExitReason.Shutdown;
     return inOrder
         && cell.owner() == owner
         && !owner.children().isClosed()
-        && (cell.hasServed() || cell.hasOrder() || NamedActorPassivation.hasEnded(cell));
+        && (cell.hasServed() || cell.hasOrder() || NamedActorPassivation.isPassivated(cell));
   }
 
   /// {@return a new buffer for the messages that go to the successor of a named actor that ends;
   /// null if there can be no successor} In a cluster, the result is always null, because the
-  /// cluster keeps the messages: see [dev.talma.remote.Extension#left].
-  public @Nullable MessagesForSuccessor leftMessagesOf(ActorRuntime<?> cell, ExitReason reason) {
-    if (system.extension().isPresent() || !cell.hasType() || owner.children().isClosed()) {
+  /// cluster keeps the messages: see [dev.talma.remote.Extension#onUnhandledMessages].
+  public @Nullable MessagesForSuccessor messagesForSuccessorOf(
+      ActorRuntime<?> cell, ExitReason reason) {
+    if (system.extension().isPresent() || !cell.isNamedActor() || owner.children().isClosed()) {
       return null;
     }
     Optional<ActorId> found = nameOf(cell);
@@ -275,7 +276,11 @@ public final class NamedActorRegistry {
     return type == null
         ? null
         : new MessagesForSuccessor(
-            this, owner.children(), type, found.get().name(), leavesMessages(cell, reason));
+            this,
+            owner.children(),
+            type,
+            found.get().name(),
+            passesMessagesToSuccessor(cell, reason));
   }
 
   /// Frees the name of an actor that ends. If messages remain for the name, starts a successor,
@@ -283,7 +288,7 @@ public final class NamedActorRegistry {
   /// instance instead.
   public void passName(ActorRuntime<?> former, MessagesForSuccessor forSuccessor) {
     try {
-      if (SystemStorage.wasLeftToHolder(former)) {
+      if (SystemStorage.wasHeldElsewhere(former)) {
         boolean _ =
             forSuccessor.pass(
                 messages -> {
@@ -294,7 +299,7 @@ public final class NamedActorRegistry {
         startSuccessor(former, forSuccessor);
       }
     } catch (Throwable failure) { // most likely the system is shutting down
-      RuntimeLog.noSuccessor(former, failure);
+      RuntimeLog.logSuccessorNotStarted(former, failure);
       AtomicReference<@Nullable Envelope> left = new AtomicReference<>();
       boolean _ =
           forSuccessor.pass(
@@ -319,7 +324,7 @@ public final class NamedActorRegistry {
   /// after a restart. This method does not call the [factory][ActorType#factory()] of the type,
   /// because the factory is code of the user and may block.
   private void startSuccessor(ActorCell<?> former, MessagesForSuccessor forSuccessor) {
-    ActorRuntime<?> next = system.cell(owner, former.givenName(), former.blueprint());
+    ActorRuntime<?> next = system.createCell(owner, former.givenName(), former.blueprint());
     boolean _ =
         forSuccessor.pass(
             messages -> {
@@ -359,13 +364,13 @@ public final class NamedActorRegistry {
 
   /// {@return the actor that currently holds a name; null if there is none}
   ///
-  /// @param step the path segment of the actor, such as `counter:visits`
-  public @Nullable ActorCell<?> holder(String step) {
-    return owner.children().byName(step);
+  /// @param segment the path segment of the actor, such as `counter:visits`
+  public @Nullable ActorCell<?> holder(String segment) {
+    return owner.children().byName(segment);
   }
 
   /// {@return the type and name of a durable actor; null for another actor}
-  public @Nullable ActorId durable(AbstractActorRef<?> reference) {
+  public @Nullable ActorId durableId(AbstractActorRef<?> reference) {
     ActorId id = reference.id();
     ActorType<?> type = id == null ? null : types.get(id.type());
     return type != null && type.isDurable() ? id : null;
@@ -429,7 +434,8 @@ public final class NamedActorRegistry {
 
   private NamedRef<?> named(String type, String name) {
     return references.get(
-        ActorNames.step(type, name), step -> new NamedRef<>(system, new ActorId(type, name), step));
+        ActorNames.segment(type, name),
+        segment -> new NamedRef<>(system, new ActorId(type, name), segment));
   }
 
   /// {@return the reference to the name of a named actor, without a cluster}
@@ -437,7 +443,7 @@ public final class NamedActorRegistry {
     NamedRef<?> reference =
         references.get(
             Objects.requireNonNull(actor.givenName()),
-            step -> new NamedRef<>(system, Objects.requireNonNull(actor.id()), step));
+            segment -> new NamedRef<>(system, Objects.requireNonNull(actor.id()), segment));
     reference.know(actor);
     return reference;
   }

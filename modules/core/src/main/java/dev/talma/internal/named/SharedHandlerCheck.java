@@ -84,7 +84,7 @@ public final class SharedHandlerCheck {
     }
     for (int i = 0; watch.isShared && i < fields.size(); i++) {
       if (hash(fields.get(i), handler) != watch.hashes.get(i) && warned.add(actor.type())) {
-        RuntimeLog.sharedHandler(cell, handler.getClass(), fields.get(i).getName());
+        RuntimeLog.logSharedHandler(cell, handler.getClass(), fields.get(i).getName());
       }
     }
   }

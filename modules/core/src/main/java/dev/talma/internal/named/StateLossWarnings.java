@@ -26,7 +26,7 @@ public final class StateLossWarnings {
       typeOf(cell)
           .filter(StateLossWarnings::mayHaveState)
           .filter(type -> unsaved.add(type.name()))
-          .ifPresent(_ -> RuntimeLog.movesUnsaved(cell));
+          .ifPresent(_ -> RuntimeLog.logMoveWithoutState(cell));
     }
   }
 
@@ -41,7 +41,7 @@ public final class StateLossWarnings {
   public void replaces(ActorRuntime<?> cell) {
     typeOf(cell)
         .filter(type -> unread.add(type.name()))
-        .ifPresent(_ -> RuntimeLog.movedUnread(cell));
+        .ifPresent(_ -> RuntimeLog.logMovedStateUnread(cell));
   }
 
   private Optional<ActorType<?>> typeOf(ActorRuntime<?> cell) {

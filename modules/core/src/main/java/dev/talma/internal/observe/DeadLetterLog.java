@@ -28,7 +28,7 @@ public final class DeadLetterLog {
     long number = count.incrementAndGet();
     if (number <= LINES) {
       logged.accumulateAndGet(number, Math::max);
-      RuntimeLog.deadLetter(letter, number == LINES);
+      RuntimeLog.logDeadLetter(letter, number == LINES);
       return;
     }
     long now = System.nanoTime();
@@ -36,7 +36,7 @@ public final class DeadLetterLog {
     if ((due == Long.MIN_VALUE || now - due >= 0)
         && nextSummary.compareAndSet(due, now + BETWEEN_SUMMARIES_NANOS)) {
       logged.accumulateAndGet(number, Math::max);
-      RuntimeLog.deadLetters(number, letter);
+      RuntimeLog.logDeadLetterSummary(number, letter);
     }
   }
 
@@ -45,7 +45,7 @@ public final class DeadLetterLog {
   public synchronized void close(LocalSystem system) {
     long all = count.get();
     if (logged.getAndAccumulate(all, Math::max) < all) {
-      RuntimeLog.deadLettersAtClose(system, all);
+      RuntimeLog.logDeadLettersAtShutdown(system, all);
     }
   }
 }

@@ -3,8 +3,8 @@ package dev.talma.internal.observe;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.internal.ActorCell;
+import dev.talma.internal.MessageEventTrail;
 import dev.talma.internal.MessageFromRuntime;
-import dev.talma.internal.TelemetryListenerChain;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.observation.SystemEvent;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class EventBus {
     private volatile boolean over;
 
     /// The types of the events that the subscriber has caused while it was handling an event, one
-    /// [bit][TelemetryListenerChain#bit] for each type.
+    /// [bit][MessageEventTrail#bit] for each type.
     private volatile int caused;
 
     private Subscription(Class<? extends SystemEvent> type, ActorCell<?> subscriber) {
@@ -34,7 +34,7 @@ public final class EventBus {
 
     private void begin() {
       subscriptions.add(this);
-      if (!subscriber.relations().onEnd(this)) {
+      if (!subscriber.relations().addEndCallback(this)) {
         remove();
       }
     }
@@ -55,7 +55,7 @@ public final class EventBus {
     public void cancel() {
       StackReserve.require();
       remove();
-      subscriber.relations().offEnd(this);
+      subscriber.relations().removeEndCallback(this);
     }
 
     /// Cancels the subscription, because the subscriber restarts or ends. After a restart, the
@@ -70,7 +70,7 @@ public final class EventBus {
       return over;
     }
 
-    private synchronized void hasCaused(int type) {
+    private synchronized void recordCaused(int type) {
       caused |= type;
     }
   }
@@ -84,7 +84,7 @@ public final class EventBus {
     return subscription;
   }
 
-  public boolean isHeard() {
+  public boolean hasSubscribers() {
     return !subscriptions.isEmpty();
   }
 
@@ -93,24 +93,24 @@ public final class EventBus {
   }
 
   /// Sends an event to its subscribers. To prevent feedback loops, an echo does not go to the
-  /// subscribers that have caused events of its type: see [TelemetryListenerChain].
+  /// subscribers that have caused events of its type: see [MessageEventTrail].
   ///
-  /// @param cause the listener chain of the message that the event is about; used if the current
-  ///   thread has no listener chain
-  public void publish(SystemEvent event, @Nullable TelemetryListenerChain cause) {
-    if (!isHeard()) {
+  /// @param cause the event trail of the message that the event is about; used if the current
+  ///   thread has no event trail
+  public void publish(SystemEvent event, @Nullable MessageEventTrail cause) {
+    if (!hasSubscribers()) {
       return;
     }
-    TelemetryListenerChain here = TelemetryListenerChain.here();
-    TelemetryListenerChain trail = here == null ? cause : here;
-    int type = TelemetryListenerChain.bit(event);
-    for (TelemetryListenerChain each = trail; each != null; each = each.before()) {
-      each.listener().hasCaused(type);
+    MessageEventTrail here = MessageEventTrail.here();
+    MessageEventTrail trail = here == null ? cause : here;
+    int type = MessageEventTrail.bit(event);
+    for (MessageEventTrail each = trail; each != null; each = each.before()) {
+      each.listener().recordCaused(type);
     }
     boolean isEcho = trail != null && trail.has(type);
     for (Subscription subscription : subscriptions) {
       if (subscription.type.isInstance(event) && !(isEcho && (subscription.caused & type) != 0)) {
-        TelemetryListenerChain onward = TelemetryListenerChain.after(trail, type, subscription);
+        MessageEventTrail onward = MessageEventTrail.after(trail, type, subscription);
         subscription.subscriber.deliver(
             new MessageFromRuntime.OfEvent(event, subscription, onward));
       }

@@ -59,7 +59,7 @@ public final class Listeners {
     try {
       listener.accept(event);
     } catch (Throwable e) { // the listener still gets the next event
-      RuntimeLog.listenerFailed(event, e);
+      RuntimeLog.logListenerFailure(event, e);
     }
   }
 }

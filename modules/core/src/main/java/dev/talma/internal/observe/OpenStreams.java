@@ -40,11 +40,11 @@ public final class OpenStreams {
   /// Counts a stream. {@return what to call at its end}
   public static Runnable add(ActorRef<?> follower, String type, BooleanSupplier isSlow) {
     LocalSystem local = AbstractActorRef.of(follower).system();
-    var board = (ProblemRegistry) local.problems();
+    var problems = (ProblemRegistry) local.problems();
     Set<BooleanSupplier> streams =
         local.diagnostics.streams.byType.computeIfAbsent(type, _ -> ConcurrentHashMap.newKeySet());
-    board.publishOnDemand(OPEN, type, streams::size);
-    board.publishOnDemand(SLOW, type, () -> slow(streams));
+    problems.publishOnDemand(OPEN, type, streams::size);
+    problems.publishOnDemand(SLOW, type, () -> slow(streams));
     streams.add(isSlow);
     return () -> streams.remove(isSlow);
   }

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 /// built-in kinds have their time series from the start, so a shared thread that reports one calls
 /// no code of the program.
 public final class ProblemRegistry implements Problems {
-  private static final Gauge PRESENT =
+  private static final Gauge PROBLEM_COUNT =
       new Gauge("talma.problems", "kind", "Problems of a kind that the system has now");
 
   private final Logger log = WarmUp.logger("dev.talma");
@@ -75,7 +75,7 @@ public final class ProblemRegistry implements Problems {
   /// Registers all existing gauges with the metrics. Later gauges are registered when they are
   /// created.
   public void begin(Telemetry telemetry) {
-    Problem.Kind.builtIn().forEach(kind -> series(PRESENT, kind.name()));
+    Problem.Kind.builtIn().forEach(kind -> series(PROBLEM_COUNT, kind.name()));
     Consumer<Series> add = series -> telemetry.report(series::addTo);
     List<Series> earlier;
     synchronized (this) {
@@ -114,7 +114,7 @@ public final class ProblemRegistry implements Problems {
   /// time}
   private boolean put(Problem.Kind kind, String subject, String detail, boolean hasCause) {
     Key key = new Key(kind.name(), Objects.requireNonNull(subject, "subject"));
-    Series count = series(PRESENT, kind.name());
+    Series count = series(PROBLEM_COUNT, kind.name());
     synchronized (this) {
       Entry before = problems.get(key);
       boolean hadCause = before != null && before.hasLoggedCause;
@@ -133,7 +133,8 @@ public final class ProblemRegistry implements Problems {
       if (ended == null) {
         return;
       }
-      Objects.requireNonNull(gauges.get(new Key(PRESENT.name(), kind.name()))).value = count(kind);
+      Objects.requireNonNull(gauges.get(new Key(PROBLEM_COUNT.name(), kind.name()))).value =
+          count(kind);
     }
     String of = subject.isEmpty() ? "" : " of " + PlainText.of(subject);
     String took = SafeToString.of(Duration.between(ended.problem.since(), time.now()));

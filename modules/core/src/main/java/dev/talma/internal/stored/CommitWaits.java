@@ -60,7 +60,7 @@ public final class CommitWaits {
   /// {@return whether the condition has been true} The waiting thread must not check the condition
   /// again: a confirmation can make it false at any time, and no second call would follow.
   public static AtomicBoolean unparkWhen(CommitHooks commitHooks, CommitCondition condition) {
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     Thread waiter = Thread.currentThread();
     AtomicBoolean isOver = new AtomicBoolean();
     commitHooks.await(

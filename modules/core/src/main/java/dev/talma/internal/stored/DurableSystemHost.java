@@ -56,12 +56,12 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
 
   @Override
   public boolean isRunning(ActorId actor) {
-    return system.registry().holder(ActorNames.step(actor.type(), actor.name())) != null;
+    return system.registry().holder(ActorNames.segment(actor.type(), actor.name())) != null;
   }
 
   @Override
   public boolean hasWaitingMessages(ActorId actor) {
-    ActorCell<?> cell = system.registry().holder(ActorNames.step(actor.type(), actor.name()));
+    ActorCell<?> cell = system.registry().holder(ActorNames.segment(actor.type(), actor.name()));
     return cell != null && cell.hasWaitingMessages();
   }
 
@@ -79,13 +79,13 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
   public void rejected(ActorId actor, String why) {
     SystemStorage storage = system.storageIfAny();
     if (storage != null) {
-      storage.rejected.report(actor, why);
+      storage.rejectedCommits.report(actor, why);
     }
   }
 
   @Override
   public void aboutToBlock() {
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
   }
 
   @Override
@@ -151,7 +151,7 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
       }
     } catch (RuntimeException notStarted) { // the system closes, or the factory of the type fails
       if (!isClosing()) {
-        RuntimeLog.notWoken(actor, notStarted);
+        RuntimeLog.logWakeUpFailure(actor, notStarted);
       }
     }
     return false;
@@ -215,7 +215,7 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
   public void checkMemory() {
     SystemStorage storage = system.storageIfAny();
     if (storage != null) {
-      storage.eviction.look();
+      storage.eviction.checkHeap();
     }
   }
 

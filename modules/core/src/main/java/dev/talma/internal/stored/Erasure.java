@@ -85,14 +85,14 @@ public final class Erasure {
     system.registry().require(type);
     ActorCell<?> caller = ActorThreadLookup.currentCell();
     if (caller != null
-        && caller == system.registry().holder(ActorNames.step(actor.type(), actor.name()))) {
+        && caller == system.registry().holder(ActorNames.segment(actor.type(), actor.name()))) {
       throw new IllegalStateException(
           this
               + " cannot erase itself, because the call waits for its end. Call erase from outside the actor");
     }
     var work = new FutureTask<>(this::run);
     VirtualThreads.virtual("talma-erase", system.loader, work).start();
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     try {
       return work.get();
     } catch (InterruptedException _) {
@@ -154,7 +154,7 @@ public final class Erasure {
     AbstractActorRef<?> running = AbstractActorRef.of(system.registry().refer(actor)).awaited();
     var ended = new CountDownLatch(1);
     Consumer<ExitReason> callback = _ -> ended.countDown();
-    if (!running.onEnd(callback)) {
+    if (!running.addEndCallback(callback)) {
       return;
     }
     try {
@@ -164,7 +164,7 @@ public final class Erasure {
             "The node of " + this + " has not ended it, so it may not be erased. Call erase again");
       }
     } finally {
-      running.offEnd(callback);
+      running.removeEndCallback(callback);
     }
   }
 

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /// rejection, or empty on success.
 public final class Interventions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-  private static final int LONGEST_TEXT = 8_000;
+  private static final int MAX_STRING_LENGTH = 8_000;
 
   private final Intervention wanted;
   private final ActorSystem system;
@@ -72,13 +72,13 @@ public final class Interventions {
       if (operation.isPresent() && operation.get().isPreview()) {
         return operable(operation.get()).perform(system, operation.get());
       }
-      Optional<String> refusal = operation.map(this::perform).orElseGet(this::changeParkedWork);
+      Optional<String> rejection = operation.map(this::perform).orElseGet(this::changeParkedWork);
       LOG.info(
           "An operator ({}) has asked to {}: {}",
           operator,
           what,
-          refusal.map(why -> "not possible. " + PlainText.of(forRecord(why))).orElse("done"));
-      return refusal;
+          rejection.map(why -> "not possible. " + PlainText.of(forRecord(why))).orElse("done"));
+      return rejection;
     } catch (RuntimeException failure) {
       LOG.warn(
           "An operator ({}) has asked to {}, which has failed: {}",
@@ -116,14 +116,14 @@ public final class Interventions {
     ActorId actor = actor(operation);
     if (operation.verb() == Verb.ERASE) {
       ActorId erased = ActionLog.erased(actor);
-      return recorded(
+      return runRecorded(
           List.of(entry(erased, operation.word(), "", new Operable.Before("", "", ""))),
           erased,
-          () -> unless(Erasure.erase(system, actor), "The store has no data of " + actor));
+          () -> rejectionUnless(Erasure.erase(system, actor), "The store has no data of " + actor));
     }
     if (operation.verb() == Verb.RELEASE_RETRIES) {
       var before = new Operable.Before("", "", "");
-      return recorded(
+      return runRecorded(
           List.of(entry(actor, operation.word(), wanted.toString(), before)),
           actor,
           () -> releaseRetries(actor));
@@ -135,7 +135,7 @@ public final class Interventions {
         (each, before) -> entries.add(entry(each, operation.word(), wanted.toString(), before));
     operable.before(system, actor.name()).ifPresent(it -> add.accept(actor, it));
     operable.others(system, operation).forEach(add);
-    return recorded(entries, actor, change);
+    return runRecorded(entries, actor, change);
   }
 
   private Optional<String> releaseRetries(ActorId all) {
@@ -150,7 +150,7 @@ public final class Interventions {
     boolean isRetry = wanted.action() == Intervention.Action.RETRY;
     Supplier<Optional<String>> change =
         () ->
-            unless(
+            rejectionUnless(
                 isRetry ? system.parkedWork().retry(id) : system.parkedWork().discard(id),
                 "No work with the id " + id + " is parked");
     StoredFailure work = admin().flatMap(it -> it.parked(id)).orElse(null);
@@ -158,14 +158,14 @@ public final class Interventions {
       return change.get();
     }
     var before = new Operable.Before("", work.summary(), work.trace().orElse(""));
-    return recorded(
+    return runRecorded(
         List.of(entry(work.receiver(), isRetry ? "retry" : "discard", wanted.toString(), before)),
         work.owner(),
         change);
   }
 
-  private static Optional<String> unless(boolean isDone, String refusal) {
-    return isDone ? Optional.empty() : Optional.of(refusal);
+  private static Optional<String> rejectionUnless(boolean isDone, String rejection) {
+    return isDone ? Optional.empty() : Optional.of(rejection);
   }
 
   // --- the action log
@@ -182,29 +182,29 @@ public final class Interventions {
         actor,
         before.instance(),
         system.settings().timeSource().now(),
-        cut(operator.name()),
+        truncate(operator.name()),
         verb,
-        cut(what),
-        cut(operator.reason()),
-        cut(before.status()),
-        cut(before.trace()),
+        truncate(what),
+        truncate(operator.reason()),
+        truncate(before.status()),
+        truncate(before.trace()),
         ActionLog.Outcome.UNKNOWN,
         "");
   }
 
-  private String forRecord(String refusal) {
-    return Operation.of(wanted).map(it -> it.forRecord(refusal)).orElse(refusal);
+  private String forRecord(String rejection) {
+    return Operation.of(wanted).map(it -> it.forRecord(rejection)).orElse(rejection);
   }
 
-  private static String cut(String text) {
-    return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "…" : text;
+  private static String truncate(String text) {
+    return text.length() > MAX_STRING_LENGTH ? text.substring(0, MAX_STRING_LENGTH) + "…" : text;
   }
 
   /// Runs a change, and records it with its outcome, if the store has an action log.
   ///
   /// *Invariant*: the entries are stored before the change begins, so no crash leaves a change
   /// without an entry.
-  private Optional<String> recorded(
+  private Optional<String> runRecorded(
       List<ActionLog.Entry> entries, ActorId owner, Supplier<Optional<String>> change) {
     ActionLog log = admin().flatMap(StoreAdmin::actions).orElse(null);
     if (log == null) {
@@ -212,22 +212,22 @@ public final class Interventions {
     }
     entries.forEach(it -> log.add(it, owner));
     try {
-      Optional<String> refusal = change.get();
-      settle(log, entries, refusal.map(this::forRecord));
-      return refusal;
+      Optional<String> rejection = change.get();
+      recordOutcome(log, entries, rejection.map(this::forRecord));
+      return rejection;
     } catch (IllegalArgumentException | IllegalStateException refused) {
-      settle(log, entries, Optional.of(String.valueOf(refused.getMessage())));
+      recordOutcome(log, entries, Optional.of(String.valueOf(refused.getMessage())));
       throw refused;
     }
   }
 
   /// Stores the outcome in the entries. The entry of an erasure does not get the reason for a
   /// rejection, which could contain the name of the erased actor.
-  private static void settle(
-      ActionLog log, List<ActionLog.Entry> entries, Optional<String> refusal) {
+  private static void recordOutcome(
+      ActionLog log, List<ActionLog.Entry> entries, Optional<String> rejection) {
     try {
       for (ActionLog.Entry entry : entries) {
-        log.settle(entry, refusal.map(why -> entry.what().isEmpty() ? "" : cut(why)));
+        log.settle(entry, rejection.map(why -> entry.what().isEmpty() ? "" : truncate(why)));
       }
     } catch (StoreException outage) { // the caller must still get the outcome
       LOG.debug("The outcome of an operator's action is not recorded", outage);

@@ -61,7 +61,7 @@ public final class RetryingAsk {
       throw new IllegalArgumentException(
           "The id of a request has 1 to 255 characters, and this one has " + id.length());
     }
-    ActorId actor = target.system().registry().durable(target);
+    ActorId actor = target.system().registry().durableId(target);
     if (actor == null) {
       throw new IllegalArgumentException(
           target
@@ -91,7 +91,7 @@ public final class RetryingAsk {
           throw failure;
         }
       }
-      Dispatcher.aboutToBlock();
+      Dispatcher.prepareToBlock();
       new BackgroundWorkClock(target.system().time()).park(pause); // an interrupt ends the next try
       pause = Math.min(2 * pause, LONGEST_PAUSE);
     }

@@ -64,7 +64,7 @@ public final class StoreQueries {
   /// See [dev.talma.admin.InputIndexes#prepareQuery].
   public void prepare(ActorType<?> type, List<Index<?>> indexes) {
     system.registry().require(type);
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     for (Index<?> index : indexes) {
       storage.requireData("A query with a key");
       awaitFilled(type, index);
@@ -117,6 +117,6 @@ public final class StoreQueries {
     }
     storage.requireData("A list of actors or events");
     system.registry().require(type);
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
   }
 }

@@ -65,7 +65,7 @@ public final class SystemStorage implements Storage {
   private final Instant openedAt;
   final StoreQueries queries;
   final HeapPressureEviction eviction;
-  final RejectedCommitReporter rejected;
+  final RejectedCommitReporter rejectedCommits;
   public final Optional<InstanceWatcher> instanceWatcher;
   private final Optional<Instances> instances;
 
@@ -79,7 +79,7 @@ public final class SystemStorage implements Storage {
     this.system = system;
     this.store = store;
     var host = new DurableSystemHost(system);
-    this.rejected = new RejectedCommitReporter(system);
+    this.rejectedCommits = new RejectedCommitReporter(system);
     this.eviction = new HeapPressureEviction(host);
     this.durable = new DurableSystem(store, host);
     this.references = host;
@@ -122,7 +122,7 @@ public final class SystemStorage implements Storage {
   @Override
   public <T> ValueCodec<T> codec(ActorType<?> owner, String storedAs, ValueType<T> type) {
     requireJournal(owner);
-    return compared(owner, storedAs, type);
+    return cachedCodec(owner, storedAs, type);
   }
 
   @Override
@@ -132,7 +132,7 @@ public final class SystemStorage implements Storage {
           "The type \"%s\" does not emit events of %s; name this class in withEvents"
               .formatted(type.name(), events.getName()));
     }
-    return compared(type, StoreWriter.EVENTS, ValueType.of(events));
+    return cachedCodec(type, StoreWriter.EVENTS, ValueType.of(events));
   }
 
   @Override
@@ -144,7 +144,7 @@ public final class SystemStorage implements Storage {
   /// {@return the cached codec for values of a type} The first call gets the codec from the store,
   /// which may reject the type.
   @SuppressWarnings("unchecked") // the key has the type
-  private <T> ValueCodec<T> compared(ActorType<?> owner, String storedAs, ValueType<T> type) {
+  private <T> ValueCodec<T> cachedCodec(ActorType<?> owner, String storedAs, ValueType<T> type) {
     var key = new Values(owner.name(), storedAs, type);
     CompletableFuture<ValueCodec<?>> codec = codecs.get(key);
     if (codec == null || codec.isCompletedExceptionally()) {
@@ -185,7 +185,7 @@ public final class SystemStorage implements Storage {
     }
     requireJournal(type);
     durable.learn(type);
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     return durable.callNow(it -> it.labelled(type.name(), label, after, limit));
   }
 
@@ -230,7 +230,7 @@ public final class SystemStorage implements Storage {
       if (caller != null) {
         return caller.committer().answerTo(call);
       }
-      Dispatcher.aboutToBlock();
+      Dispatcher.prepareToBlock();
       return call.get(Nanos.of(system.settings().askTimeout()), TimeUnit.NANOSECONDS);
     } catch (CompletionException | ExecutionException failed) {
       throw failed.getCause() instanceof RuntimeException known
@@ -254,7 +254,7 @@ public final class SystemStorage implements Storage {
   /// [DurableEffectGate] for the actor}
   public EffectGate load(
       ActorRuntime<?> cell, ActorType<?> type, String name, @Nullable ClusterLeaseGate lease) {
-    eviction.look();
+    eviction.checkHeap();
     return new DurableEffectGate(
         new DurableActor(new DurableActorHost(cell), type, name, durable), lease);
   }
@@ -273,7 +273,7 @@ public final class SystemStorage implements Storage {
 
   /// Throws if the store has no indexes, events and inbox, which a feature needs.
   void requireData(String feature) {
-    durable.writer.adapter.requireData(feature);
+    durable.writer.capabilities.requireData(feature);
   }
 
   /// Starts the actors of a type that have stored work, at once and then regularly. Also publishes
@@ -292,7 +292,7 @@ public final class SystemStorage implements Storage {
   }
 
   /// See [WorkGate#of].
-  public WorkGate gate(String type) {
+  public WorkGate workGate(String type) {
     return durable.admission.gate(type);
   }
 
@@ -317,7 +317,7 @@ public final class SystemStorage implements Storage {
 
   /// Starts the retries of a type that wait for a retry lane.
   void releaseRetries(String type) {
-    durable.admission.shared.releaseRetries(type);
+    durable.admission.queueStatus.releaseRetries(type);
   }
 
   /// Updates the gauges of the concurrency limits of a type.
@@ -331,12 +331,12 @@ public final class SystemStorage implements Storage {
   }
 
   /// Whether the load of an actor was rejected, because another instance holds it.
-  public static boolean wasLeftToHolder(ActorCell<?> cell) {
+  public static boolean wasHeldElsewhere(ActorCell<?> cell) {
     DurableActor actor = DurableEffectGate.of(cell);
     return actor != null && actor.committer().isHeldElsewhere();
   }
 
-  /// Relays the messages of an actor [whose load was rejected][#wasLeftToHolder] to the instance
+  /// Relays the messages of an actor [whose load was rejected][#wasHeldElsewhere] to the instance
   /// that holds the actor.
   public static void relay(ActorCell<?> cell, @Nullable Envelope messages) {
     Objects.requireNonNull(cell.system().storageIfAny())
@@ -357,7 +357,7 @@ public final class SystemStorage implements Storage {
   }
 
   /// Searches at once for due actors, and for those that a crashed process has left unfinished.
-  public void ownersChanged() {
+  public void onOwnersChanged() {
     durable.jobs.searchAfterCrash();
   }
 
@@ -381,7 +381,7 @@ public final class SystemStorage implements Storage {
     return durable.writer.health();
   }
 
-  public boolean fails() {
+  public boolean isFailing() {
     return durable.writer.fails();
   }
 

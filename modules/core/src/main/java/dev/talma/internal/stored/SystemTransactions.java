@@ -65,7 +65,7 @@ final class SystemTransactions implements Transactions {
     InboxStore inbox = store.inbox();
     Translator writes =
         translators.computeIfAbsent(type.name(), _ -> inbox.uncheckedTranslator(type, references));
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     inbox.add(connection, to, writes.writeMessage(type.protocol().cast(message)));
     storage.expectInbox();
   }

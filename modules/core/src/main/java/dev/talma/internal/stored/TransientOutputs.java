@@ -35,7 +35,7 @@ public final class TransientOutputs {
 
     @Override
     public boolean tryRelease() {
-      return target instanceof ActorCell<?> cell && cell.tryTake(envelope);
+      return target instanceof ActorCell<?> cell && cell.tryEnqueue(envelope);
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class TransientOutputs {
     @Override
     public boolean isRepeatable() {
       return envelope instanceof DurableRequestWork
-          && target.system().registry().durable(target) != null;
+          && target.system().registry().durableId(target) != null;
     }
   }
 
@@ -65,7 +65,7 @@ public final class TransientOutputs {
       try {
         target.stopAtOnce(reason);
       } catch (TalmaException notSent) {
-        RuntimeLog.signalNotSent(target, notSent);
+        RuntimeLog.logSignalNotSent(target, notSent);
       }
     }
 

@@ -56,10 +56,10 @@ public final class ActorNames {
   /// {@return the segment of an actor that `spawn` starts}
   ///
   /// @param name any text of 1 to 255 characters
-  public static String checkedStep(String name) {
+  public static String checkedSegment(String name) {
     requireLength(name);
-    String step = escape(name).replace(":", "%3A");
-    return step.charAt(0) == '$' ? "%24" + step.substring(1) : step;
+    String segment = escape(name).replace(":", "%3A");
+    return segment.charAt(0) == '$' ? "%24" + segment.substring(1) : segment;
   }
 
   /// {@return the name of a named actor, if it is legal: any text of 1 to 255 characters}
@@ -82,13 +82,13 @@ public final class ActorNames {
   }
 
   /// {@return the segment of a named actor}
-  public static String step(String type, String name) {
+  public static String segment(String type, String name) {
     return type + ":" + escape(name);
   }
 
   /// {@return the segment of a reference by lookup} A colon is escaped, so the segment does not
   /// look like the segment of a named actor.
-  public static String step(String text) {
+  public static String segment(String text) {
     return onOneLine(text).replace(":", "%3A");
   }
 
@@ -110,8 +110,8 @@ public final class ActorNames {
   }
 
   /// {@return the name in a segment, without escapes}
-  public static String nameIn(String step) {
-    String name = step.substring(step.indexOf(':') + 1);
+  public static String nameIn(String segment) {
+    String name = segment.substring(segment.indexOf(':') + 1);
     if (name.indexOf('%') < 0) {
       return name;
     }
@@ -148,10 +148,10 @@ public final class ActorNames {
   }
 
   /// {@return the type and name in a segment; null if the segment does not belong to a named actor}
-  public static @Nullable ActorId idIn(String step) {
-    int colon = step.indexOf(':');
-    return colon < 0 || step.indexOf('/') >= 0
+  public static @Nullable ActorId idIn(String segment) {
+    int colon = segment.indexOf(':');
+    return colon < 0 || segment.indexOf('/') >= 0
         ? null
-        : new ActorId(step.substring(0, colon), nameIn(step));
+        : new ActorId(segment.substring(0, colon), nameIn(segment));
   }
 }

@@ -42,11 +42,11 @@ public final class BackgroundWorkClock {
       lastOfSystem = ofSystem;
       nanos = real;
     }
-    long realStep = Math.max(0, real - lastReal);
-    long systemStep = Math.max(0, ofSystem - lastOfSystem);
-    lastReal += realStep;
-    lastOfSystem += systemStep;
-    nanos += Math.max(realStep, systemStep);
+    long realIncrement = Math.max(0, real - lastReal);
+    long systemIncrement = Math.max(0, ofSystem - lastOfSystem);
+    lastReal += realIncrement;
+    lastOfSystem += systemIncrement;
+    nanos += Math.max(realIncrement, systemIncrement);
     return nanos;
   }
 

@@ -27,7 +27,7 @@ public interface CommitHooks {
   }
 
   /// Called after a kill, which ends all waits.
-  default void killed() {}
+  default void onKilled() {}
 
   /// Whether a store still has to load, save or find something for the actor.
   default boolean isBehind() {
@@ -53,15 +53,15 @@ public interface CommitHooks {
   default void beginRun() {}
 
   /// Called when the actor begins to take messages, and perhaps before each further one.
-  default void started() {}
+  default void onStarted() {}
 
   /// Called when the actor has handled a message completely.
   ///
   /// @param work null if the message cannot come again
-  default void handled(@Nullable DurableWork work) {}
+  default void onHandled(@Nullable DurableWork work) {}
 
   /// Ends a unit of work: the actor has handled a message, or waits in the middle of one.
-  default void endStep() {}
+  default void endUnitOfWork() {}
 
   /// Throws an exception if an earlier unit of work was rejected. If another actor owns the state
   /// now, ends the run. {@return whether the actor may continue}
@@ -70,7 +70,7 @@ public interface CommitHooks {
   }
 
   /// Called when the actor has handled messages.
-  default void used() {}
+  default void onUsed() {}
 
   /// {@return the real time of the last message; empty if the actor is not durable} Any thread may
   /// call this.
@@ -85,10 +85,10 @@ public interface CommitHooks {
   }
 
   /// Sets whether a loop has to stay in memory until it wakes. Called before the loop waits.
-  default void stays(boolean value) {}
+  default void setStaysInMemory(boolean value) {}
 
-  /// {@return the last value of [#stays(boolean)]} Any thread may call this.
-  default boolean stays() {
+  /// {@return the last value of [#setStaysInMemory(boolean)]} Any thread may call this.
+  default boolean staysInMemory() {
     return false;
   }
 

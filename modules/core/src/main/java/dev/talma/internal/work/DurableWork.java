@@ -29,7 +29,7 @@ public abstract sealed class DurableWork {
   public boolean isFinished;
 
   /// The permit to run, while the actor handles a message or a reminder. Any thread may release it.
-  public WorkGate.@Nullable Turn turn;
+  public WorkGate.@Nullable AdmissionPermit permit;
 
   /// The place of a retried reminder in its retry lane. It is released with the permit.
   public RetryGate.Running lane = RetryGate.Running.NONE;
@@ -40,8 +40,8 @@ public abstract sealed class DurableWork {
   private DurableWork() {}
 
   /// Releases the permit of work that has not succeeded.
-  public final void endTurn() {
-    WorkGate.Turn own = turn;
+  public final void releasePermit() {
+    WorkGate.AdmissionPermit own = permit;
     if (own != null) {
       own.end();
       lane.end(false);
@@ -61,11 +61,11 @@ public abstract sealed class DurableWork {
 
   /// Called if Talma itself has failed a call of the handler. If the handler then throws an
   /// exception, the attempt does not count.
-  public final void disturb() {
+  public final void markDisturbed() {
     isDisturbed = true;
   }
 
-  /// See [#disturb()].
+  /// See [#markDisturbed()].
   public final boolean isDisturbed() {
     return isDisturbed;
   }

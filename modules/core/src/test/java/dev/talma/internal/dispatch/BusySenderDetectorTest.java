@@ -30,20 +30,20 @@ class BusySenderDetectorTest {
 
   /// {@return in how many of the messages the sender has counted as busy}
   private int send(int messages, long nanosAfterSend) {
-    int lingering = 0;
+    int busy = 0;
     for (int i = 0; i < messages; i++) {
       time += 1_000_000; // the work before the send does not count
-      lingering += BusySenderDetector.hasLingered(sender) ? 1 : 0;
+      busy += BusySenderDetector.isBusySender(sender) ? 1 : 0;
       busySenderDetector.onWakeUp(sender);
       time += nanosAfterSend;
       busySenderDetector.endTiming();
     }
-    return lingering;
+    return busy;
   }
 
   @Test
   @Tag("OV-11")
-  void senderLingersFromItsSecondMessageOn() {
+  void senderIsBusyFromItsSecondMessageOn() {
     assertEquals(999, send(1_000, LONG));
   }
 
@@ -61,7 +61,7 @@ class BusySenderDetectorTest {
   }
 
   @Test
-  void quickSenderThatBeginsToLingerIsFoundWithin31Messages() {
+  void quickSenderThatBecomesBusyIsFoundWithin31Messages() {
     assertEquals(0, send(1, SHORT));
     assertEquals(100 - 31, send(100, LONG));
   }
@@ -74,16 +74,16 @@ class BusySenderDetectorTest {
 
   @Test
   @Tag("OV-11")
-  void onlyTheReceiversOfALingeringSenderAreOfferedToAllWorkers() throws Exception {
+  void onlyTheReceiversOfABusySenderAreOfferedToAllWorkers() throws Exception {
     assertTrue(areReceiversOffered(1, 2));
     assertFalse(areReceiversOffered(0, 2));
     assertFalse(areReceiversOffered(1, 1));
   }
 
   /// The dispatcher starts one worker and no monitor, so the receivers stay where the sender has put them.
-  private static boolean areReceiversOffered(int score, int lanes) throws Exception {
+  private static boolean areReceiversOffered(int score, int slots) throws Exception {
     var dispatcher =
-        new Dispatcher(lanes) {
+        new Dispatcher(slots) {
           private boolean isFirst = true;
 
           @Override
@@ -100,9 +100,9 @@ class BusySenderDetectorTest {
             worker -> {
               worker.schedule(new Scored(_ -> {}));
               worker.schedule(new Scored(_ -> {}));
-              isOffered.complete(dispatcher.lanes[0].runQueue.size() == 2);
+              isOffered.complete(dispatcher.slots[0].runQueue.size() == 2);
             });
-    sender.lingerScore(score);
+    sender.busySenderScore(score);
     dispatcher.submit(sender);
     return isOffered.get(15, TimeUnit.SECONDS);
   }
@@ -123,12 +123,12 @@ class BusySenderDetectorTest {
     }
 
     @Override
-    public int lingerScore() {
+    public int busySenderScore() {
       return score;
     }
 
     @Override
-    public void lingerScore(int changed) {
+    public void busySenderScore(int changed) {
       score = (byte) changed;
     }
 

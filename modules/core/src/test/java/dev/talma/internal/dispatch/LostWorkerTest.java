@@ -29,7 +29,7 @@ class LostWorkerTest {
 
   @Test
   void actorsRunAlthoughAWorkerStaysRunnableWithoutTakingOne() throws InterruptedException {
-    assumeTrue(Dispatcher.SHARED.lanes.length > 1, "the lost worker keeps a carrier thread here");
+    assumeTrue(Dispatcher.SHARED.slots.length > 1, "the lost worker keeps a carrier thread here");
     assertRunsActors(
         new Dispatcher(1) {
           @Override
@@ -51,7 +51,7 @@ class LostWorkerTest {
         var actor = new OneRun();
         dispatcher.submit(actor);
         assertTrue(actor.ran.await(15, TimeUnit.SECONDS), "actor " + number + " has not run");
-        while (dispatcher.lanes[0].owner.get() != null) {
+        while (dispatcher.slots[0].owner.get() != null) {
           Thread.yield();
         }
       }

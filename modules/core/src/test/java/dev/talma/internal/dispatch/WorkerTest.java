@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class WorkerTest {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
-  private static final int CARRIERS = Dispatcher.SHARED.lanes.length;
+  private static final int CARRIERS = Dispatcher.SHARED.slots.length;
 
   private final Dispatcher dispatcher = new Dispatcher(CARRIERS);
   private final Set<Worker> workers = ConcurrentHashMap.newKeySet();

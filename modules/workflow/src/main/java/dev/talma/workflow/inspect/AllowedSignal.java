@@ -13,8 +13,8 @@ import java.util.List;
 public record AllowedSignal(String name, String receivedAs, String example) {
   /// {@return the signals of a workflow type; none if the system does not know the type} Does not wait.
   public static List<AllowedSignal> of(ActorSystem system, String type) {
-    return Operable.in(system).get(type) instanceof RunningTypeQueries live
-        ? live.signals().stream()
+    return Operable.in(system).get(type) instanceof RunningTypeQueries queries
+        ? queries.signals().stream()
             .map(it -> new AllowedSignal(it.name(), it.receivedAs(), it.example()))
             .toList()
         : List.of();

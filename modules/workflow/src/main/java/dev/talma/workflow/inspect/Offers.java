@@ -21,19 +21,19 @@ public record Offers(
   private static final Set<String> FORKABLE =
       Set.of("step", "ask", "async", "start", "sleep", "receive", "await");
 
-  static Offers of(AvailableOperatorActions options, boolean isOpen) {
+  static Offers of(AvailableOperatorActions available, boolean isOpen) {
     return of(
         action ->
             switch (action) {
-              case "retry" -> options.canRetry();
-              case "restart" -> options.canRestart();
-              case "cancel" -> options.canCancel();
+              case "retry" -> available.canRetry();
+              case "restart" -> available.canRestart();
+              case "cancel" -> available.canCancel();
               default -> isOpen;
             },
-        options.forkPoints(),
-        options.stuckUndo(),
-        options.canStartOver(),
-        options.isStrict());
+        available.forkPoints(),
+        available.stuckUndo(),
+        available.canStartOver(),
+        available.isStrict());
   }
 
   private static Offers of(

@@ -15,9 +15,9 @@ import org.openjdk.jcstress.infra.results.ZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
 /// Tests races between workers, senders and the monitor of a real [Dispatcher]. A worker needs a
-/// *lane*, which is the right to run actors. In these tests, workers get lanes but run no actors,
+/// *CPU slot*, which is the right to run actors. In these tests, workers get slots but run no actors,
 /// so that each test can check the state after the race. If an actor is ready to run, a worker must
-/// have a lane. If a worker has a lane, the monitor must watch this worker.
+/// have a slot. If a worker has a slot, the monitor must watch this worker.
 public final class DispatcherStress {
   private DispatcherStress() {}
 
@@ -43,7 +43,7 @@ public final class DispatcherStress {
     }
   }
 
-  /// A dispatcher that has only one lane, and no thread for its monitor.
+  /// A dispatcher that has only one slot, and no thread for its monitor.
   static class Still extends Dispatcher {
     Still() {
       super(1);
@@ -53,14 +53,14 @@ public final class DispatcherStress {
     void wake(Worker worker) {}
 
     CpuSlot slot() {
-      return lanes[0];
+      return slots[0];
     }
 
-    /// {@return a worker that has the only lane}
+    /// {@return a worker that has the only slot}
     Worker owner() {
       globalQueue.add(READY);
       Worker worker = new Worker(this);
-      boolean _ = awaitLane(worker);
+      boolean _ = awaitSlot(worker);
       globalQueue.clear();
       return worker;
     }
@@ -73,9 +73,9 @@ public final class DispatcherStress {
 
   @JCStressTest
   @State
-  @Description("The monitor falls asleep while a waiting worker gets the lane.")
-  @Outcome(id = "false", expect = ACCEPTABLE, desc = "The monitor watches the lane.")
-  @Outcome(id = "true", expect = FORBIDDEN, desc = "A lane is in use, and the monitor sleeps.")
+  @Description("The monitor falls asleep while a waiting worker gets the slot.")
+  @Outcome(id = "false", expect = ACCEPTABLE, desc = "The monitor watches the slot.")
+  @Outcome(id = "true", expect = FORBIDDEN, desc = "A slot is in use, and the monitor sleeps.")
   public static class MonitorAndWaitingWorker {
     private final Still dispatcher = new Still();
     private final Worker worker = new Worker(dispatcher);
@@ -92,7 +92,7 @@ public final class DispatcherStress {
 
     @Actor
     public void worker() {
-      boolean _ = dispatcher.awaitLane(worker);
+      boolean _ = dispatcher.awaitSlot(worker);
       dispatcher.globalQueue.clear(); // the worker runs the actor, which blocks
     }
 
@@ -105,10 +105,10 @@ public final class DispatcherStress {
   @JCStressTest
   @State
   @Description("The monitor falls asleep while a sender makes an actor ready.")
-  @Outcome(id = "true, false", expect = ACCEPTABLE, desc = "The actor has a lane that is watched.")
+  @Outcome(id = "true, false", expect = ACCEPTABLE, desc = "The actor has a slot that is watched.")
   @Outcome(
       expect = FORBIDDEN,
-      desc = "The actor waits for ever, or the monitor does not watch its lane.")
+      desc = "The actor waits for ever, or the monitor does not watch its slot.")
   public static class MonitorAndSender {
     private final Still dispatcher = new Still();
     private boolean parks;
@@ -133,8 +133,8 @@ public final class DispatcherStress {
   @JCStressTest
   @State
   @Description(
-      "A worker finds no actor and gives its lane back, while a sender makes an actor ready.")
-  @Outcome(id = "true", expect = ACCEPTABLE, desc = "The lane has an owner again.")
+      "A worker finds no actor and gives its slot back, while a sender makes an actor ready.")
+  @Outcome(id = "true", expect = ACCEPTABLE, desc = "The slot has an owner again.")
   @Outcome(id = "false", expect = FORBIDDEN, desc = "The actor waits for ever.")
   public static class RetiringWorkerAndSender {
     private final Still dispatcher = new Still();
@@ -158,7 +158,7 @@ public final class DispatcherStress {
 
   @JCStressTest
   @State
-  @Description("The monitor takes the lane of a blocked worker, whose actor wakes another actor.")
+  @Description("The monitor takes the slot of a blocked worker, whose actor wakes another actor.")
   @Outcome(id = "true", expect = ACCEPTABLE, desc = "Another worker will run the actor.")
   @Outcome(id = "false", expect = FORBIDDEN, desc = "The actor waits for the blocked worker.")
   public static class BlockedWorkerAndMonitor {
@@ -183,7 +183,7 @@ public final class DispatcherStress {
 
   @JCStressTest
   @State
-  @Description("The monitor takes the lane of a blocked worker, whose actor wakes two actors.")
+  @Description("The monitor takes the slot of a blocked worker, whose actor wakes two actors.")
   @Outcome(id = "true, 2", expect = ACCEPTABLE, desc = "Another worker will run both actors.")
   @Outcome(expect = FORBIDDEN, desc = "An actor is lost, is queued twice, or has no worker.")
   public static class DisplacingWorkerAndMonitor {
@@ -215,10 +215,10 @@ public final class DispatcherStress {
 
   @JCStressTest
   @State
-  @Description("The monitor takes the lane of a worker, whose lingering actor wakes another actor.")
+  @Description("The monitor takes the slot of a worker, whose busy sender wakes another actor.")
   @Outcome(id = "true", expect = ACCEPTABLE, desc = "Another worker will run the actor.")
   @Outcome(id = "false", expect = FORBIDDEN, desc = "The actor waits for the blocked worker.")
-  public static class LingeringWorkerAndMonitor {
+  public static class BusySenderAndMonitor {
     private final Still dispatcher = new Still();
     private final Worker worker = dispatcher.owner();
 
@@ -240,7 +240,7 @@ public final class DispatcherStress {
 
   @JCStressTest
   @State
-  @Description("A worker gives its lane away before it waits, while a sender makes an actor ready.")
+  @Description("A worker gives its slot away before it waits, while a sender makes an actor ready.")
   @Outcome(id = "true", expect = ACCEPTABLE, desc = "Another worker will run the actor.")
   @Outcome(id = "false", expect = FORBIDDEN, desc = "The actor waits for the waiting worker.")
   public static class WaitingWorkerAndSender {

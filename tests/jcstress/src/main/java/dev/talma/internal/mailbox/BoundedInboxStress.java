@@ -27,7 +27,7 @@ public final class BoundedInboxStress {
   private static void takeOne(Inbox<Message> inbox) {
     Message taken = inbox.take();
     if (taken != null) {
-      inbox.leave(taken);
+      inbox.releaseSlot(taken);
     }
   }
 
@@ -223,7 +223,7 @@ public final class BoundedInboxStress {
       Message taken = inbox.take();
       r.r2 = Seen.list(taken);
       if (taken != null) {
-        inbox.leave(taken);
+        inbox.releaseSlot(taken);
       }
     }
 

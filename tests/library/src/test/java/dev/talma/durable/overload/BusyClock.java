@@ -65,7 +65,7 @@ public final class BusyClock implements TimeSource {
   public void pass(Duration length) throws InterruptedException {
     var over = new CountDownLatch(1);
     Cancellable _ = time.schedule(length, over::countDown);
-    Dispatcher.aboutToBlock();
+    Dispatcher.prepareToBlock();
     over.await();
     readings.incrementAndGet();
   }

@@ -9,6 +9,6 @@ public final class DispatcherActivity {
   /// The result is false while an actor waits behind a blocked worker, although no thread runs then.
   public static boolean isIdle() {
     return !Dispatcher.SHARED.hasQueuedWork()
-        && Stream.of(Dispatcher.SHARED.lanes).allMatch(slot -> slot.owner.get() == null);
+        && Stream.of(Dispatcher.SHARED.slots).allMatch(slot -> slot.owner.get() == null);
   }
 }

@@ -17,22 +17,22 @@ import java.util.function.UnaryOperator;
 public interface Agreement {
 
   /// Changes the [NodeReport] of this node. The next renewal carries the new report to the engine.
-  void say(UnaryOperator<NodeReport> change, long now);
+  void updateReport(UnaryOperator<NodeReport> change, long now);
 
   /// Registers a peer with which a session has opened.
   ///
   /// @param mayJoin whether the actor types of the other node fit those of this node
-  void connected(NodeId peer, boolean mayJoin, long now);
+  void onConnected(NodeId peer, boolean mayJoin, long now);
 
   /// Forgets a peer with which this node has no session any more.
-  void disconnected(NodeId peer, long now);
+  void onDisconnected(NodeId peer, long now);
 
   /// Handles a message from the agreement of another node.
-  void received(NodeId from, AgreementMessage message, long now);
+  void onMessage(NodeId from, AgreementMessage message, long now);
 
   /// Does the periodic work that is due, such as the renewal of the lease. The caller has to call
   /// this method several times in each [period][AgreementSettings#period()].
-  void tick(long now);
+  void onTick(long now);
 
   /// Returns whether the engine has stored a renewal that this node made within the last half of a
   /// lease. If so, the engine can also remove dead members.
@@ -50,20 +50,20 @@ public interface Agreement {
 
     /// Makes a new view the current view of this node. If the view does not contain this node, the
     /// named actors of this node have to stop.
-    void follow(View view);
+    void onViewChanged(View view);
 
     /// Reports the new time at which the lease of this node expires. It is the current time if the
     /// agreement ends the lease at once.
-    void leaseEnds(long time);
+    void onLeaseExpiryChanged(long time);
 
     /// Reports an error because of which this node has to shut down.
     ///
     /// @param why the reason, and what to do
-    void refused(String why);
+    void onFatalError(String why);
 
     /// Reports a *foreign peer*: one that belongs to a cluster of the same name with another engine
     /// or database. The same peer may be reported repeatedly.
-    void metStranger(NodeId peer);
+    void onForeignPeer(NodeId peer);
 
     /// Closes the session with a foreign peer.
     void disconnect(NodeId peer);
@@ -76,13 +76,13 @@ public interface Agreement {
     /// that the former cluster still runs.
     ///
     /// @param absent the names of the former voters that this node does not reach
-    void foundsWithout(List<String> absent);
+    void onFoundingWithoutVoters(List<String> absent);
 
     /// Warns that a majority of the seeds creates no cluster, because the former cluster may still
     /// run.
     ///
     /// @param absent the names of the former voters that this node does not reach
-    void waitsFor(List<String> absent);
+    void onWaitingForVoters(List<String> absent);
 
     /// {@return the nodes at the addresses of the seeds}
     FoundingNodes founders();

@@ -158,10 +158,10 @@ public final class AgreementReader {
     if (in.remaining() == 0) {
       return report;
     }
-    Set<HandoffReceipt> receipt = new HashSet<>(report.receipt());
-    receipt.addAll(
+    Set<HandoffReceipt> receipts = new HashSet<>(report.receipts());
+    receipts.addAll(
         all(() -> new HandoffReceipt(node(), number(), new HashSet<>(all(() -> (int) number())))));
-    return report.with(receipt).withDrains(flag());
+    return report.with(receipts).withDrains(flag());
   }
 
   /// {@return a renewal at the end of a frame}

@@ -90,7 +90,7 @@ public final class AgreementWriter {
     return text(address.host()).number(address.port());
   }
 
-  AgreementWriter origin(ClusterIdentity identity) {
+  AgreementWriter identity(ClusterIdentity identity) {
     return number(identity.founded()).node(identity.founder());
   }
 
@@ -110,7 +110,7 @@ public final class AgreementWriter {
         .number(capabilities.lease().toNanos())
         .kind(AgreementReader.PHASES.indexOf(report.phase()))
         .all(
-            report.receipt().stream().filter(HandoffReceipt::isComplete).toList(),
+            report.receipts().stream().filter(HandoffReceipt::isComplete).toList(),
             (HandoffReceipt each) -> node(each.from()).number(each.since()))
         .map(report.leases(), this::text, this::number)
         .map(report.suspects(), this::node, why -> flag(why == SuspicionReason.REFUSED))
@@ -153,7 +153,7 @@ public final class AgreementWriter {
     Map<ShardAllocation, List<String>> types = new HashMap<>();
     view.types()
         .forEach((type, where) -> types.computeIfAbsent(where, _ -> new ArrayList<>()).add(type));
-    return origin(view.identity())
+    return identity(view.identity())
         .number(view.number())
         .all(view.voters(), this::node)
         .all(view.members(), this::member)
@@ -205,7 +205,8 @@ public final class AgreementWriter {
   /// come last in a frame or a row, where release 5 ignores them. A Raft group does not replicate
   /// them, because only its leader plans, and each renewal repeats them.
   AgreementWriter extension(NodeReport report) {
-    List<HandoffReceipt> partly = report.receipt().stream().filter(it -> !it.isComplete()).toList();
+    List<HandoffReceipt> partly =
+        report.receipts().stream().filter(it -> !it.isComplete()).toList();
     return partly.isEmpty() && !report.drains()
         ? this
         : all(

@@ -69,11 +69,11 @@ final class CopiedDatabaseDetector {
   /// Called with each table, after the planner has seen it.
   ///
   /// @param asked a time before the table was read
-  void saw(MembershipTable table, ViewPlanner planner, long asked, long now) {
+  void onTable(MembershipTable table, ViewPlanner planner, long asked, long now) {
     claims.forEach(
         (peer, at) -> {
           if (asked - at >= 0 && !table.rows().containsKey(peer)) {
-            port.metStranger(peer);
+            port.onForeignPeer(peer);
           }
         });
     claims.values().removeIf(at -> asked - at >= 0);
@@ -83,7 +83,7 @@ final class CopiedDatabaseDetector {
               && planner.hadNoLease(peer, answer.asked)
               && peers.contains(peer)
               && found.add(peer)) {
-            port.metStranger(peer);
+            port.onForeignPeer(peer);
           }
         });
     answers.values().removeIf(answer -> asked - answer.arrived >= 0);

@@ -19,11 +19,11 @@ final class HeartbeatTracker {
   }
 
   /// @param now a time after the table has arrived
-  void saw(MembershipTable table, long now) {
-    table.rows().forEach((node, row) -> saw(node, row.beat(), now));
+  void onTable(MembershipTable table, long now) {
+    table.rows().forEach((node, row) -> recordHeartbeat(node, row.beat(), now));
     for (AgreedMember member : table.view().members()) {
       if (!table.rows().containsKey(member.id())) {
-        saw(member.id(), 0, now);
+        recordHeartbeat(member.id(), 0, now);
       }
     }
     if (seen.size() > table.rows().size()) {
@@ -31,7 +31,7 @@ final class HeartbeatTracker {
     }
   }
 
-  private void saw(NodeId node, long beat, long now) {
+  private void recordHeartbeat(NodeId node, long beat, long now) {
     Seen last = seen.get(node);
     if (last == null || last.beat != beat) {
       seen.put(node, new Seen(beat, now, last != null));
@@ -55,7 +55,7 @@ final class HeartbeatTracker {
     return last != null && last.hasChanged;
   }
 
-  void forgiveUntil(long time) {
+  void ignoreSilenceUntil(long time) {
     if (time - countsFrom > 0) {
       countsFrom = time;
     }

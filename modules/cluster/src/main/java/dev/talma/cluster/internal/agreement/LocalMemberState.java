@@ -43,7 +43,7 @@ public final class LocalMemberState {
   }
 
   /// {@return whether the report has changed}
-  public boolean say(UnaryOperator<NodeReport> change) {
+  public boolean updateReport(UnaryOperator<NodeReport> change) {
     NodeReport former = report;
     report = change.apply(former);
     return !report.equals(former);
@@ -105,7 +105,7 @@ public final class LocalMemberState {
     }
     view = Optional.of(next);
     report = report.withMember(next.contains(self));
-    port.follow(next);
+    port.onViewChanged(next);
     return true;
   }
 
@@ -115,14 +115,14 @@ public final class LocalMemberState {
   ///
   /// @param asked when this node made the renewal
   /// @param granted whether the engine has renewed the lease
-  public void stored(long asked, boolean granted) {
+  public void onRenewalStored(long asked, boolean granted) {
     if (asked - storedAt > 0) {
       storedAt = asked;
     }
     long until = asked + lease - lease / MARGIN;
     if (granted && until - validUntil > 0) {
       validUntil = until;
-      port.leaseEnds(until);
+      port.onLeaseExpiryChanged(until);
     }
   }
 
@@ -138,7 +138,7 @@ public final class LocalMemberState {
   }
 
   /// Answers a node that looks for a running cluster.
-  public void greeted(NodeId from, AgreementMessage.Hello hello, long now) {
+  public void onHello(NodeId from, AgreementMessage.Hello hello, long now) {
     if (hasLease(now)) {
       View present = view.orElseThrow();
       boolean isKnown =
@@ -157,6 +157,6 @@ public final class LocalMemberState {
   /// Ends the lease now.
   public void endLease(long now) {
     validUntil = now;
-    port.leaseEnds(now);
+    port.onLeaseExpiryChanged(now);
   }
 }

@@ -21,14 +21,14 @@ public final class MessageFormat {
     AgreementWriter out = new AgreementWriter();
     switch (message) {
       case AgreementMessage.Hello(long time, FoundingStatus foundingStatus) ->
-          standing(foundingStatus, out.kind(1).time(time));
+          foundingStatus(foundingStatus, out.kind(1).time(time));
       case AgreementMessage.Alive(long time, ClusterIdentity identity, Optional<View> view) ->
-          out.kind(2).time(time).origin(identity).optional(view, out::view);
+          out.kind(2).time(time).identity(identity).optional(view, out::view);
       case AgreementMessage.Renew(
               long time,
               ClusterIdentity identity,
               TableCommand.Renew renewal) ->
-          out.kind(3).time(time).origin(identity).renewal(renewal).extension(renewal.report());
+          out.kind(3).time(time).identity(identity).renewal(renewal).extension(renewal.report());
       case AgreementMessage.Renewed renewed -> renewed(renewed, out.kind(4));
       case AgreementMessage.Return(NodeId to, AgreementMessage.Renewed answer) ->
           renewed(answer, out.kind(5).node(to));
@@ -38,9 +38,9 @@ public final class MessageFormat {
               ClusterIdentity identity,
               List<FoundingStatus.Voter> voters,
               boolean isSuccessor) ->
-          voters(voters, out.kind(8).origin(identity)).flag(isSuccessor);
+          voters(voters, out.kind(8).identity(identity)).flag(isSuccessor);
       case AgreementMessage.Raft(ClusterIdentity identity, byte[] bytes) ->
-          out.kind(9).origin(identity).bytes(bytes);
+          out.kind(9).identity(identity).bytes(bytes);
       case AgreementMessage.OtherEngine() -> out.kind(10);
     }
     return out.toBytes();
@@ -56,7 +56,7 @@ public final class MessageFormat {
   private static AgreementMessage message(AgreementReader in) {
     int kind = in.kind();
     return switch (kind) {
-      case 1 -> new AgreementMessage.Hello(in.time(), standing(in));
+      case 1 -> new AgreementMessage.Hello(in.time(), foundingStatus(in));
       case 2 -> new AgreementMessage.Alive(in.time(), in.identity(), in.optional(in::view));
       case 3 -> new AgreementMessage.Renew(in.time(), in.identity(), in.lastRenewal());
       case 4 -> renewed(in);
@@ -72,7 +72,7 @@ public final class MessageFormat {
 
   private static void renewed(AgreementMessage.Renewed answer, AgreementWriter out) {
     out.time(answer.time())
-        .origin(answer.identity())
+        .identity(answer.identity())
         .flag(answer.granted())
         .optional(answer.view(), out::view);
   }
@@ -81,17 +81,17 @@ public final class MessageFormat {
     return new AgreementMessage.Renewed(in.time(), in.identity(), in.flag(), in.optional(in::view));
   }
 
-  private static void standing(FoundingStatus foundingStatus, AgreementWriter out) {
+  private static void foundingStatus(FoundingStatus foundingStatus, AgreementWriter out) {
     voter(foundingStatus.self(), out)
         .kind(STATES.indexOf(foundingStatus.state()))
         .optional(
-            foundingStatus.known(), known -> out.origin(known.identity()).number(known.number()))
+            foundingStatus.known(), known -> out.identity(known.identity()).number(known.number()))
         .flag(foundingStatus.votes())
         .all(foundingStatus.voters(), (List<FoundingStatus.Voter> each) -> voters(each, out))
         .all(foundingStatus.attempts(), (List<FoundingStatus.Voter> each) -> voters(each, out));
   }
 
-  private static FoundingStatus standing(AgreementReader in) {
+  private static FoundingStatus foundingStatus(AgreementReader in) {
     return new FoundingStatus(
         voter(in),
         in.oneOf(STATES),

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /// Computes the next view from the current view, and from what the [ViewPlanner] has concluded: the
 /// members, the holders of named leases, and, through [ShardRebalancer], the owners of the shards.
 final class NextViewBuilder {
-  private final View now;
+  private final View current;
   private final Facts facts;
   private final long number;
   private final List<AgreedMember> members;
@@ -40,14 +40,14 @@ final class NextViewBuilder {
       boolean isPartitioned,
       List<NodeId> voters) {}
 
-  private NextViewBuilder(View now, Facts facts) {
-    this.now = now;
+  private NextViewBuilder(View current, Facts facts) {
+    this.current = current;
     this.facts = facts;
-    this.number = now.number() + 1;
+    this.number = current.number() + 1;
     this.members = members();
     this.foreignToken =
         facts.reports().values().stream().mapToLong(NodeReport::lastToken).max().orElse(0);
-    this.lastToken = Math.max(now.lastToken(), foreignToken);
+    this.lastToken = Math.max(current.lastToken(), foreignToken);
   }
 
   /// {@return the next view; empty if the current view needs no change, or if no member other than
@@ -55,29 +55,30 @@ final class NextViewBuilder {
   ///
   /// @param queue the nodes that want named leases
   /// @param wallClock the current time in milliseconds since 1970
-  static Optional<View> next(View now, Facts facts, LeaseQueue queue, long wallClock) {
-    NextViewBuilder builder = new NextViewBuilder(now, facts);
+  static Optional<View> next(View current, Facts facts, LeaseQueue queue, long wallClock) {
+    NextViewBuilder builder = new NextViewBuilder(current, facts);
     if (builder.members.stream().allMatch(AgreedMember::isClient)) {
       return Optional.empty();
     }
     Map<String, LeaseGrant> leases = builder.leases(queue, wallClock);
     Map<String, ShardAllocation> types =
-        new ShardRebalancer(now, builder.members, facts.reports(), facts.isPartitioned()).next();
+        new ShardRebalancer(current, builder.members, facts.reports(), facts.isPartitioned())
+            .next();
     boolean isRight =
-        builder.members.equals(now.members())
-            && facts.voters().equals(now.voters())
-            && types.equals(now.types())
-            && leases.equals(now.leases())
-            && builder.lastToken == now.lastToken();
+        builder.members.equals(current.members())
+            && facts.voters().equals(current.voters())
+            && types.equals(current.types())
+            && leases.equals(current.leases())
+            && builder.lastToken == current.lastToken();
     return isRight
         ? Optional.empty()
         : Optional.of(
             new View(
-                now.identity(),
+                current.identity(),
                 builder.number,
                 facts.voters(),
                 builder.members,
-                now.shards(),
+                current.shards(),
                 types,
                 leases,
                 builder.lastToken));
@@ -89,7 +90,7 @@ final class NextViewBuilder {
   /// nodes that join}
   private List<AgreedMember> members() {
     List<AgreedMember> all = new ArrayList<>();
-    for (AgreedMember member : now.members()) {
+    for (AgreedMember member : current.members()) {
       if (!facts.lost().contains(member.id())) {
         NodeReport report = facts.reports().get(member.id());
         boolean leaves = report != null && report.phase() != NodeReport.Phase.STAYS;
@@ -104,9 +105,9 @@ final class NextViewBuilder {
     // founder becomes the member.
     List<NodeId> candidates =
         facts.reports().keySet().stream()
-            .filter(id -> !now.contains(id))
+            .filter(id -> !current.contains(id))
             .sorted(
-                Comparator.comparing((NodeId id) -> !now.voters().contains(id))
+                Comparator.comparing((NodeId id) -> !current.voters().contains(id))
                     .thenComparing(NodeId::toString))
             .toList();
     for (NodeId id : candidates) {
@@ -143,7 +144,7 @@ final class NextViewBuilder {
   /// token 901, which tells a leader to give it up; the holder of a lock keeps its lease until it
   /// closes it. A direct grant to the next node would make two holders.
   private Map<String, LeaseGrant> leases(LeaseQueue queue, long wallClock) {
-    Map<String, LeaseGrant> leases = new HashMap<>(now.leases());
+    Map<String, LeaseGrant> leases = new HashMap<>(current.leases());
     leases.entrySet().removeIf(each -> !isKept(each.getKey(), each.getValue()));
     for (String name : new TreeSet<>(leases.keySet())) {
       leases.computeIfPresent(

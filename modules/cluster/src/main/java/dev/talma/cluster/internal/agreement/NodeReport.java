@@ -9,7 +9,7 @@ import java.util.Set;
 ///
 /// @param capabilities what the node can do; it never changes
 /// @param phase whether the node stays, is about to leave, or has left
-/// @param receipt the nodes from which this node has got all actors that had to move
+/// @param receipts the nodes from which this node has got all actors that had to move
 /// @param leases the named leases that the node wants, each with a ticket; a new ticket asks for a
 ///   new lease
 /// @param suspects the members that the node regards as failed
@@ -23,7 +23,7 @@ import java.util.Set;
 public record NodeReport(
     NodeCapabilities capabilities,
     Phase phase,
-    Set<HandoffReceipt> receipt,
+    Set<HandoffReceipt> receipts,
     Map<String, Long> leases,
     Map<NodeId, SuspicionReason> suspects,
     boolean isMember,
@@ -33,7 +33,7 @@ public record NodeReport(
     boolean drains) {
   /// Copies the collections.
   public NodeReport {
-    receipt = Set.copyOf(receipt);
+    receipts = Set.copyOf(receipts);
     leases = Map.copyOf(leases);
     suspects = Map.copyOf(suspects);
   }
@@ -58,7 +58,7 @@ public record NodeReport(
     return new NodeReport(
         capabilities,
         other,
-        receipt,
+        receipts,
         leases,
         suspects,
         isMember,
@@ -86,7 +86,7 @@ public record NodeReport(
     return new NodeReport(
         capabilities,
         phase,
-        receipt,
+        receipts,
         wanted,
         suspects,
         isMember,
@@ -100,7 +100,7 @@ public record NodeReport(
     return new NodeReport(
         capabilities,
         phase,
-        receipt,
+        receipts,
         leases,
         those,
         isMember,
@@ -114,7 +114,7 @@ public record NodeReport(
     return new NodeReport(
         capabilities,
         phase,
-        receipt,
+        receipts,
         leases,
         suspects,
         isMember,
@@ -126,14 +126,23 @@ public record NodeReport(
 
   public NodeReport withStoreFails(boolean value) {
     return new NodeReport(
-        capabilities, phase, receipt, leases, suspects, isMember, isSeed, value, lastToken, drains);
+        capabilities,
+        phase,
+        receipts,
+        leases,
+        suspects,
+        isMember,
+        isSeed,
+        value,
+        lastToken,
+        drains);
   }
 
   public NodeReport withDrains(boolean value) {
     return new NodeReport(
         capabilities,
         phase,
-        receipt,
+        receipts,
         leases,
         suspects,
         isMember,
@@ -147,7 +156,7 @@ public record NodeReport(
     return new NodeReport(
         capabilities,
         phase,
-        receipt,
+        receipts,
         leases,
         suspects,
         value,
@@ -161,7 +170,7 @@ public record NodeReport(
     return new NodeReport(
         capabilities,
         phase,
-        receipt,
+        receipts,
         leases,
         suspects,
         isMember,

@@ -59,7 +59,7 @@ final class ShardRebalancer {
 
   /// {@return the allocation of each type that a member knows}
   Map<String, ShardAllocation> next() {
-    Map<String, Map<AgreedMember, NodeCapabilities.Type>> offers = new HashMap<>();
+    Map<String, Map<AgreedMember, NodeCapabilities.Type>> declaredTypes = new HashMap<>();
     for (AgreedMember member : members) {
       NodeReport report = reports.get(member.id());
       if (report == null) {
@@ -70,22 +70,24 @@ final class ShardRebalancer {
           .types()
           .forEach(
               (name, type) ->
-                  offers.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(member, type));
+                  declaredTypes
+                      .computeIfAbsent(name, _ -> new LinkedHashMap<>())
+                      .put(member, type));
     }
     Map<String, ShardAllocation> types = new HashMap<>();
-    offers.forEach((name, all) -> types.put(name, next(now.types().get(name), all)));
+    declaredTypes.forEach((name, all) -> types.put(name, next(now.types().get(name), all)));
     return types;
   }
 
   private ShardAllocation next(
-      @Nullable ShardAllocation former, Map<AgreedMember, NodeCapabilities.Type> offers) {
-    String role = role(former, offers);
+      @Nullable ShardAllocation former, Map<AgreedMember, NodeCapabilities.Type> declaredTypes) {
+    String role = role(former, declaredTypes);
     List<AgreedMember> able =
-        offers.keySet().stream()
+        declaredTypes.keySet().stream()
             .filter(member -> member.serves() && (role.isEmpty() || member.roles().contains(role)))
             .toList();
     boolean avoidsSuspects =
-        offers.values().stream().allMatch(NodeCapabilities.Type::isFenced)
+        declaredTypes.values().stream().allMatch(NodeCapabilities.Type::isFenced)
             && able.stream().anyMatch(member -> member.suspected() == 0);
     Predicate<AgreedMember> isPresent = member -> !avoidsSuspects || member.suspected() == 0;
     List<NodeId> hosts =
@@ -129,16 +131,16 @@ final class ShardRebalancer {
 
   /// The role of a type changes when all members that know the type, and stay, have the new role.
   private static String role(
-      @Nullable ShardAllocation former, Map<AgreedMember, NodeCapabilities.Type> offers) {
+      @Nullable ShardAllocation former, Map<AgreedMember, NodeCapabilities.Type> declaredTypes) {
     Set<String> roles =
-        offers.entrySet().stream()
+        declaredTypes.entrySet().stream()
             .filter(each -> !each.getKey().leaving())
             .map(each -> each.getValue().role())
             .collect(Collectors.toSet());
     if (roles.size() == 1) {
       return roles.iterator().next();
     }
-    return former == null ? offers.values().iterator().next().role() : former.role();
+    return former == null ? declaredTypes.values().iterator().next().role() : former.role();
   }
 
   private ShardAllocation moved(Change change) {
@@ -189,7 +191,7 @@ final class ShardRebalancer {
   private boolean hasArrived(NodeId from, ShardMove move, int shard) {
     NodeReport owner = reports.get(move.owner());
     return owner != null
-        && owner.receipt().stream()
+        && owner.receipts().stream()
             .anyMatch(
                 it ->
                     it.from().equals(from)

@@ -28,7 +28,7 @@ final class SplitBrainResolver {
   }
 
   /// @param renews whether a member has renewed lately
-  void saw(MembershipTable table, Predicate<NodeId> renews, long now) {
+  void onTable(MembershipTable table, Predicate<NodeId> renews, long now) {
     Map<NodeId, NodeReport> living = ranked(table, renews);
     Set<Set<NodeId>> pairs = new HashSet<>();
     living.forEach(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// needed, and any one node can continue alone.
 ///
 /// - Each call renews the lease of this node, and reads the whole table.
-/// - The first member that [can plan][ViewPlanner#isAtWork] writes the next view. If it does not,
+/// - The first member that [can plan][ViewPlanner#canPlan] writes the next view. If it does not,
 ///   the others do, each a period later.
 /// - A node joins when a member has reached it at its address. If all members are lost, it admits
 ///   itself.
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// sender of a message may use a copy of the database (see [CopiedDatabaseDetector]).
 public final class StoreAgreement implements Agreement {
   /// The greatest number of periods that a member waits for the members before it to plan.
-  private static final int LAST_RANK = 4;
+  private static final int MAX_RANK = 4;
 
   /// For so many leases after its start, a node that is the only member counts as a newcomer.
   private static final int NEWCOMER_LEASES = 3;
@@ -40,16 +40,16 @@ public final class StoreAgreement implements Agreement {
   private final AgreementSettings agreementSettings;
   private final Calls store;
   private final Port port;
-  private final LocalMemberState own;
+  private final LocalMemberState local;
   private final CopiedDatabaseDetector copiedDatabaseDetector;
   private final long started;
   private final long startedOnWallClock;
 
   /// The nodes that have a session with this node, and may join.
-  private final Set<NodeId> welcome = new HashSet<>();
+  private final Set<NodeId> joinablePeers = new HashSet<>();
 
   /// The renewals of clients for the next call.
-  private final Map<NodeId, AgreementMessage.Renew> ofClients = new LinkedHashMap<>();
+  private final Map<NodeId, AgreementMessage.Renew> clientRenewals = new LinkedHashMap<>();
 
   private @Nullable ViewPlanner planner;
   private @Nullable Call call;
@@ -57,18 +57,18 @@ public final class StoreAgreement implements Agreement {
   private Optional<NodeReport> storedReport = Optional.empty();
 
   /// Since when the table has needed a change; empty if it is up to date.
-  private OptionalLong wrongSince = OptionalLong.empty();
+  private OptionalLong outdatedSince = OptionalLong.empty();
 
   private long nextCall;
-  private long usefulAt;
+  private long notIsolatedAt;
   private boolean isUrgent;
   private boolean hasFailed;
   private boolean hasEnded;
 
   /// Calls the store asynchronously.
   public interface Calls {
-    /// Begins a call of [ViewStore#apply]. Later, the implementation calls [#answered] or
-    /// [#failed].
+    /// Begins a call of [ViewStore#apply]. Later, the implementation calls [#onCallSucceeded] or
+    /// [#onCallFailed].
     void begin(List<TableCommand> commands);
   }
 
@@ -80,7 +80,7 @@ public final class StoreAgreement implements Agreement {
       Optional<View> known,
       List<TableCommand> planned,
       TableCommand.Renew renewal,
-      List<AgreementMessage.Renew> ofClients) {}
+      List<AgreementMessage.Renew> clientRenewals) {}
 
   public StoreAgreement(
       NodeId self,
@@ -93,7 +93,7 @@ public final class StoreAgreement implements Agreement {
     this.agreementSettings = agreementSettings;
     this.store = store;
     this.port = port;
-    this.own = new LocalMemberState(self, report, agreementSettings, port, now);
+    this.local = new LocalMemberState(self, report, agreementSettings, port, now);
     this.nextCall = now;
     this.copiedDatabaseDetector = new CopiedDatabaseDetector(self, agreementSettings, port, now);
     this.started = now;
@@ -101,46 +101,48 @@ public final class StoreAgreement implements Agreement {
   }
 
   @Override
-  public void say(UnaryOperator<NodeReport> change, long now) {
-    if (own.say(change)) {
+  public void updateReport(UnaryOperator<NodeReport> change, long now) {
+    if (local.updateReport(change)) {
       callSoon(now);
     }
   }
 
   @Override
-  public void connected(NodeId peer, boolean mayJoin, long now) {
+  public void onConnected(NodeId peer, boolean mayJoin, long now) {
     copiedDatabaseDetector.connected(peer);
-    if (mayJoin && welcome.add(peer) && own.view().filter(v -> !v.contains(peer)).isPresent()) {
+    if (mayJoin
+        && joinablePeers.add(peer)
+        && local.view().filter(v -> !v.contains(peer)).isPresent()) {
       callSoon(now);
     }
   }
 
   @Override
-  public void disconnected(NodeId peer, long now) {
-    welcome.remove(peer);
+  public void onDisconnected(NodeId peer, long now) {
+    joinablePeers.remove(peer);
     copiedDatabaseDetector.disconnected(peer);
     nextCall = now; // the peer may have left, or may have removed this node
   }
 
   @Override
   public boolean reachesEngine(long now) {
-    return own.sinceStored(now) < agreementSettings.lease().toNanos() / 2;
+    return local.sinceStored(now) < agreementSettings.lease().toNanos() / 2;
   }
 
   @Override
   public Set<NodeId> unconfirmed() {
-    ViewPlanner present = planner;
-    return present == null || own.isMember()
+    ViewPlanner current = planner;
+    return current == null || local.isMember()
         ? Set.of()
-        : own.view().stream()
+        : local.view().stream()
             .flatMap(view -> view.members().stream())
             .map(AgreedMember::id)
-            .filter(id -> !present.hasRenewed(id))
+            .filter(id -> !current.hasRenewed(id))
             .collect(Collectors.toSet());
   }
 
   @Override
-  public void tick(long now) {
+  public void onTick(long now) {
     if (now - nextCall >= 0) {
       call(now);
     }
@@ -149,7 +151,7 @@ public final class StoreAgreement implements Agreement {
   // --- calls
 
   /// Calls the store without waiting for the period: at once, or after the call in flight. After a
-  /// failure, the call waits for [#tick].
+  /// failure, the call waits for [#onTick].
   private void callSoon(long now) {
     isUrgent = true;
     if (!hasFailed) {
@@ -166,18 +168,18 @@ public final class StoreAgreement implements Agreement {
     Call next =
         new Call(
             now,
-            own.view(),
+            local.view(),
             planned,
-            own.renewal(Optional.empty()),
-            List.copyOf(ofClients.values()));
+            local.renewal(Optional.empty()),
+            List.copyOf(clientRenewals.values()));
     List<TableCommand> commands = new ArrayList<>(planned);
-    if (!isUseless(now)) {
+    if (!isIsolatedClient(now)) {
       commands.add(next.renewal);
     }
-    next.ofClients.forEach(each -> commands.add(each.renewal()));
+    next.clientRenewals.forEach(each -> commands.add(each.renewal()));
     call = next;
     planned = List.of();
-    ofClients.clear();
+    clientRenewals.clear();
     isUrgent = false;
     nextCall = now + agreementSettings.period();
     store.begin(commands);
@@ -185,61 +187,61 @@ public final class StoreAgreement implements Agreement {
 
   /// Returns whether this node is a client that has reached no member for a lease. Such a client
   /// lets its lease expire, because each move would wait for it.
-  private boolean isUseless(long now) {
+  private boolean isIsolatedClient(long now) {
     boolean reachesMember =
-        own.view().stream()
+        local.view().stream()
             .flatMap(view -> view.members().stream())
-            .anyMatch(m -> !m.isClient() && welcome.contains(m.id()));
-    if (reachesMember || !own.isMember() || !own.report().capabilities().isClient()) {
-      usefulAt = now;
+            .anyMatch(m -> !m.isClient() && joinablePeers.contains(m.id()));
+    if (reachesMember || !local.isMember() || !local.report().capabilities().isClient()) {
+      notIsolatedAt = now;
     }
-    return now - usefulAt > agreementSettings.lease().toNanos();
+    return now - notIsolatedAt > agreementSettings.lease().toNanos();
   }
 
   /// Stops the agreement. If this node has left the cluster, and the store does not know it yet,
   /// this method begins a last call. So the next node need not wait for a lease, even if this node
   /// was the last member.
   public void finish() {
-    boolean isNews = !storedReport.equals(Optional.of(own.report()));
-    if (!hasEnded && isNews && own.report().phase() == NodeReport.Phase.HAS_LEFT) {
-      store.begin(List.of(own.renewal(Optional.empty())));
+    boolean isChanged = !storedReport.equals(Optional.of(local.report()));
+    if (!hasEnded && isChanged && local.report().phase() == NodeReport.Phase.HAS_LEFT) {
+      store.begin(List.of(local.renewal(Optional.empty())));
     }
     hasEnded = true;
   }
 
-  /// Records that the call in flight has failed. Until a call succeeds again, only [#tick] begins
+  /// Records that the call in flight has failed. Until a call succeeds again, only [#onTick] begins
   /// further calls.
-  public void failed() {
+  public void onCallFailed() {
     call = null;
     hasFailed = true;
   }
 
   /// Handles the table that the call in flight has read: follows its view, extends the lease if the
   /// renewal was granted, answers the clients, and plans the next commands.
-  public void answered(MembershipTable table, long now) {
+  public void onCallSucceeded(MembershipTable table, long now) {
     Call done = call;
     call = null;
     View view = table.view();
-    if (done == null || hasEnded || hasGoneBack(done.known, view, now)) {
+    if (done == null || hasEnded || endIfRolledBack(done.known, view, now)) {
       return;
     }
-    ViewPlanner present = see(table, now);
+    ViewPlanner current = updatePlanner(table, now);
     if (done.planned.contains(new TableCommand.Replace(view))) {
       // A node that was no member may have a copy, and nodes of the last release would follow it.
-      if (own.isMember()) {
-        own.announce(view);
+      if (local.isMember()) {
+        local.announce(view);
       }
     } else if (done.known.filter(known -> known.number() < view.number()).isPresent()) {
-      wrongSince = OptionalLong.empty(); // another member plans
+      outdatedSince = OptionalLong.empty(); // another member plans
     }
-    if (own.follow(view, now) && done.renewal.report().isMember() && !own.isMember()) {
+    if (local.follow(view, now) && done.renewal.report().isMember() && !local.isMember()) {
       isUrgent = true; // to join again
     }
-    own.stored(done.asked, table.grants(done.renewal));
-    done.ofClients.forEach(
+    local.onRenewalStored(done.asked, table.grants(done.renewal));
+    done.clientRenewals.forEach(
         each -> port.send(each.renewal().node(), AgreementMessage.Renewed.of(each, table)));
-    copiedDatabaseDetector.saw(table, present, done.asked, now);
-    plan(present, table, done.renewal.report(), now);
+    copiedDatabaseDetector.onTable(table, current, done.asked, now);
+    plan(current, table, done.renewal.report(), now);
     if (isUrgent || !planned.isEmpty()) {
       call(now);
     }
@@ -247,7 +249,7 @@ public final class StoreAgreement implements Agreement {
 
   /// Ends the membership of this node if the stored view is neither the known view nor a later view
   /// of the same cluster, as after the restore of a backup. {@return whether that is so}
-  private boolean hasGoneBack(Optional<View> known, View stored, long now) {
+  private boolean endIfRolledBack(Optional<View> known, View stored, long now) {
     if (known.isEmpty()
         || (known.get().identity().equals(stored.identity())
             && known.get().number() < stored.number())
@@ -271,36 +273,37 @@ public final class StoreAgreement implements Agreement {
   public void end(String why, long now) {
     if (!hasEnded) {
       hasEnded = true;
-      own.endLease(now);
-      port.refused(why);
+      local.endLease(now);
+      port.onFatalError(why);
     }
   }
 
   /// Gives a table to the planner, which is created at the first call. After a possible outage, the
   /// other members get a grace period. {@return the planner}
-  private ViewPlanner see(MembershipTable table, long now) {
+  private ViewPlanner updatePlanner(MembershipTable table, long now) {
     // A starting node cannot know whether an outage has just ended.
     boolean wasAway = planner == null || hasFailed || !reachesEngine(now);
-    ViewPlanner present =
+    ViewPlanner current =
         planner == null ? new ViewPlanner(agreementSettings, table, now) : planner;
     if (wasAway) {
-      present.forgiveUntil(now); // the other members need time to renew, too
+      current.ignoreSilenceUntil(now); // the other members need time to renew, too
       Predicate<AgreedMember> lives =
-          own.isMember() ? member -> !present.isReported(member.id()) : this::answers;
-      present.awaitReturn(lives.and(member -> !copiedDatabaseDetector.contains(member.id())), now);
+          local.isMember() ? member -> !current.isReported(member.id()) : this::isResponsive;
+      current.beginGracePeriod(
+          lives.and(member -> !copiedDatabaseDetector.contains(member.id())), now);
     }
-    present.saw(table, now);
-    planner = present;
+    current.onTable(table, now);
+    planner = current;
     hasFailed = false;
-    return present;
+    return current;
   }
 
   /// Returns whether a member answers this node. The table cannot tell that to a node that is no
   /// member, because all reports in it may be old.
-  private boolean answers(AgreedMember member) {
+  private boolean isResponsive(AgreedMember member) {
     return !member.isClient()
         && copiedDatabaseDetector.isConnected(member.id())
-        && !own.report().suspects().containsKey(member.id());
+        && !local.report().suspects().containsKey(member.id());
   }
 
   // --- planning
@@ -309,32 +312,32 @@ public final class StoreAgreement implements Agreement {
   /// planner of a changed report, and plans only if the table remains outdated.
   ///
   /// @param stored the report of this node that the last call has stored
-  private void plan(ViewPlanner present, MembershipTable table, NodeReport stored, long now) {
+  private void plan(ViewPlanner current, MembershipTable table, NodeReport stored, long now) {
     List<AgreedMember> members = table.view().members();
-    List<NodeId> atWork =
-        members.stream().filter(m -> present.isAtWork(m, now)).map(AgreedMember::id).toList();
-    int rank = atWork.isEmpty() ? 0 : atWork.indexOf(self);
+    List<NodeId> planners =
+        members.stream().filter(m -> current.canPlan(m, now)).map(AgreedMember::id).toList();
+    int rank = planners.isEmpty() ? 0 : planners.indexOf(self);
     if (rank != 0 && !storedReport.equals(Optional.of(stored))) {
-      port.send(atWork.getFirst(), new AgreementMessage.Changed());
+      port.send(planners.getFirst(), new AgreementMessage.Changed());
     }
     storedReport = Optional.of(stored);
     boolean admits =
         table.view().contains(self)
-            || members.stream().allMatch(m -> m.isClient() || present.isLost(m, now));
+            || members.stream().allMatch(m -> m.isClient() || current.isLost(m, now));
     List<TableCommand> needed =
         rank < 0
             ? List.of()
-            : present.plan(
+            : current.plan(
                 id -> admits && (id.equals(self) || mayJoin(id, table)),
                 table.view().voters(),
                 now,
                 port.wallClock());
     if (needed.isEmpty()) {
-      wrongSince = OptionalLong.empty();
+      outdatedSince = OptionalLong.empty();
       return;
     }
-    wrongSince = OptionalLong.of(wrongSince.orElse(now));
-    if (now - wrongSince.getAsLong() >= Math.min(rank, LAST_RANK) * agreementSettings.period()) {
+    outdatedSince = OptionalLong.of(outdatedSince.orElse(now));
+    if (now - outdatedSince.getAsLong() >= Math.min(rank, MAX_RANK) * agreementSettings.period()) {
       planned = needed;
     }
   }
@@ -342,31 +345,32 @@ public final class StoreAgreement implements Agreement {
   private boolean mayJoin(NodeId node, MembershipTable table) {
     NodeCapabilities capabilities =
         Objects.requireNonNull(table.rows().get(node)).report().capabilities();
-    return welcome.contains(node)
+    return joinablePeers.contains(node)
         && (capabilities.isClient() || port.hasReached(node, capabilities.address()));
   }
 
   // --- messages
 
   @Override
-  public void received(NodeId from, AgreementMessage message, long now) {
+  public void onMessage(NodeId from, AgreementMessage message, long now) {
     switch (message) {
       case AgreementMessage.Changed() -> callSoon(now);
-      case AgreementMessage.Decided(View view) when isOwn(view.identity()) ->
-          decided(from, view, now);
-      case AgreementMessage.Alive alive when isOwn(alive.identity()) ->
+      case AgreementMessage.Decided(View view) when isOwnCluster(view.identity()) ->
+          onDecided(from, view, now);
+      case AgreementMessage.Alive alive when isOwnCluster(alive.identity()) ->
           copiedDatabaseDetector.hasLease(from, alive.time(), now);
-      case AgreementMessage.Hello hello -> greeted(from, hello, now);
-      case AgreementMessage.Renew renew when isOwn(renew.identity()) && isOfClient(from, renew) -> {
-        ofClients.put(from, renew);
+      case AgreementMessage.Hello hello -> onHello(from, hello, now);
+      case AgreementMessage.Renew renew
+          when isOwnCluster(renew.identity()) && isOfClient(from, renew) -> {
+        clientRenewals.put(from, renew);
         callSoon(now);
       }
       default -> {}
     }
   }
 
-  private boolean isOwn(ClusterIdentity identity) {
-    return !hasEnded && own.view().filter(view -> view.identity().equals(identity)).isPresent();
+  private boolean isOwnCluster(ClusterIdentity identity) {
+    return !hasEnded && local.view().filter(view -> view.identity().equals(identity)).isPresent();
   }
 
   private static boolean isOfClient(NodeId from, AgreementMessage.Renew renew) {
@@ -376,9 +380,9 @@ public final class StoreAgreement implements Agreement {
 
   /// Reads the store soon if a peer announces a newer view. The announced view itself is not
   /// trusted.
-  private void decided(NodeId from, View view, long now) {
+  private void onDecided(NodeId from, View view, long now) {
     copiedDatabaseDetector.claimsRow(from, now);
-    if (view.number() > own.view().orElseThrow().number()) {
+    if (view.number() > local.view().orElseThrow().number()) {
       callSoon(now);
     }
   }
@@ -387,18 +391,18 @@ public final class StoreAgreement implements Agreement {
   /// node has a lease. Any other sender has only seeds. If it belongs to no running cluster, it is
   /// told that this cluster uses a database. Otherwise, this node ends its membership if it is a
   /// newcomer, and reports a foreign peer if it is not.
-  private void greeted(NodeId from, AgreementMessage.Hello hello, long now) {
+  private void onHello(NodeId from, AgreementMessage.Hello hello, long now) {
     FoundingStatus foundingStatus = hello.foundingStatus();
     if (foundingStatus.isInquiry()) {
       copiedDatabaseDetector.claimsRow(from, now);
     }
     if (foundingStatus.state() == FoundingStatus.State.CLIENT) {
-      own.greeted(from, hello, now);
+      local.onHello(from, hello, now);
     } else if (foundingStatus.state() != FoundingStatus.State.SETTLED
         || foundingStatus.known().isEmpty()) {
       port.send(from, new AgreementMessage.OtherEngine());
     } else if (!isNewcomer(foundingStatus.known().orElseThrow().identity(), now)) {
-      port.metStranger(from);
+      port.onForeignPeer(from);
     } else {
       end(
           """
@@ -416,6 +420,6 @@ public final class StoreAgreement implements Agreement {
   private boolean isNewcomer(ClusterIdentity running, long now) {
     return running.founded() <= startedOnWallClock
         && now - started < NEWCOMER_LEASES * agreementSettings.lease().toNanos()
-        && (!own.isMember() || own.view().orElseThrow().members().size() == 1);
+        && (!local.isMember() || local.view().orElseThrow().members().size() == 1);
   }
 }

@@ -44,7 +44,7 @@ final class SuspectedMembers {
     this.splitBrainResolver = new SplitBrainResolver(agreementSettings);
   }
 
-  void saw(MembershipTable table, long now) {
+  void onTable(MembershipTable table, long now) {
     Set<NodeId> refused = new HashSet<>();
     Set<NodeId> withoutStore = new HashSet<>();
     boolean anyHasStore = false;
@@ -75,7 +75,7 @@ final class SuspectedMembers {
     aloneSince.keySet().retainAll(withoutStore);
     withoutStore.forEach(id -> aloneSince.putIfAbsent(id, now));
     if (table.view().voters().isEmpty()) { // with voters, their quorum decides
-      splitBrainResolver.saw(
+      splitBrainResolver.onTable(
           table, id -> heartbeats.silence(id, now) <= agreementSettings.lease().toNanos() / 2, now);
     }
   }

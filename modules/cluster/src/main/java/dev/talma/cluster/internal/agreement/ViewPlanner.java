@@ -29,7 +29,7 @@ public final class ViewPlanner {
 
   /// The grace period after an outage of a database. A connection pool or a name server can keep a
   /// living node from reconnecting for this long.
-  private static final long RETURN = Duration.ofSeconds(40).toNanos();
+  private static final long GRACE_PERIOD = Duration.ofSeconds(40).toNanos();
 
   private final long lease;
   private final HeartbeatTracker heartbeats;
@@ -41,27 +41,27 @@ public final class ViewPlanner {
   private OptionalLong outageEnd = OptionalLong.empty();
 
   /// Whether a member gets the grace period after that outage.
-  private Predicate<AgreedMember> isAwaited = _ -> false;
+  private Predicate<AgreedMember> getsGracePeriod = _ -> false;
 
   /// The last input for which [NextViewBuilder] has found no change. It is cached, because the
   /// computation costs about a millisecond while actors move.
-  private @Nullable Question settled;
+  private @Nullable PlanInput lastStableInput;
 
-  private record Question(ClusterIdentity identity, long number, NextViewBuilder.Facts facts) {}
+  private record PlanInput(ClusterIdentity identity, long number, NextViewBuilder.Facts facts) {}
 
   public ViewPlanner(AgreementSettings agreementSettings, MembershipTable first, long now) {
     this.lease = agreementSettings.lease().toNanos();
     this.heartbeats = new HeartbeatTracker(now);
     this.suspects = new SuspectedMembers(agreementSettings, heartbeats);
     this.table = new MembershipTable(first.view(), Map.of());
-    saw(first, now);
+    onTable(first, now);
   }
 
   /// Makes a newer table the current one, and updates the queue for named leases, the heartbeats
   /// and the suspicions from it. The planner has to get each later table.
   ///
   /// @param now a time after the table has arrived
-  public void saw(MembershipTable next, long now) {
+  public void onTable(MembershipTable next, long now) {
     for (var each : next.rows().entrySet()) {
       MemberRow former = table.rows().get(each.getKey());
       Map<String, Long> wanted = each.getValue().report().leases();
@@ -75,23 +75,23 @@ public final class ViewPlanner {
       }
     }
     table = next;
-    heartbeats.saw(next, now);
-    suspects.saw(next, now);
+    heartbeats.onTable(next, now);
+    suspects.onTable(next, now);
   }
 
   /// Excuses the renewals that were missed before the given time, because the engine was not
   /// available. This only keeps living members from being removed; safety does not depend on it.
-  public void forgiveUntil(long time) {
-    heartbeats.forgiveUntil(time);
+  public void ignoreSilenceUntil(long time) {
+    heartbeats.ignoreSilenceUntil(time);
   }
 
   /// Begins the grace period after an outage of a database, in which some members get more time for
   /// their first renewal.
   ///
   /// @param awaited whether a member still seems to live, and so gets the grace period
-  void awaitReturn(Predicate<AgreedMember> awaited, long now) {
+  void beginGracePeriod(Predicate<AgreedMember> awaited, long now) {
     outageEnd = OptionalLong.of(now);
-    isAwaited = awaited;
+    getsGracePeriod = awaited;
   }
 
   /// Returns whether a member suspects a node.
@@ -122,7 +122,7 @@ public final class ViewPlanner {
 
   /// Returns whether a member can be expected to plan: it is no client, is not revoked, has not
   /// left, has not been silent for half a lease, and does not seem to be dead.
-  boolean isAtWork(AgreedMember member, long now) {
+  boolean canPlan(AgreedMember member, long now) {
     MemberRow row = table.rows().get(member.id());
     return row != null
         && !member.isClient()
@@ -141,11 +141,11 @@ public final class ViewPlanner {
   /// Returns whether a member has not renewed for the length of its lease, and is not within the
   /// grace period after an outage.
   private boolean isSilent(AgreedMember member, long now) {
-    long sinceOutage = now - outageEnd.orElse(now - RETURN);
+    long sinceOutage = now - outageEnd.orElse(now - GRACE_PERIOD);
     boolean mayReturn =
-        sinceOutage < RETURN
+        sinceOutage < GRACE_PERIOD
             && heartbeats.age(member.id(), now) >= sinceOutage
-            && isAwaited.test(member);
+            && getsGracePeriod.test(member);
     return heartbeats.silence(member.id(), now) >= leaseOf(member.id()) && !mayReturn;
   }
 
@@ -202,11 +202,11 @@ public final class ViewPlanner {
         facts.quiet().add(id);
       }
     }
-    Question question = new Question(view.identity(), view.number(), facts);
-    if (!question.equals(settled)) {
+    PlanInput input = new PlanInput(view.identity(), view.number(), facts);
+    if (!input.equals(lastStableInput)) {
       NextViewBuilder.next(view, facts, queue, wallClock)
           .ifPresentOrElse(
-              next -> commands.add(new TableCommand.Replace(next)), () -> settled = question);
+              next -> commands.add(new TableCommand.Replace(next)), () -> lastStableInput = input);
     }
     return commands;
   }

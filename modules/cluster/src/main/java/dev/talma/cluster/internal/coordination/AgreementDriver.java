@@ -54,7 +54,7 @@ public final class AgreementDriver {
   /// The number of ticks in each period.
   private static final long TICKS = 8;
 
-  private static final int LOGGED_STRANGERS = 1000;
+  private static final int MAX_LOGGED_FOREIGN_PEERS = 1000;
 
   private final NodeId self;
   private final MembershipBackend engine;
@@ -67,7 +67,7 @@ public final class AgreementDriver {
   private @Nullable Agreement agreement;
 
   /// The report with which the agreement will begin.
-  private @Nullable NodeReport unsaid;
+  private @Nullable NodeReport initialReport;
 
   private volatile long validUntil = System.nanoTime();
   private volatile boolean reachesEngine;
@@ -75,7 +75,7 @@ public final class AgreementDriver {
   /// Until when this node waits for its first vote; empty if it does not wait.
   private volatile OptionalLong voteDue = OptionalLong.empty();
 
-  private final Set<NodeId> loggedStrangers = new HashSet<>();
+  private final Set<NodeId> loggedForeignPeers = new HashSet<>();
   private volatile Set<NodeId> unconfirmed = Set.of();
   private boolean hasJoined;
   private volatile Optional<View> view = Optional.empty();
@@ -127,7 +127,7 @@ public final class AgreementDriver {
     if (caller == null) {
       RaftLogLevel.raiseToError();
     }
-    execute(() -> unsaid = report);
+    execute(() -> initialReport = report);
     var _ = mayJoin.thenRun(() -> execute(this::begin));
     long pause = Math.max(1, engine.agreementSettings().period() / TICKS);
     var _ =
@@ -136,7 +136,7 @@ public final class AgreementDriver {
   }
 
   private void begin() {
-    NodeReport report = Objects.requireNonNull(unsaid);
+    NodeReport report = Objects.requireNonNull(initialReport);
     if (report.phase() == NodeReport.Phase.STAYS) {
       long now = System.nanoTime();
       Agreement begun =
@@ -146,7 +146,7 @@ public final class AgreementDriver {
               : new StoreAgreement(
                   self, report, engine.agreementSettings(), caller, new ToOthers(), now);
       agreement = begun;
-      peers.forEach((id, peer) -> begun.connected(id, peer.mayJoin, now));
+      peers.forEach((id, peer) -> begun.onConnected(id, peer.mayJoin, now));
     }
   }
 
@@ -177,7 +177,7 @@ public final class AgreementDriver {
   private void tick() {
     checkLease(); // first, so that a failure of the agreement cannot keep the lease alive
     if (agreement != null) {
-      agreement.tick(System.nanoTime());
+      agreement.onTick(System.nanoTime());
       reachesEngine = agreement.reachesEngine(System.nanoTime());
       unconfirmed = agreement.unconfirmed();
     }
@@ -190,13 +190,13 @@ public final class AgreementDriver {
   // --- what the node says
 
   /// Changes what this node says about itself.
-  public void say(UnaryOperator<NodeReport> change) {
+  public void updateReport(UnaryOperator<NodeReport> change) {
     execute(
         () -> {
           if (agreement != null) {
-            agreement.say(change, System.nanoTime());
-          } else if (unsaid != null) {
-            unsaid = change.apply(unsaid);
+            agreement.updateReport(change, System.nanoTime());
+          } else if (initialReport != null) {
+            initialReport = change.apply(initialReport);
           }
         });
   }
@@ -234,7 +234,7 @@ public final class AgreementDriver {
   /// @param mayJoin whether the other node may join the cluster of this node
   public void opened(Session session, boolean mayJoin) {
     peers.put(session.peer(), new Peer(session, mayJoin));
-    agree(known -> known.connected(session.peer(), mayJoin, System.nanoTime()));
+    agree(known -> known.onConnected(session.peer(), mayJoin, System.nanoTime()));
   }
 
   public void closed(Session session) {
@@ -243,7 +243,7 @@ public final class AgreementDriver {
       agree(
           known -> {
             if (!peers.containsKey(session.peer())) {
-              known.disconnected(session.peer(), System.nanoTime());
+              known.onDisconnected(session.peer(), System.nanoTime());
               if (addresses != null) {
                 addresses.forget(session.peer());
               }
@@ -262,7 +262,7 @@ public final class AgreementDriver {
     agree(
         known -> {
           try {
-            known.received(session.peer(), MessageFormat.read(bytes), System.nanoTime());
+            known.onMessage(session.peer(), MessageFormat.read(bytes), System.nanoTime());
           } catch (MalformedException e) {
             NodeLog.refused(session.peer(), String.valueOf(e.getMessage()));
           }
@@ -282,7 +282,7 @@ public final class AgreementDriver {
     }
 
     @Override
-    public void follow(View next) {
+    public void onViewChanged(View next) {
       Optional<View> former = view;
       unconfirmed = Objects.requireNonNull(agreement).unconfirmed();
       view = Optional.of(next);
@@ -297,23 +297,23 @@ public final class AgreementDriver {
     }
 
     @Override
-    public void leaseEnds(long time) {
+    public void onLeaseExpiryChanged(long time) {
       checkLease(); // the former lease may have ended since the last tick
       validUntil = time;
       checkLease();
     }
 
     @Override
-    public void refused(String why) {
+    public void onFatalError(String why) {
       listener.refused(why);
     }
 
     @Override
-    public void metStranger(NodeId peer) {
-      if (loggedStrangers.size() >= LOGGED_STRANGERS) {
-        loggedStrangers.clear();
+    public void onForeignPeer(NodeId peer) {
+      if (loggedForeignPeers.size() >= MAX_LOGGED_FOREIGN_PEERS) {
+        loggedForeignPeers.clear();
       }
-      if (loggedStrangers.add(peer)) {
+      if (loggedForeignPeers.add(peer)) {
         Peer known = peers.get(peer);
         LOG.warn(
             "{} belongs to another cluster of the same name. One of the two clusters runs on a copy of"
@@ -340,11 +340,12 @@ public final class AgreementDriver {
               () ->
                   agree(
                       known ->
-                          known.received(peer, new AgreementMessage.Changed(), System.nanoTime())));
+                          known.onMessage(
+                              peer, new AgreementMessage.Changed(), System.nanoTime())));
     }
 
     @Override
-    public void foundsWithout(List<String> absent) {
+    public void onFoundingWithoutVoters(List<String> absent) {
       LOG.warn(
           "The restarted seeds create a new cluster without the former voters {}. If these nodes"
               + " still run, there are two clusters until they reach each other",
@@ -352,7 +353,7 @@ public final class AgreementDriver {
     }
 
     @Override
-    public void waitsFor(List<String> absent) {
+    public void onWaitingForVoters(List<String> absent) {
       LOG.warn(
           "A majority of the seeds is here, but creates no cluster, because the voters {} may still"
               + " run one. If these nodes are gone for good, restart this node",

@@ -54,7 +54,7 @@ final class ViewStoreCaller implements StoreAgreement.Calls {
   private void call(List<TableCommand> commands) {
     try {
       MembershipTable table = store.apply(commands);
-      results.accept(agreement -> agreement.answered(table, System.nanoTime()));
+      results.accept(agreement -> agreement.onCallSucceeded(table, System.nanoTime()));
       if (failures >= LOGGED_FAILURES) {
         LOG.info("The database of the cluster works again");
       }
@@ -68,7 +68,7 @@ final class ViewStoreCaller implements StoreAgreement.Calls {
       results.accept(agreement -> agreement.end(why, System.nanoTime()));
     } catch (IOException | RuntimeException | Error e) { // the agreement waits for an answer
       failure = Optional.of(String.valueOf(e.getMessage()));
-      results.accept(StoreAgreement::failed);
+      results.accept(StoreAgreement::onCallFailed);
       if (++failures == LOGGED_FAILURES) {
         LOG.warn(
             "The database of the cluster fails, and is tried again: {}",

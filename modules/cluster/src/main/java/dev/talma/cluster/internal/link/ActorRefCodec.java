@@ -26,7 +26,7 @@ record ActorRefCodec(RefResolver resolver, NodeId peer, RecipientNameCache recen
         out.raw(named.bytes());
         role.ifPresent(out::text);
       }
-      case RefResolver.Place.At(NodeId node, RemoteTarget.Single process) -> {
+      case RefResolver.Place.At(NodeId node, RemoteTarget.Single unnamed) -> {
         if (node.equals(resolver.self())) {
           out.u8(OF_WRITER);
         } else if (node.equals(peer)) {
@@ -35,8 +35,8 @@ record ActorRefCodec(RefResolver resolver, NodeId peer, RecipientNameCache recen
           out.u8(OF_ANOTHER);
           node(node, out);
         }
-        out.varlong(process.number());
-        out.text(process.path());
+        out.varlong(unnamed.number());
+        out.text(unnamed.path());
       }
     }
   }
@@ -51,14 +51,14 @@ record ActorRefCodec(RefResolver resolver, NodeId peer, RecipientNameCache recen
     return switch (tag) {
       case NAMED -> resolver.named(recent.read(in), Optional.empty());
       case NAMED_IN_ROLE -> resolver.named(recent.read(in), Optional.of(in.text()));
-      case OF_WRITER -> resolver.process(peer, process(in));
-      case OF_READER -> resolver.process(resolver.self(), process(in));
-      case OF_ANOTHER -> resolver.process(node(in), process(in));
+      case OF_WRITER -> resolver.unnamed(peer, readUnnamed(in));
+      case OF_READER -> resolver.unnamed(resolver.self(), readUnnamed(in));
+      case OF_ANOTHER -> resolver.unnamed(node(in), readUnnamed(in));
       default -> throw new MalformedException("Unknown kind of reference: " + tag);
     };
   }
 
-  private static RemoteTarget.Single process(ByteInput in) {
+  private static RemoteTarget.Single readUnnamed(ByteInput in) {
     return new RemoteTarget.Single(in.varlong(), in.text());
   }
 

@@ -10,7 +10,7 @@ import dev.talma.cluster.NodeId;
 /// wait for each other: a node confirms frames only when it has handled them.
 public final class InboundFrameExecutor extends SerialExecutor {
   /// Bound while the thread belongs to an [InboundFrameExecutor].
-  private static final ScopedValue<Boolean> READS = ScopedValue.newInstance();
+  private static final ScopedValue<Boolean> IS_CURRENT = ScopedValue.newInstance();
 
   /// How many links use this executor. `PeerLinkRegistry` guards this field.
   public int links;
@@ -21,11 +21,11 @@ public final class InboundFrameExecutor extends SerialExecutor {
 
   /// Returns whether the calling thread belongs to an [InboundFrameExecutor].
   public static boolean isCurrent() {
-    return READS.isBound();
+    return IS_CURRENT.isBound();
   }
 
   @Override
   void run() {
-    ScopedValue.where(READS, true).run(super::run);
+    ScopedValue.where(IS_CURRENT, true).run(super::run);
   }
 }

@@ -43,7 +43,7 @@ public final class MessageFrameCodec {
           RoutableEnvelope.Kind.UNLINK,
           RoutableEnvelope.Kind.EXIT);
 
-  private static final int LETTER = 1;
+  private static final int ENVELOPE = 1;
   private static final int STATE = 2;
   private static final int WATCH = 3;
   private static final int UNWATCH = 4;
@@ -61,8 +61,8 @@ public final class MessageFrameCodec {
   private static final int NAME_QUERY = 16;
 
   private static final int HAS_SENDER = 1;
-  private static final int HAS_TICKET = 2;
-  private static final int TICKET_OF_WRITER = 4;
+  private static final int HAS_ASK_ID = 2;
+  private static final int ASKED_BY_WRITER = 4;
   private static final int HAS_REASON = 8;
   private static final int HAS_SOURCE = 16;
   private static final int MOVED = 32;
@@ -80,7 +80,7 @@ public final class MessageFrameCodec {
     ///
     /// @param source the node of the sender
     /// @param moved whether the envelope was sent together with its actor
-    record OfLetter(RemoteEnvelope remoteEnvelope, NodeId source, boolean moved)
+    record OfEnvelope(RemoteEnvelope remoteEnvelope, NodeId source, boolean moved)
         implements Arrival {}
 
     /// An envelope whose message this node does not understand.
@@ -94,7 +94,7 @@ public final class MessageFrameCodec {
     record OfState(RemoteTarget.Named target, Object state, boolean moved) implements Arrival {}
 
     /// A node message, except for [NodeMessage.Answer].
-    record OfNote(NodeMessage nodeMessage) implements Arrival {}
+    record OfNodeMessage(NodeMessage nodeMessage) implements Arrival {}
 
     /// A reply. The reply is not decoded yet, because its type depends on the ask that waits for
     /// it.
@@ -108,12 +108,12 @@ public final class MessageFrameCodec {
   /// @param source the node of the sender
   /// @param moved whether the envelope is sent together with its actor
   /// @throws NotSendableException if the envelope contains a value that cannot be sent
-  public static byte[] letter(
+  public static byte[] envelope(
       PeerLink link, RemoteEnvelope remoteEnvelope, NodeId source, boolean moved, NodeId self) {
-    return frame(MAX_MESSAGE, out -> letter(link, remoteEnvelope, source, moved, self, out));
+    return frame(MAX_MESSAGE, out -> envelope(link, remoteEnvelope, source, moved, self, out));
   }
 
-  private static void letter(
+  private static void envelope(
       PeerLink link,
       RemoteEnvelope remoteEnvelope,
       NodeId source,
@@ -121,7 +121,7 @@ public final class MessageFrameCodec {
       NodeId self,
       ByteOutput out) {
     boolean isOwn = source.equals(self);
-    out.u8(LETTER);
+    out.u8(ENVELOPE);
     out.u8(KINDS.indexOf(remoteEnvelope.kind()));
     out.u8(flags(remoteEnvelope, self) | (isOwn ? 0 : HAS_SOURCE) | (moved ? MOVED : 0));
     target(out, remoteEnvelope.target());
@@ -132,7 +132,7 @@ public final class MessageFrameCodec {
       link.refCodec().writeSender(remoteEnvelope.from().get(), out);
     }
     if (remoteEnvelope.askId().isPresent()) {
-      ticket(out, remoteEnvelope.askId().get(), self);
+      askId(out, remoteEnvelope.askId().get(), self);
     }
     if (remoteEnvelope.reason().isPresent()) {
       link.codec().write(remoteEnvelope.reason().get(), ExitReason.class, out, link.refCodec());
@@ -170,7 +170,7 @@ public final class MessageFrameCodec {
     return fields;
   }
 
-  private static void ticket(ByteOutput out, RemoteAskId askId, NodeId self) {
+  private static void askId(ByteOutput out, RemoteAskId askId, NodeId self) {
     out.varlong(askId.correlation());
     out.varlong(askId.nanosLeft());
     if (!askId.asker().equals(self)) {
@@ -190,15 +190,15 @@ public final class MessageFrameCodec {
       flags |= HAS_TRACE;
     }
     if (remoteEnvelope.askId().isPresent()) {
-      flags |= HAS_TICKET;
+      flags |= HAS_ASK_ID;
       if (remoteEnvelope.askId().get().asker().equals(self)) {
-        flags |= TICKET_OF_WRITER;
+        flags |= ASKED_BY_WRITER;
       }
     }
     return flags;
   }
 
-  private static Arrival letter(PeerLink link, ByteInput in) {
+  private static Arrival envelope(PeerLink link, ByteInput in) {
     int size = in.remaining();
     RoutableEnvelope.Kind kind = KINDS.get(index(in, KINDS.size(), "letter"));
     int flags = in.u8();
@@ -207,7 +207,7 @@ public final class MessageFrameCodec {
     Optional<ActorRef<?>> from =
         (flags & HAS_SENDER) == 0 ? Optional.empty() : Optional.of(link.refCodec().read(in));
     Optional<RemoteAskId> askId =
-        (flags & HAS_TICKET) == 0 ? Optional.empty() : Optional.of(ticket(link, in, flags));
+        (flags & HAS_ASK_ID) == 0 ? Optional.empty() : Optional.of(askId(link, in, flags));
     Optional<ExitReason> reason =
         (flags & HAS_REASON) == 0
             ? Optional.empty()
@@ -226,7 +226,7 @@ public final class MessageFrameCodec {
       }
     }
     Runnable taken = kind.isMessage() ? link.flowControl().arrived(target, size) : () -> {};
-    return new Arrival.OfLetter(
+    return new Arrival.OfEnvelope(
         new RemoteEnvelope(kind, target, from, message, askId, reason, trace, taken),
         source,
         (flags & MOVED) != 0);
@@ -244,10 +244,10 @@ public final class MessageFrameCodec {
     }
   }
 
-  private static RemoteAskId ticket(PeerLink link, ByteInput in, int flags) {
+  private static RemoteAskId askId(PeerLink link, ByteInput in, int flags) {
     long correlation = in.varlong();
     long nanos = Math.max(0, in.varlong());
-    NodeId asker = (flags & TICKET_OF_WRITER) == 0 ? ActorRefCodec.node(in) : link.peer();
+    NodeId asker = (flags & ASKED_BY_WRITER) == 0 ? ActorRefCodec.node(in) : link.peer();
     return RemoteAskId.of(asker, correlation, Math.min(nanos, Long.MAX_VALUE / 4));
   }
 
@@ -300,11 +300,11 @@ public final class MessageFrameCodec {
   /// {@return the frame of a node message}
   ///
   /// @throws NotSendableException if the node message contains a value that cannot be sent
-  public static byte[] note(PeerLink link, NodeMessage nodeMessage) {
-    return frame(MAX_MESSAGE, out -> note(link, nodeMessage, out));
+  public static byte[] nodeMessage(PeerLink link, NodeMessage nodeMessage) {
+    return frame(MAX_MESSAGE, out -> nodeMessage(link, nodeMessage, out));
   }
 
-  private static void note(PeerLink link, NodeMessage nodeMessage, ByteOutput out) {
+  private static void nodeMessage(PeerLink link, NodeMessage nodeMessage, ByteOutput out) {
     switch (nodeMessage) {
       case NodeMessage.Watch(RemoteTarget target, boolean starts) -> {
         out.u8(WATCH);
@@ -400,61 +400,62 @@ public final class MessageFrameCodec {
   public static Arrival read(PeerLink link, ByteInput in) {
     int type = in.u8();
     return switch (type) {
-      case LETTER -> letter(link, in);
+      case ENVELOPE -> envelope(link, in);
       case STATE -> state(link, in, false);
       case GENERIC_STATE -> state(link, in, true);
       case DETOUR -> detour(link, in);
       case NAME_QUERY -> nameQuery(link, in);
-      case WATCH -> note(new NodeMessage.Watch(target(link, in), in.u8() != 0));
-      case UNWATCH -> note(new NodeMessage.Unwatch(target(link, in), in.u8() != 0));
+      case WATCH -> nodeMessage(new NodeMessage.Watch(target(link, in), in.u8() != 0));
+      case UNWATCH -> nodeMessage(new NodeMessage.Unwatch(target(link, in), in.u8() != 0));
       case ENDED ->
-          note(
+          nodeMessage(
               new NodeMessage.Ended(
                   target(link, in),
                   (ExitReason) link.codec().read(in, ExitReason.class, link.refCodec())));
-      case BUSY -> note(new NodeMessage.Busy(target(link, in), in.u8() != 0));
+      case BUSY -> nodeMessage(new NodeMessage.Busy(target(link, in), in.u8() != 0));
       case ANSWER -> new Arrival.OfAnswer(in.varlong(), in);
-      case FAILURE -> note(new NodeMessage.Failure(in.varlong(), AskFailureCodec.read(link, in)));
-      case ASK_MOVED -> note(new NodeMessage.AskMoved(in.varlong(), ActorRefCodec.node(in)));
+      case FAILURE ->
+          nodeMessage(new NodeMessage.Failure(in.varlong(), AskFailureCodec.read(link, in)));
+      case ASK_MOVED -> nodeMessage(new NodeMessage.AskMoved(in.varlong(), ActorRefCodec.node(in)));
       case FOLLOWS ->
           placement(
               new PlacementMessage.Follows(
                   new ClusterIdentity(in.varlong(), ActorRefCodec.node(in)), in.varlong()));
-      case SENT -> placement(new PlacementMessage.Sent(in.varlong(), in.varint(), marks(in)));
+      case SENT -> placement(new PlacementMessage.Sent(in.varlong(), in.varint(), hashes(in)));
       case RECEIVED -> placement(new PlacementMessage.Received(in.varlong(), in.varint()));
       case RELEASED -> placement(new PlacementMessage.Released(in.varlong(), in.varint()));
       default -> throw new MalformedException("Unknown kind of frame: " + type);
     };
   }
 
-  private static Arrival note(NodeMessage nodeMessage) {
-    return new Arrival.OfNote(nodeMessage);
+  private static Arrival nodeMessage(NodeMessage nodeMessage) {
+    return new Arrival.OfNodeMessage(nodeMessage);
   }
 
   private static Arrival detour(PeerLink link, ByteInput in) {
     if (link.codec().readAny(in, link.refCodec()) instanceof Detour detour) {
-      return note(new NodeMessage.OfDetour(detour));
+      return nodeMessage(new NodeMessage.OfDetour(detour));
     }
     throw new MalformedException("The frame of a detour contains another value");
   }
 
   private static Arrival nameQuery(PeerLink link, ByteInput in) {
     if (link.codec().readAny(in, link.refCodec()) instanceof NameQuery query) {
-      return note(new NodeMessage.OfNameQuery(query));
+      return nodeMessage(new NodeMessage.OfNameQuery(query));
     }
     throw new MalformedException("The frame of a list of actors contains another value");
   }
 
-  private static Set<Long> marks(ByteInput in) {
-    Set<Long> marks = new HashSet<>();
+  private static Set<Long> hashes(ByteInput in) {
+    Set<Long> hashes = new HashSet<>();
     for (int left = in.count(); left > 0; left--) {
-      marks.add(in.fixedLong());
+      hashes.add(in.fixedLong());
     }
-    return marks;
+    return hashes;
   }
 
   private static Arrival placement(PlacementMessage message) {
-    return note(new NodeMessage.Placement(message));
+    return nodeMessage(new NodeMessage.Placement(message));
   }
 
   private static void target(ByteOutput out, RemoteTarget target) {

@@ -62,7 +62,7 @@ public final class PeerLink {
     return isRetired;
   }
 
-  public void isNew(boolean now) {
+  public void setNew(boolean now) {
     isNew = now;
   }
 

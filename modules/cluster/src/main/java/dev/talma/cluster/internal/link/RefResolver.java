@@ -39,5 +39,5 @@ public interface RefResolver {
   ActorRef<?> named(RemoteTarget.Named target, Optional<String> role);
 
   /// {@return the reference to an actor that is not named}
-  ActorRef<?> process(NodeId node, RemoteTarget.Single target);
+  ActorRef<?> unnamed(NodeId node, RemoteTarget.Single target);
 }

@@ -27,20 +27,20 @@ import org.jspecify.annotations.Nullable;
 /// the next session, the other node says how many frames it has received; the channel sends the
 /// remaining frames again. So frames need no sequence numbers: both nodes count them.
 ///
-/// *Threading*: every thread may call every method, except [#arrived()] and [#state()]: only the
+/// *Threading*: every thread may call every method, except [#onFrameReceived()] and [#resumeState()]: only the
 /// threads of the network may call these two. No method blocks, unless its comment says so.
 public final class ReliableChannel {
   /// The number of queued frames at which back-pressure begins: senders that may block have to
   /// wait.
-  private static final int LONG = 10_000;
+  private static final int BACK_PRESSURE_FRAMES = 10_000;
 
   /// The number of queued bytes at which back-pressure begins, unless the limit of the queue is
   /// lower.
-  private static final long HEAVY = 16L << 20;
+  private static final long BACK_PRESSURE_BYTES = 16L << 20;
 
   private final NodeId peer;
   private final long id;
-  private final Room room;
+  private final Room limits;
   private final Deque<Session.Frame> waiting = new ArrayDeque<>();
   private long bytes;
 
@@ -50,11 +50,11 @@ public final class ReliableChannel {
 
   /// How many frames the other node has received for certain. Updated only when a session opens or
   /// ends; in between, the session counts the acknowledgements.
-  private long received;
+  private long acknowledged;
 
   private @Nullable Session session;
   private long disconnectedAt = System.nanoTime();
-  private boolean over;
+  private boolean closed;
 
   /// The session for the fast path, which does not take the lock of this channel. It was open at
   /// the last check. Null if there is no such session.
@@ -64,22 +64,22 @@ public final class ReliableChannel {
   private volatile @Nullable Session direct;
 
   /// Whether frames wait in the queue. Lets [#isLong()] return without the lock.
-  private volatile boolean waits;
+  private volatile boolean hasQueuedFrames;
 
   /// Under back-pressure, this fair lock lets only one sender at a time create its frame.
-  private final ReentrantLock turn = new ReentrantLock(true);
+  private final ReentrantLock senderLock = new ReentrantLock(true);
 
   // The number of the other node's channel (0 before the first session), and how many of its frames
   // have arrived.
   private long peerId;
-  private long arrived;
+  private long receivedFromPeer;
 
   /// @param id the number of this channel; a later channel to the same node has another number
-  /// @param room how many frames and bytes may wait in the queue while there is no session
-  public ReliableChannel(NodeId peer, long id, Room room) {
+  /// @param limits how many frames and bytes may wait in the queue while there is no session
+  public ReliableChannel(NodeId peer, long id, Room limits) {
     this.peer = peer;
     this.id = id;
-    this.room = room;
+    this.limits = limits;
   }
 
   public NodeId peer() {
@@ -89,14 +89,14 @@ public final class ReliableChannel {
   // --- the sessions
 
   /// {@return what the other node has to know to resume sending in the next session}
-  public ChannelResumeState state() {
-    return new ChannelResumeState(id, peerId, arrived);
+  public ChannelResumeState resumeState() {
+    return new ChannelResumeState(id, peerId, receivedFromPeer);
   }
 
   /// Counts a frame that has arrived from the other node, so that the other node does not resend it
   /// in the next session.
-  public void arrived() {
-    arrived++;
+  public void onFrameReceived() {
+    receivedFromPeer++;
   }
 
   /// Returns whether the other node has forgotten this node since the last session, so that a new
@@ -106,7 +106,7 @@ public final class ReliableChannel {
   }
 
   /// Whether a new session continues where the last session has ended.
-  public enum Fit {
+  public enum ResumeResult {
     FITS,
     /// The session is out of date: the two nodes have used a newer session already, or this channel
     /// is closed.
@@ -118,22 +118,22 @@ public final class ReliableChannel {
   /// Resumes sending on a new session. Drops the queued frames that the other node has already
   /// received, and sends the others. {@return whether this channel uses the session; if not,
   /// nothing has changed}
-  public synchronized Fit opened(Session next) {
-    long more = next.peerPipe().receivedFrom(id) - received;
-    if (over || more < 0) {
-      return Fit.IS_LATE;
+  public synchronized ResumeResult onSessionOpened(Session next) {
+    long more = next.peerResumeState().receivedFrom(id) - acknowledged;
+    if (closed || more < 0) {
+      return ResumeResult.IS_LATE;
     }
     if (more > returned) {
-      return Fit.DIFFERS;
+      return ResumeResult.DIFFERS;
     }
     for (long i = 0; i < more; i++) {
       remove();
     }
-    received += more;
-    peerId = next.peerPipe().id();
+    acknowledged += more;
+    peerId = next.peerResumeState().id();
     session = next;
     drain();
-    return Fit.FITS;
+    return ResumeResult.FITS;
   }
 
   /// Puts the unacknowledged frames of an ended session back at the head of the queue. If this
@@ -141,27 +141,27 @@ public final class ReliableChannel {
   ///
   /// @param frames the frames that the other node has not acknowledged, in order
   /// @return the frames that are lost; empty if the frames can be sent in the next session
-  public synchronized Lost ended(Session ended, List<Session.Frame> frames) {
+  public synchronized Lost onSessionEnded(Session ended, List<Session.Frame> frames) {
     if (ended != session) {
       return new Lost(frames, frames.size());
     }
-    received += ended.confirmed();
+    acknowledged += ended.confirmed();
     for (Session.Frame frame : frames.reversed()) {
       waiting.addFirst(frame);
       bytes += frame.bytes().length;
     }
     returned += frames.size();
-    waits = !waiting.isEmpty();
+    hasQueuedFrames = !waiting.isEmpty();
     session = null;
     direct = null;
     disconnectedAt = System.nanoTime();
     notifyAll();
-    return over ? takeAll() : new Lost(List.of(), 0);
+    return closed ? takeAll() : new Lost(List.of(), 0);
   }
 
   /// Sends as many queued frames as the session accepts now, and wakes the senders that wait for a
   /// shorter queue.
-  public synchronized void proceed() {
+  public synchronized void resumeSending() {
     drain();
     notifyAll();
   }
@@ -169,12 +169,12 @@ public final class ReliableChannel {
   /// Closes the channel and its session. All later frames are rejected.
   ///
   /// @param why the reason for the other node
-  /// @return the frames that are lost; empty if [#ended] returns them later
+  /// @return the frames that are lost; empty if [#onSessionEnded] returns them later
   public Lost close(String why) {
     Session last;
     Lost lost = new Lost(List.of(), 0);
     synchronized (this) {
-      over = true;
+      closed = true;
       direct = null;
       last = session;
       if (last == null) {
@@ -189,8 +189,8 @@ public final class ReliableChannel {
   }
 
   /// Returns whether the channel is closed.
-  public synchronized boolean isOver() {
-    return over;
+  public synchronized boolean isClosed() {
+    return closed;
   }
 
   /// Frames that will not be sent any more.
@@ -231,8 +231,8 @@ public final class ReliableChannel {
       }
     }
     if (!withdrawn.isEmpty()) {
-      waits = !waiting.isEmpty();
-      proceed();
+      hasQueuedFrames = !waiting.isEmpty();
+      resumeSending();
     }
     return withdrawn;
   }
@@ -242,14 +242,14 @@ public final class ReliableChannel {
     waiting.clear();
     bytes = 0;
     returned = 0;
-    waits = false;
+    hasQueuedFrames = false;
     return lost;
   }
 
   /// Gives frames of the queue to the session, until the session rejects one.
   private void drain() {
     Session now = session;
-    if (now == null || over) {
+    if (now == null || closed) {
       return;
     }
     boolean before = isHalfLong();
@@ -260,7 +260,7 @@ public final class ReliableChannel {
       remove();
     }
     if (waiting.isEmpty()) {
-      waits = false;
+      hasQueuedFrames = false;
       direct = now;
     }
     if (waiting.isEmpty() || (before && !isHalfLong())) {
@@ -274,7 +274,7 @@ public final class ReliableChannel {
   }
 
   private void add(Session.Frame frame) {
-    waits = true;
+    hasQueuedFrames = true;
     direct = null;
     waiting.add(frame);
     bytes += frame.bytes().length;
@@ -296,7 +296,7 @@ public final class ReliableChannel {
     if (offer != Offer.CLOSED) {
       return offer;
     }
-    if (over) {
+    if (closed) {
       return Offer.CLOSED;
     }
     if (!queueHasRoom(1, frame.bytes().length)) {
@@ -317,13 +317,13 @@ public final class ReliableChannel {
 
   /// While a session is open, the queue takes only the frames that must not be rejected.
   private synchronized boolean queueHasRoom(int frames, long length) {
-    return over
+    return closed
         || ((session == null || !session.isOpen())
-            && room.fits(waiting.size(), bytes, frames, length));
+            && limits.fits(waiting.size(), bytes, frames, length));
   }
 
   long maxBytes() {
-    return room.bytes();
+    return limits.bytes();
   }
 
   // --- frames that must not be rejected
@@ -339,11 +339,11 @@ public final class ReliableChannel {
   }
 
   private synchronized boolean enqueue(Session.Frame frame) {
-    if (!over) {
+    if (!closed) {
       add(frame);
       drain();
     }
-    return !over;
+    return !closed;
   }
 
   /// As [#send(Session.Frame)], but with back-pressure: if the queue [is long][#isLong()], this
@@ -357,10 +357,10 @@ public final class ReliableChannel {
       send(frame.get());
       return;
     }
-    boolean isMyTurn = false;
+    boolean isLocked = false;
     try {
-      turn.lockInterruptibly();
-      isMyTurn = true;
+      senderLock.lockInterruptibly();
+      isLocked = true;
       boolean _ = awaitShorter(nanos);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -368,8 +368,8 @@ public final class ReliableChannel {
     try {
       send(frame.get());
     } finally {
-      if (isMyTurn) {
-        turn.unlock();
+      if (isLocked) {
+        senderLock.unlock();
       }
     }
   }
@@ -396,20 +396,20 @@ public final class ReliableChannel {
   /// Returns whether back-pressure applies: the queue is so long that senders that may block should
   /// wait.
   public boolean isLong() {
-    if (!waits) {
+    if (!hasQueuedFrames) {
       return false;
     }
     synchronized (this) {
-      return !over && (waiting.size() >= LONG || bytes >= heavy());
+      return !closed && (waiting.size() >= BACK_PRESSURE_FRAMES || bytes >= backPressureBytes());
     }
   }
 
   private boolean isHalfLong() {
-    return waiting.size() >= LONG / 2 || bytes >= heavy() / 2;
+    return waiting.size() >= BACK_PRESSURE_FRAMES / 2 || bytes >= backPressureBytes() / 2;
   }
 
-  private long heavy() {
-    return Math.min(HEAVY, room.bytes());
+  private long backPressureBytes() {
+    return Math.min(BACK_PRESSURE_BYTES, limits.bytes());
   }
 
   /// Returns whether no frame waits here. If there is no session, frames count only for the given

@@ -25,7 +25,7 @@ public final class TypeCompatibilityCheck {
   private final NodeId self;
   private final Map<String, Type> states = new HashMap<>();
   private final Map<String, PeerTypeCatalog.Kind> kinds;
-  private final Consumer<Misfit> log;
+  private final Consumer<Mismatch> log;
   private final Set<Said> said = new LinkedHashSet<>();
 
   private record Said(NodeId peer, String why) {}
@@ -35,7 +35,7 @@ public final class TypeCompatibilityCheck {
   /// @param why the difference, and what to do
   /// @param here whether this node cannot join a cluster of the other node
   /// @param there whether the other node cannot join a cluster of this node
-  public record Misfit(String why, boolean here, boolean there) {
+  public record Mismatch(String why, boolean here, boolean there) {
     public boolean isHarmless() {
       return !here && !there;
     }
@@ -45,7 +45,7 @@ public final class TypeCompatibilityCheck {
   /// @param own the data that this node sends to other nodes
   /// @param log writes a line to the log
   public TypeCompatibilityCheck(
-      NodeId self, Map<String, ActorType<?>> types, PeerTypeCatalog own, Consumer<Misfit> log) {
+      NodeId self, Map<String, ActorType<?>> types, PeerTypeCatalog own, Consumer<Mismatch> log) {
     this.log = log;
     this.self = self;
     types.forEach((name, type) -> type.stateType().ifPresent(state -> states.put(name, state)));
@@ -54,8 +54,8 @@ public final class TypeCompatibilityCheck {
   }
 
   /// {@return the differences between this node and another node}
-  public List<Misfit> compare(NodeId peer, PeerTypeCatalog catalog, PeerCodec codec) {
-    List<Misfit> all = new ArrayList<>();
+  public List<Mismatch> compare(NodeId peer, PeerTypeCatalog catalog, PeerCodec codec) {
+    List<Mismatch> all = new ArrayList<>();
     for (PeerTypeCatalog.Kind theirs : catalog.kinds()) {
       PeerTypeCatalog.Kind ours = kinds.get(theirs.type());
       if (ours != null) {
@@ -66,15 +66,15 @@ public final class TypeCompatibilityCheck {
   }
 
   /// Logs differences. For each run of the other node, each difference is logged once.
-  public void log(NodeId peer, List<Misfit> misfits) {
-    misfits.stream().filter(misfit -> isNew(new Said(peer, misfit.why()))).forEach(log);
+  public void log(NodeId peer, List<Mismatch> mismatches) {
+    mismatches.stream().filter(mismatch -> isNew(new Said(peer, mismatch.why()))).forEach(log);
   }
 
-  private synchronized boolean isNew(Said misfit) {
-    if (said.size() >= REMEMBERED && !said.contains(misfit)) {
+  private synchronized boolean isNew(Said mismatch) {
+    if (said.size() >= REMEMBERED && !said.contains(mismatch)) {
       said.remove(said.iterator().next());
     }
-    return said.add(misfit);
+    return said.add(mismatch);
   }
 
   private void compare(
@@ -82,13 +82,13 @@ public final class TypeCompatibilityCheck {
       PeerTypeCatalog.Kind theirs,
       String peer,
       PeerCodec codec,
-      List<Misfit> all) {
+      List<Mismatch> all) {
     if (!ours.protocol().equals(theirs.protocol())) {
       String why =
           differ("protocol", ours.type(), ours.protocol(), theirs.protocol(), peer)
               + ". Such nodes cannot be in one cluster. Start the wrong node with the protocol of the"
               + " other nodes, or give the changed type another name";
-      all.add(new Misfit(why, true, true));
+      all.add(new Mismatch(why, true, true));
       return;
     }
     if (!ours.role().equals(theirs.role())) {
@@ -100,7 +100,7 @@ public final class TypeCompatibilityCheck {
                   theirs.role().orElse("none"),
                   peer)
               + ". Its actors move when all nodes have the same role for it";
-      all.add(new Misfit(why, false, false));
+      all.add(new Mismatch(why, false, false));
     }
     if (!ours.livesHere() || !theirs.livesHere()) {
       return; // no actor of this type moves between the two nodes
@@ -115,16 +115,16 @@ public final class TypeCompatibilityCheck {
                   peer)
               + ". An actor that moves between them would lose its state. Use the same withState(…)"
               + " on all nodes, or give the changed type another name";
-      all.add(new Misfit(why, theirs.state().isPresent(), ours.state().isPresent()));
+      all.add(new Mismatch(why, theirs.state().isPresent(), ours.state().isPresent()));
     } else if (ours.state().isPresent()) {
       Type state = Objects.requireNonNull(states.get(ours.type()));
       String here = "this node, " + self.name();
       codec
           .misfitThere(state)
-          .ifPresent(why -> all.add(new Misfit(lost(ours, here, peer, why), false, true)));
+          .ifPresent(why -> all.add(new Mismatch(lost(ours, here, peer, why), false, true)));
       codec
           .misfitHere(state)
-          .ifPresent(why -> all.add(new Misfit(lost(ours, peer, here, why), true, false)));
+          .ifPresent(why -> all.add(new Mismatch(lost(ours, peer, here, why), true, false)));
     }
   }
 

@@ -22,11 +22,12 @@ sealed interface MemberFrame {
   /// @param to the probed member
   /// @param issuer the node for which `from` probes; empty in a direct probe
   /// @param version the version of the values that the sender of this frame has published
-  record Probe(Step step, UUID id, NodeId from, NodeId to, Optional<NodeId> issuer, long version)
+  record Probe(
+      ProbePhase phase, UUID id, NodeId from, NodeId to, Optional<NodeId> issuer, long version)
       implements MemberFrame {}
 
   /// The phases of a probe.
-  enum Step {
+  enum ProbePhase {
     /// Asks the probed member for an answer.
     PING,
     /// Asks another member to probe for the sender.

@@ -2,8 +2,8 @@ package dev.talma.cluster.internal.membership;
 
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.membership.MemberFrame.Probe;
+import dev.talma.cluster.internal.membership.MemberFrame.ProbePhase;
 import dev.talma.cluster.internal.membership.MemberFrame.Rumour;
-import dev.talma.cluster.internal.membership.MemberFrame.Step;
 import dev.talma.cluster.internal.membership.MemberFrame.Values;
 import dev.talma.cluster.internal.membership.MemberFrame.ValuesWanted;
 import java.io.ByteArrayInputStream;
@@ -32,7 +32,8 @@ final class MemberFrameCodec {
   private static final byte PROBE = 3;
 
   /// The phases of a probe, by their numbers on the wire.
-  private static final List<Step> STEPS = List.of(Step.PING, Step.PING_REQUEST, Step.ACK);
+  private static final List<ProbePhase> PHASES =
+      List.of(ProbePhase.PING, ProbePhase.PING_REQUEST, ProbePhase.ACK);
 
   private MemberFrameCodec() {}
 
@@ -63,7 +64,7 @@ final class MemberFrameCodec {
   }
 
   private static void write(DataOutputStream out, Probe probe) throws IOException {
-    out.writeByte(STEPS.indexOf(probe.step()));
+    out.writeByte(PHASES.indexOf(probe.phase()));
     out.writeLong(probe.id().getMostSignificantBits());
     out.writeLong(probe.id().getLeastSignificantBits());
     write(out, probe.from());
@@ -112,12 +113,12 @@ final class MemberFrameCodec {
   }
 
   private static Probe probe(DataInputStream in) throws IOException {
-    int step = in.readUnsignedByte();
-    if (step >= STEPS.size()) {
+    int phase = in.readUnsignedByte();
+    if (phase >= PHASES.size()) {
       throw new IOException("it is no known step of a probe");
     }
     return new Probe(
-        STEPS.get(step),
+        PHASES.get(phase),
         new UUID(in.readLong(), in.readLong()),
         node(in),
         node(in),

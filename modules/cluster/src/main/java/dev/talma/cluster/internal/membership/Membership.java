@@ -7,7 +7,7 @@ import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.FoundingNodes;
 import dev.talma.cluster.internal.agreement.SuspicionReason;
 import dev.talma.cluster.internal.agreement.View;
-import dev.talma.cluster.internal.membership.MemberFrame.Step;
+import dev.talma.cluster.internal.membership.MemberFrame.ProbePhase;
 import dev.talma.cluster.internal.transport.ControlFrame;
 import dev.talma.cluster.internal.transport.ControlReplyFrame;
 import dev.talma.cluster.internal.transport.DnsResolver;
@@ -204,7 +204,7 @@ public final class Membership implements SessionListener, AutoCloseable {
     Session session = sessions.get(node);
     if (session != null) {
       byte[] bytes = MemberFrameCodec.write(frame);
-      boolean isAck = frame instanceof MemberFrame.Probe probe && probe.step() == Step.ACK;
+      boolean isAck = frame instanceof MemberFrame.Probe probe && probe.phase() == ProbePhase.ACK;
       var _ =
           session.offer(
               TrafficClass.CONTROL, isAck ? new ControlReplyFrame(bytes) : new ControlFrame(bytes));
@@ -241,7 +241,7 @@ public final class Membership implements SessionListener, AutoCloseable {
     send(
         member,
         new MemberFrame.Probe(
-            Step.PING, UUID.randomUUID(), self, member, Optional.empty(), version()));
+            ProbePhase.PING, UUID.randomUUID(), self, member, Optional.empty(), version()));
   }
 
   private void tellProbed(Session session) {
@@ -292,7 +292,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   // --- the events of the network
 
   @Override
-  public void opened(Session session) {
+  public void onOpened(Session session) {
     sessions.put(session.peer(), session);
     loop.execute(
         () -> {
@@ -315,7 +315,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   }
 
   @Override
-  public void closed(Session session, String why) {
+  public void onClosed(Session session, String why) {
     sessions.remove(session.peer(), session);
     loop.execute(
         () -> {
@@ -325,7 +325,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   }
 
   @Override
-  public void received(Session session, TrafficClass trafficClass, ByteBuf frame) {
+  public void onFrame(Session session, TrafficClass trafficClass, ByteBuf frame) {
     if (trafficClass != TrafficClass.CONTROL) {
       return;
     }
@@ -350,7 +350,9 @@ public final class Membership implements SessionListener, AutoCloseable {
       }
       case MemberFrame.Probe probe -> {
         swim().received(probe);
-        if (probe.step() == Step.ACK && probe.issuer().isEmpty() && !probe.to().equals(peer)) {
+        if (probe.phase() == ProbePhase.ACK
+            && probe.issuer().isEmpty()
+            && !probe.to().equals(peer)) {
           mesh.answeredIndirectly(probe.to(), probeInterval);
         }
         if (probe.version() > published.of(peer).version()) { // this node has missed a rumour

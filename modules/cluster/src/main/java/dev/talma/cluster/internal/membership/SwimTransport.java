@@ -2,8 +2,8 @@ package dev.talma.cluster.internal.membership;
 
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.membership.MemberFrame.Probe;
+import dev.talma.cluster.internal.membership.MemberFrame.ProbePhase;
 import dev.talma.cluster.internal.membership.MemberFrame.Rumour;
-import dev.talma.cluster.internal.membership.MemberFrame.Step;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.fdetector.FailureDetectorImpl;
 import io.scalecube.cluster.fdetector.TalmaPings;
@@ -33,11 +33,11 @@ final class SwimTransport implements Transport {
   /// Separates the name and the incarnation of a node. The handshake refuses it in both.
   private static final char SEPARATOR = '\n';
 
-  private static final Map<Step, String> QUALIFIERS =
+  private static final Map<ProbePhase, String> QUALIFIERS =
       Map.of(
-          Step.PING, FailureDetectorImpl.PING,
-          Step.PING_REQUEST, FailureDetectorImpl.PING_REQ,
-          Step.ACK, FailureDetectorImpl.PING_ACK);
+          ProbePhase.PING, FailureDetectorImpl.PING,
+          ProbePhase.PING_REQUEST, FailureDetectorImpl.PING_REQ,
+          ProbePhase.ACK, FailureDetectorImpl.PING_ACK);
 
   private final NodeId self;
   private final BiConsumer<NodeId, MemberFrame> out;
@@ -77,8 +77,8 @@ final class SwimTransport implements Transport {
     var content =
         new TalmaPings.Content(
             member(probe.from()), member(probe.to()), probe.issuer().map(SwimTransport::member));
-    Message message = TalmaPings.message(qualifier(probe.step()), id, content);
-    if (probe.step() == Step.ACK && probe.issuer().isEmpty()) {
+    Message message = TalmaPings.message(qualifier(probe.phase()), id, content);
+    if (probe.phase() == ProbePhase.ACK && probe.issuer().isEmpty()) {
       List.copyOf(requests.getOrDefault(id, List.of())).forEach(each -> each.success(message));
     } else {
       var _ = in.tryEmitNext(message);
@@ -93,8 +93,8 @@ final class SwimTransport implements Transport {
             TalmaGossips.message(member(sender).id(), origin, number, Message.fromData(rumour)));
   }
 
-  private static String qualifier(Step step) {
-    return Objects.requireNonNull(QUALIFIERS.get(step));
+  private static String qualifier(ProbePhase phase) {
+    return Objects.requireNonNull(QUALIFIERS.get(phase));
   }
 
   @Override
@@ -130,12 +130,12 @@ final class SwimTransport implements Transport {
       return;
     }
     TalmaPings.Content content = TalmaPings.read(message);
-    for (Step step : Step.values()) {
-      if (qualifier(step).equals(message.qualifier())) {
+    for (ProbePhase phase : ProbePhase.values()) {
+      if (qualifier(phase).equals(message.qualifier())) {
         out.accept(
             to,
             new Probe(
-                step,
+                phase,
                 UUID.fromString(message.correlationId()),
                 node(content.from()),
                 node(content.to()),

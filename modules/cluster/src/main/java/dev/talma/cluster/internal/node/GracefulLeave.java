@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Hands the work of a closing node over to the other nodes.
-record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
+record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring wiring) {
   /// How often a closing node looks whether it only waits for actors that are busy on other nodes.
-  private static final Duration STRANDED = Duration.ofMillis(300);
+  private static final Duration RETURN_CHECK_INTERVAL = Duration.ofMillis(300);
 
   /// How long the node waits for parents whose children it has dismissed. A child has half a second for
   /// its clean-up, and is given up two seconds after its kill if it ignores the interrupt.
@@ -30,40 +30,40 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
   /// Moves all named actors to other nodes, ends the tasks of leaders, and hands over the vote.
   /// Waits for all this, at most for the leave timeout and [#AFTER_DISMISSAL].
   void leave() {
-    if (parts.driver.closed().isPresent()) {
+    if (wiring.driver.closeReason().isPresent()) {
       return; // this node was refused, or has left before
     }
     if (!hasSuccessor()) {
-      parts.gateway.awaitJobs(); // no other node could take their calls
+      wiring.gateway.awaitJobs(); // no other node could take their calls
     }
     long begin = System.nanoTime();
-    parts.leases.resign();
-    parts.driver.leave(parts.closedNow());
-    parts.views.say(report -> report.with(NodeReport.Phase.LEAVES));
+    wiring.leases.resign();
+    wiring.driver.beginLeave(wiring.closedNow());
+    wiring.views.updateReport(report -> report.with(NodeReport.Phase.LEAVES));
     try {
       // The other nodes may have made this node a member, although it does not know it yet. Then
       // they already send messages for named actors to this node.
-      if (parts.await(
-          parts::isMember, parts.views.isKnownToOthers() ? NodeWiring.GOODBYE : Duration.ZERO)) {
+      if (wiring.await(
+          wiring::isMember, wiring.views.isKnownToOthers() ? NodeWiring.GOODBYE : Duration.ZERO)) {
         handOver();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     Duration rest = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
-    if (!parts.await(() -> !parts.leases.hasLeaders(), rest)) {
-      parts.log.warn(
+    if (!wiring.await(() -> !wiring.leases.hasLeaders(), rest)) {
+      wiring.log.warn(
           "This node leaves, although the task of a leader has not ended. Another node may run the"
               + " task at the same time");
     }
     // The others may need this vote for their quorum.
-    parts.await(
-        () -> !parts.views.hasVoteToHandOver(),
+    wiring.await(
+        () -> !wiring.views.hasVoteToHandOver(),
         settings.leaveTimeout().minusNanos(System.nanoTime() - begin));
   }
 
   private boolean hasSuccessor() {
-    return parts.views.view().stream()
+    return wiring.views.view().stream()
         .flatMap(view -> view.members().stream())
         .anyMatch(member -> member.serves() && !member.id().equals(id));
   }
@@ -72,15 +72,16 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
   private void handOver() throws InterruptedException {
     long begin = System.nanoTime();
     Duration left = settings.leaveTimeout();
-    while (!parts.driver.awaitLeft(left.compareTo(STRANDED) < 0 ? left : STRANDED)) {
+    while (!wiring.driver.awaitLeft(
+        left.compareTo(RETURN_CHECK_INTERVAL) < 0 ? left : RETURN_CHECK_INTERVAL)) {
       left = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
       if (!left.isPositive()) {
-        if (!dismissChildren() || !parts.driver.awaitLeft(AFTER_DISMISSAL)) {
+        if (!dismissChildren() || !wiring.driver.awaitLeft(AFTER_DISMISSAL)) {
           giveUp(left);
         }
         return;
       }
-      if (parts.actors.isStranded() && parts.actors.returnStranded(left)) {
+      if (wiring.router.shouldReturnActors() && wiring.router.returnActors(left)) {
         return;
       }
     }
@@ -88,15 +89,15 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
 
   /// Saves the states that can still return to their former nodes, and says what becomes of the others.
   private void giveUp(Duration left) {
-    Set<String> busy = new LinkedHashSet<>(parts.actors.busy());
+    Set<String> busy = new LinkedHashSet<>(wiring.router.busy());
     logBusyActors(busy);
-    boolean _ = parts.actors.returnStranded(left);
+    boolean _ = wiring.router.returnActors(left);
     List<String> lost =
-        parts.actors.activations().unmoved().stream()
+        wiring.router.activations().unmoved().stream()
             .filter(path -> hasStateInMemory(path) && !busy.contains(path))
             .toList();
     if (!lost.isEmpty() && hasSuccessor()) {
-      parts.log.warn(
+      wiring.log.warn(
           "This node leaves, and loses the states in memory of {} named actors, such as {}. They could"
               + " not move within the leave timeout of {} ms. {}. To outlast such a delay, raise"
               + " withLeaveTimeout or talma.cluster.leave-timeout, and the grace period of the process",
@@ -105,18 +106,18 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
           settings.leaveTimeout().toMillis(),
           whyNothingMoves());
     } else if (busy.isEmpty()) {
-      parts.log.warn(
+      wiring.log.warn(
           "This node leaves, although the other nodes have not confirmed that they go on alone");
     }
   }
 
   /// A move begins only when the view says that this node leaves.
   private String whyNothingMoves() {
-    return parts
+    return wiring
         .views
         .failure()
         .map(it -> "A move needs the database of the cluster, which fails: " + PlainText.of(it))
-        .or(parts::outage)
+        .or(wiring::outage)
         .orElse("The other nodes, or the database of the cluster, have not answered in time");
   }
 
@@ -127,7 +128,7 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
   /// @return whether there are such actors
   private boolean dismissChildren() {
     var parents = new TreeMap<String, List<String>>();
-    for (Map.Entry<String, Stay> each : parts.actors.stays().entrySet()) {
+    for (Map.Entry<String, Stay> each : wiring.router.stays().entrySet()) {
       List<String> children = each.getValue().awaitedChildren();
       if (!children.isEmpty()
           && hasStateInMemory(each.getKey())
@@ -136,7 +137,7 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
       }
     }
     if (!parents.isEmpty()) {
-      parts.log.warn(
+      wiring.log.warn(
           "The leave timeout is over, and {} of the named actors only wait for their children, such as {}."
               + " So that their states can move, these children now stop together, and are killed"
               + " after half a second. Let the children end sooner, or call stopsChildrenTogether()"
@@ -160,10 +161,10 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
   private void logBusyActors(Set<String> paths) {
     List<String> busy = new ArrayList<>(paths);
     var parents = new TreeMap<String, List<String>>();
-    parts.actors.stays().forEach((path, stay) -> parents.put(path, stay.awaitedChildren()));
+    wiring.router.stays().forEach((path, stay) -> parents.put(path, stay.awaitedChildren()));
     parents.values().removeIf(List::isEmpty);
     if (!parents.isEmpty()) {
-      parts.log.warn(
+      wiring.log.warn(
           "This node leaves, although {} of the named actors still wait for their children, such as {}."
               + " Let the children end sooner, or call stopsChildrenTogether() on the parent",
           parents.size(),
@@ -179,13 +180,13 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
   private void logBusy(List<String> busy) {
     List<String> inMemory = busy.stream().filter(path -> !isInSharedStore(path)).toList();
     if (inMemory.isEmpty()) {
-      parts.log.info(
+      wiring.log.info(
           "This node leaves while {} durable actors handle a message, such as {}. They go on with"
               + " their stored states on other nodes, and their stored work comes again",
           busy.size(),
           busy.getFirst());
     } else {
-      parts.log.warn(
+      wiring.log.warn(
           "This node leaves, although {} named actors have not finished their last message, such as"
               + " {}. These actors start on other nodes without their states",
           inMemory.size(),
@@ -194,7 +195,7 @@ record GracefulLeave(NodeId id, ClusterSettings settings, NodeWiring parts) {
   }
 
   private @Nullable ActorType<?> typeAt(String path) {
-    return parts.types.get(path.substring(1, path.indexOf(':')));
+    return wiring.types.get(path.substring(1, path.indexOf(':')));
   }
 
   private boolean hasStateInMemory(String path) {

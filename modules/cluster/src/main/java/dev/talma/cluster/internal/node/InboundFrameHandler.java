@@ -36,19 +36,19 @@ final class InboundFrameHandler {
   private final EnvelopeDispatcher dispatcher;
   private final PendingRemoteAsks pendingAsks;
   private final ExportedActors exportedActors;
-  private final NamedActorRouter actors;
+  private final NamedActorRouter router;
   private final PlacementDriver driver;
 
   InboundFrameHandler(
       EnvelopeDispatcher dispatcher,
       PendingRemoteAsks pendingAsks,
       ExportedActors exportedActors,
-      NamedActorRouter actors,
+      NamedActorRouter router,
       PlacementDriver driver) {
     this.dispatcher = dispatcher;
     this.pendingAsks = pendingAsks;
     this.exportedActors = exportedActors;
-    this.actors = actors;
+    this.router = router;
     this.driver = driver;
   }
 
@@ -71,22 +71,24 @@ final class InboundFrameHandler {
 
   private void arrived(PeerLink link, MessageFrameCodec.Arrival arrival) {
     switch (arrival) {
-      case MessageFrameCodec.Arrival.OfLetter(
+      case MessageFrameCodec.Arrival.OfEnvelope(
               RemoteEnvelope remoteEnvelope,
               NodeId source,
               boolean moved) -> {
         switch (remoteEnvelope.target()) {
-          case RemoteTarget.Named named -> letter(link, named, remoteEnvelope, source, moved);
-          case RemoteTarget.Single process -> letter(link, process, remoteEnvelope);
+          case RemoteTarget.Named named ->
+              handleEnvelope(link, named, remoteEnvelope, source, moved);
+          case RemoteTarget.Single unnamed -> handleEnvelope(link, unnamed, remoteEnvelope);
         }
       }
       case MessageFrameCodec.Arrival.OfState(
               RemoteTarget.Named target,
               Object state,
               boolean moved) ->
-          actors.arrived(
-              link.peer(), new ShardEnvelope.OfState(actors.route(target), state), moved);
-      case MessageFrameCodec.Arrival.OfNote(NodeMessage nodeMessage) -> note(link, nodeMessage);
+          router.arrived(
+              link.peer(), new ShardEnvelope.OfState(router.route(target), state), moved);
+      case MessageFrameCodec.Arrival.OfNodeMessage(NodeMessage nodeMessage) ->
+          handleNodeMessage(link, nodeMessage);
       case MessageFrameCodec.Arrival.OfAnswer(long correlation, ByteInput in) ->
           answer(link, correlation, in);
       case MessageFrameCodec.Arrival.Unreadable(
@@ -99,7 +101,7 @@ final class InboundFrameHandler {
     }
   }
 
-  private void letter(
+  private void handleEnvelope(
       PeerLink link,
       RemoteTarget.Named target,
       RemoteEnvelope remoteEnvelope,
@@ -107,7 +109,7 @@ final class InboundFrameHandler {
       boolean moved) {
     NamedRoute to;
     try {
-      to = actors.route(target);
+      to = router.route(target);
     } catch (MalformedException unknown) {
       refused(link, String.valueOf(unknown.getMessage()));
       remoteEnvelope.taken().run();
@@ -117,12 +119,12 @@ final class InboundFrameHandler {
       return;
     }
     if (fits(remoteEnvelope, to.type().protocol()::isInstance)) {
-      actors.arrived(
+      router.arrived(
           link.peer(),
-          new ShardEnvelope.OfParcel(to, dispatcher.parcel(remoteEnvelope), source),
+          new ShardEnvelope.OfMessage(to, dispatcher.toRoutable(remoteEnvelope), source),
           moved);
     } else {
-      misfit(link, remoteEnvelope, actors.handle(target).ref());
+      rejectWrongProtocol(link, remoteEnvelope, router.handle(target).ref());
     }
   }
 
@@ -138,7 +140,8 @@ final class InboundFrameHandler {
   }
 
   /// Refuses a message that does not belong to the protocol of its actor.
-  private void misfit(PeerLink link, RemoteEnvelope remoteEnvelope, ActorRef<?> target) {
+  private void rejectWrongProtocol(
+      PeerLink link, RemoteEnvelope remoteEnvelope, ActorRef<?> target) {
     reject(
         link,
         remoteEnvelope,
@@ -154,11 +157,11 @@ final class InboundFrameHandler {
       PeerLink link, RemoteEnvelope remoteEnvelope, ActorRef<?> target, MalformedException why) {
     refused(link, String.valueOf(why.getMessage()));
     dispatcher
-        .parcel(remoteEnvelope)
-        .undeliverable(target, DeadLetter.Reason.NOT_UNDERSTOOD, new AskFailure.Failed(why));
+        .toRoutable(remoteEnvelope)
+        .reportUndeliverable(target, DeadLetter.Reason.NOT_UNDERSTOOD, new AskFailure.Failed(why));
   }
 
-  private void letter(PeerLink link, RemoteTarget.Single target, RemoteEnvelope arrived) {
+  private void handleEnvelope(PeerLink link, RemoteTarget.Single target, RemoteEnvelope arrived) {
     ActorRef<?> here = exportedActors.find(target).orElse(null);
     RemoteEnvelope remoteEnvelope = arrived;
     if (here != null && arrived.message() instanceof SenderReplies.Packed packed) {
@@ -172,37 +175,37 @@ final class InboundFrameHandler {
       }
     }
     if (here != null && !fits(remoteEnvelope, message -> exportedActors.takes(target, message))) {
-      misfit(link, remoteEnvelope, here);
+      rejectWrongProtocol(link, remoteEnvelope, here);
       return;
     }
-    RoutableEnvelope envelope = dispatcher.parcel(remoteEnvelope);
+    RoutableEnvelope envelope = dispatcher.toRoutable(remoteEnvelope);
     if (here == null || !dispatcher.deliver(envelope, here, link.peer())) {
       EnvelopeDispatcher.ended(envelope, here == null ? exportedActors.ended(target) : here);
     }
   }
 
-  private void note(PeerLink link, NodeMessage nodeMessage) {
+  private void handleNodeMessage(PeerLink link, NodeMessage nodeMessage) {
     switch (nodeMessage) {
       case NodeMessage.Watch(RemoteTarget.Named named, boolean starts) ->
-          actors.watches().begin(named, link.peer(), starts);
-      case NodeMessage.Watch(RemoteTarget.Single process, _) ->
-          exportedActors.begin(process, link.peer());
+          router.watches().begin(named, link.peer(), starts);
+      case NodeMessage.Watch(RemoteTarget.Single unnamed, _) ->
+          exportedActors.begin(unnamed, link.peer());
       case NodeMessage.Unwatch(RemoteTarget.Named named, boolean moved) ->
-          actors.watches().end(named, link.peer(), moved);
-      case NodeMessage.Unwatch(RemoteTarget.Single process, _) ->
-          exportedActors.end(process, link.peer());
+          router.watches().end(named, link.peer(), moved);
+      case NodeMessage.Unwatch(RemoteTarget.Single unnamed, _) ->
+          exportedActors.end(unnamed, link.peer());
       case NodeMessage.Busy(RemoteTarget target, boolean busy) -> link.busy(target, busy);
       case NodeMessage.Ended(RemoteTarget.Named named, ExitReason reason) ->
-          actors.watches().heard(named, link.peer(), reason);
-      case NodeMessage.Ended(RemoteTarget.Single process, ExitReason reason) ->
-          exportedActors.ended(link.peer(), process, reason);
+          router.watches().heard(named, link.peer(), reason);
+      case NodeMessage.Ended(RemoteTarget.Single unnamed, ExitReason reason) ->
+          exportedActors.ended(link.peer(), unnamed, reason);
       case NodeMessage.Failure(long correlation, AskFailure failure) ->
           pendingAsks.failed(correlation, link.peer(), failure);
       case NodeMessage.AskMoved(long correlation, var responder) ->
           pendingAsks.moved(correlation, link.peer(), responder);
-      case NodeMessage.Placement(var message) -> driver.received(link, message);
-      case NodeMessage.OfDetour(var detour) -> actors.received(link, detour);
-      case NodeMessage.OfNameQuery(var query) -> actors.runningActorQuery().received(link, query);
+      case NodeMessage.Placement(var message) -> driver.onMessage(link, message);
+      case NodeMessage.OfDetour(var detour) -> router.received(link, detour);
+      case NodeMessage.OfNameQuery(var query) -> router.runningActorQuery().received(link, query);
       case NodeMessage.Answer answer -> throw new AssertionError(answer);
     }
   }

@@ -5,7 +5,7 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.link.RefResolver;
 import dev.talma.cluster.internal.link.RemoteTarget;
 import dev.talma.cluster.internal.remoting.ExportedActors;
-import dev.talma.cluster.internal.remoting.ExportedActors.ProcessRoute;
+import dev.talma.cluster.internal.remoting.ExportedActors.UnnamedActorRoute;
 import dev.talma.cluster.internal.sharding.NamedActorRouter;
 import dev.talma.cluster.internal.sharding.NamedRoute;
 import dev.talma.codec.format.types.MalformedException;
@@ -20,7 +20,7 @@ record NodeRefResolver(
     String clusterName,
     Gateway gateway,
     ExportedActors exportedActors,
-    NamedActorRouter actors)
+    NamedActorRouter router)
     implements RefResolver {
 
   @Override
@@ -28,7 +28,7 @@ record NodeRefResolver(
     ActorRef<?> resolved = gateway.resolve(ref);
     return switch (gateway.route(resolved).orElse(null)) {
       case NamedRoute named -> new Place.Anywhere(named.target(), named.type().role());
-      case ProcessRoute process -> new Place.At(process.node(), process.target());
+      case UnnamedActorRoute unnamed -> new Place.At(unnamed.node(), unnamed.target());
       case null -> ofActor(resolved, protocol);
       default -> throw foreign(ref);
     };
@@ -49,7 +49,7 @@ record NodeRefResolver(
         .home(ref)
         .map(Extension::system)
         .filter(ClusterNode.class::isInstance)
-        .map(node -> ((ClusterNode) node).parts().addresses)
+        .map(node -> ((ClusterNode) node).wiring().resolver)
         .filter(other -> other.clusterName.equals(clusterName));
   }
 
@@ -62,7 +62,7 @@ record NodeRefResolver(
     try {
       return switch (gateway.route(ref).orElse(null)) {
         case NamedRoute named -> named(named.target(), named.type().role());
-        case ProcessRoute process -> process(process.node(), process.target());
+        case UnnamedActorRoute unnamed -> unnamed(unnamed.node(), unnamed.target());
         case null, default -> ref;
       };
     } catch (MalformedException noSuchType) {
@@ -73,14 +73,14 @@ record NodeRefResolver(
   /// Whether a reference leads to a named actor, on any node.
   boolean isNamed(ActorRef<?> ref) {
     return gateway.route(ref).orElse(null) instanceof NamedRoute
-        || (gateway.isLocal(ref) && actors.activations().targetOf(ref).isPresent());
+        || (gateway.isLocal(ref) && router.activations().targetOf(ref).isPresent());
   }
 
   private Place home(ActorRef<?> ref, Class<?> protocol) {
-    return actors
+    return router
         .activations()
         .targetOf(ref)
-        .<Place>map(target -> new Place.Anywhere(target, actors.role(target)))
+        .<Place>map(target -> new Place.Anywhere(target, router.role(target)))
         .orElseGet(() -> new Place.At(self, exportedActors.export(ref, protocol)));
   }
 
@@ -93,11 +93,11 @@ record NodeRefResolver(
 
   @Override
   public ActorRef<?> named(RemoteTarget.Named target, Optional<String> role) {
-    return actors.handle(target, role).ref();
+    return router.handle(target, role).ref();
   }
 
   @Override
-  public ActorRef<?> process(NodeId node, RemoteTarget.Single target) {
+  public ActorRef<?> unnamed(NodeId node, RemoteTarget.Single target) {
     return exportedActors.ref(node, target);
   }
 }

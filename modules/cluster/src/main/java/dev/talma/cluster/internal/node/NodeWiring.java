@@ -89,8 +89,8 @@ final class NodeWiring {
   final Map<String, ActorType<?>> types = new LinkedHashMap<>();
   final PlacementDriver driver;
   final WireSchema schema;
-  final NamedActorRouter actors;
-  final NodeRefResolver addresses;
+  final NamedActorRouter router;
+  final NodeRefResolver resolver;
   final Membership membership;
   final AgreementDriver views;
   final Members members;
@@ -105,7 +105,7 @@ final class NodeWiring {
   private final ClusterSettings settings;
   private final NodeId id;
   private final Runnable end;
-  private final byte[] greeting;
+  private final byte[] catalogBytes;
   private final PeerLinks links = new PeerLinks();
   private final PendingRemoteAsks pendingAsks = new PendingRemoteAsks();
   final OutboundEncoder encoder;
@@ -155,7 +155,7 @@ final class NodeWiring {
         new SystemMessageTypes(types.values().stream().<Class<?>>map(ActorType::protocol).toList());
     this.schema = WireSchema.ofRoots(SerializableRoots.of(settings, systemMessageTypes));
     PeerTypeCatalog catalog = PeerTypeCatalog.of(settings, schema.table());
-    this.greeting = catalog.bytes();
+    this.catalogBytes = catalog.bytes();
     this.encoder =
         new OutboundEncoder(
             id, links, pendingAsks, new FrameSender(settings.outbound(), traffic), traffic);
@@ -166,9 +166,9 @@ final class NodeWiring {
             new Placement(id, settings.minMembers()),
             links,
             encoder,
-            all -> views().say(report -> report.with(all)),
+            all -> views().updateReport(report -> report.with(all)),
             () -> views().isValid());
-    this.actors =
+    this.router =
         new NamedActorRouter(
             settings.clusterName(),
             Map.copyOf(types),
@@ -176,8 +176,8 @@ final class NodeWiring {
             links,
             driver,
             settings.leaveTimeout());
-    this.addresses =
-        new NodeRefResolver(id, settings.clusterName(), gateway, exportedActors, actors);
+    this.resolver =
+        new NodeRefResolver(id, settings.clusterName(), gateway, exportedActors, router);
     this.members = new Members(this::self, this::membership);
     List<String> seeds = hasSeeds() ? settings.seeds() : List.of();
     this.membership =
@@ -193,7 +193,7 @@ final class NodeWiring {
     this.unreachableMembers = new UnreachableMembers(id, this, pendingAsks);
     membership.onSuspicions(
         all -> {
-          views.say(report -> report.withSuspects(all));
+          views.updateReport(report -> report.withSuspects(all));
           unreachableMembers.suspects(all.keySet());
         });
     this.joinCheck =
@@ -203,7 +203,8 @@ final class NodeWiring {
             settings.timing().lease(),
             System.nanoTime());
     this.leases =
-        new NamedLeases(id, all -> views.say(report -> report.withLeases(all)), views::isValid);
+        new NamedLeases(
+            id, all -> views.updateReport(report -> report.withLeases(all)), views::isValid);
     AtomicInteger busyActors = new AtomicInteger();
     this.linkRegistry =
         new PeerLinkRegistry(
@@ -213,19 +214,20 @@ final class NodeWiring {
                 id,
                 Map.copyOf(types),
                 catalog,
-                misfit ->
-                    log.atLevel(misfit.isHarmless() ? Level.INFO : Level.ERROR).log(misfit.why())),
+                mismatch ->
+                    log.atLevel(mismatch.isHarmless() ? Level.INFO : Level.ERROR)
+                        .log(mismatch.why())),
             (channel, codec) ->
                 new PeerLink(
                     channel,
                     codec,
-                    addresses,
+                    resolver,
                     systemMessageTypes,
                     new InboundFlowControl(
                         settings.outbound().bytes() / 2,
                         busyActors,
-                        note -> encoder.tell(channel.peer(), note))),
-            new InboundFrameHandler(dispatcher, pendingAsks, exportedActors, actors, driver),
+                        nodeMessage -> encoder.tell(channel.peer(), nodeMessage))),
+            new InboundFrameHandler(dispatcher, pendingAsks, exportedActors, router, driver),
             membership,
             views,
             new OfLinks());
@@ -286,7 +288,7 @@ final class NodeWiring {
           NettyNetwork.start(
               NetworkSettingsMapper.settings(settings, isDevelopment, versions),
               id,
-              _ -> greeting,
+              _ -> catalogBytes,
               linkRegistry);
     } catch (IOException e) {
       throw new UncheckedIOException(
@@ -373,7 +375,7 @@ final class NodeWiring {
   /// {@return see [dev.talma.remote.Extension#outage()]}
   Optional<String> outage() {
     RoutingTable routing = driver.routing();
-    if (routing.isValid() || driver.closed().isPresent()) {
+    if (routing.isValid() || driver.closeReason().isPresent()) {
       return Optional.empty();
     }
     if (routing.owners().isPresent()) {
@@ -392,7 +394,7 @@ final class NodeWiring {
   }
 
   private void logNotJoined(Duration time) {
-    if (driver.closed().isPresent() || !migration().isDone()) {
+    if (driver.closeReason().isPresent() || !migration().isDone()) {
       return;
     }
     Optional<View> view = views.view();
@@ -428,7 +430,7 @@ final class NodeWiring {
           .ifPresent(this::refused);
     }
     boolean storeFails = gateway.storeFails();
-    views.say(report -> report.withStoreFails(storeFails));
+    views.updateReport(report -> report.withStoreFails(storeFails));
     pendingAsks.sweep(encoder::reaches);
     unconnectedClients.check(this);
     unreachableMembers.report(addressChecks.failures());
@@ -447,18 +449,18 @@ final class NodeWiring {
               .formatted(id.name(), member.id(), member.address(), id, address()));
     }
     return member.fits(versions)
-        ? linkRegistry.misfit(member.id())
+        ? linkRegistry.typeMismatch(member.id())
         : Optional.of(versions.misfit(id, member.id(), member.versions()));
   }
 
   /// Ends the attempts of this node to join the cluster, and closes this node.
   void refused(String why) {
-    if (driver.closed().isPresent()) {
+    if (driver.closeReason().isPresent()) {
       return;
     }
     log.error("This node cannot be a member: {}", why);
     driver.close("The node " + id.name() + " cannot be a member: " + why);
-    driver.leave(closedNow());
+    driver.beginLeave(closedNow());
     end.run();
   }
 
@@ -468,17 +470,17 @@ final class NodeWiring {
   /// lost.
   private final class OfLinks implements PeerLinkRegistry.Events {
     @Override
-    public void opened(PeerLink link) {
-      driver.opened(link);
+    public void onLinkOpened(PeerLink link) {
+      driver.onLinkOpened(link);
     }
 
     @Override
-    public void lost(PeerLink link) {
+    public void onPeerLost(PeerLink link) {
       NodeId peer = link.peer();
       boolean _ = links.remove(link);
       pendingAsks.lost(peer, "the connection with " + peer.name() + " was lost");
       exportedActors.lost(peer);
-      actors.watches().lost(peer);
+      router.watches().lost(peer);
     }
   }
 
@@ -486,7 +488,7 @@ final class NodeWiring {
 
   /// Returns whether this node is neither closed nor about to leave.
   boolean isOpen() {
-    return driver.closed().isEmpty() && driver.leaving().isEmpty();
+    return driver.closeReason().isEmpty() && driver.leaveReason().isEmpty();
   }
 
   boolean isMember() {
@@ -510,7 +512,7 @@ final class NodeWiring {
     return view.isPresent()
         && view.get().members().stream().filter(AgreedMember::serves).count() >= count
         && driver.routing().isValid()
-        && driver.hasArrivals()
+        && driver.haveAllArrived()
         && view.get().members().stream()
             .allMatch(each -> each.isClient() || encoder.reaches(each.id()));
   }
@@ -533,7 +535,7 @@ final class NodeWiring {
   /// Lets other nodes take over the named actors of this node, while its running steps finish. Does not
   /// wait.
   void drain() {
-    views.say(report -> report.withDrains(true));
+    views.updateReport(report -> report.withDrains(true));
   }
 
   /// See [GracefulLeave#leave()].
@@ -549,9 +551,9 @@ final class NodeWiring {
   /// before the network is closed. Otherwise the askers would get the wrong reason: that the other
   /// nodes are lost.
   private void failAsks() {
-    String why = driver.closed().orElseThrow();
+    String why = driver.closeReason().orElseThrow();
     leases.close(why);
-    actors.close(why);
+    router.close(why);
     pendingAsks.close(why);
   }
 
@@ -587,7 +589,7 @@ final class NodeWiring {
     // The members end their sessions when they remove this node. It must not connect again, and
     // then close in the middle of a handshake.
     membership.close();
-    views.say(report -> report.with(NodeReport.Phase.HAS_LEFT));
+    views.updateReport(report -> report.with(NodeReport.Phase.HAS_LEFT));
     await(() -> !views.isAwaited(), GOODBYE);
     views.close();
     await(views::isOver, GOODBYE);
@@ -598,6 +600,6 @@ final class NodeWiring {
   private void closeNetwork() {
     Optional.ofNullable(network).ifPresent(Network::close);
     linkRegistry.close();
-    await(linkRegistry::isOver, FLUSH);
+    await(linkRegistry::isTerminated, FLUSH);
   }
 }

@@ -29,7 +29,7 @@ final class OfferedActorRegistry {
   private static final Pattern VALUE = Pattern.compile("(\\d{1,18}) (.+?) (/.*)", Pattern.DOTALL);
   private static final int MAX_NAME_LENGTH = 255;
 
-  private final NodeWiring parts;
+  private final NodeWiring wiring;
   private final Gateway gateway;
   private final Map<String, Offer> own = new ConcurrentHashMap<>();
 
@@ -49,25 +49,25 @@ final class OfferedActorRegistry {
     public void cancel() {
       synchronized (OfferedActorRegistry.this) {
         if (own.remove(name, this)) {
-          parts.membership.unpublish(KEY + name);
+          wiring.membership.unpublish(KEY + name);
           unwatch.run();
         }
       }
     }
 
     @Override
-    public void ended(ExitReason reason) {
+    public void onEnded(ExitReason reason) {
       cancel();
     }
 
     @Override
-    public void departed() {
+    public void onMoved() {
       cancel();
     }
   }
 
-  OfferedActorRegistry(NodeWiring parts, Gateway gateway) {
-    this.parts = parts;
+  OfferedActorRegistry(NodeWiring wiring, Gateway gateway) {
+    this.wiring = wiring;
     this.gateway = gateway;
   }
 
@@ -95,15 +95,15 @@ final class OfferedActorRegistry {
     try {
       // The actor has to be reachable before a member hears of it, but not if the offer is
       // rejected.
-      parts.membership.requireRoom(key, offer.value);
+      wiring.membership.requireRoom(key, offer.value);
     } catch (IllegalArgumentException full) {
       throw new IllegalArgumentException(
           "%s was not offered as \"%s\", because offers and published values share the 4 KiB of a member's state. Offer one actor that finds the others, or use named actors"
               .formatted(offer.actor, PlainText.of(offer.name)),
           full);
     }
-    var _ = parts.addresses.exportedActors().export(offer.actor, protocol);
-    parts.membership.publish(key, offer.value);
+    var _ = wiring.resolver.exportedActors().export(offer.actor, protocol);
+    wiring.membership.publish(key, offer.value);
     own.put(offer.name, offer);
     if (there != null) {
       there.unwatch.run();
@@ -113,13 +113,13 @@ final class OfferedActorRegistry {
   }
 
   private void requireOwnActor(ActorRef<?> actor) {
-    if (parts.isClient()) {
+    if (wiring.isClient()) {
       throw new IllegalStateException(
           "This node is a client, and only a member can offer an actor. Send the reference of "
               + actor
               + " in a message");
     }
-    if (parts.addresses.isNamed(actor)) {
+    if (wiring.resolver.isNamed(actor)) {
       throw new IllegalArgumentException(
           actor
               + " is a named actor, which can move to another node, so it cannot be offered. Each"
@@ -140,18 +140,18 @@ final class OfferedActorRegistry {
         .filter(Matcher::matches)
         .filter(value -> value.group(2).equals(type))
         .map(value -> new RemoteTarget.Single(Long.parseLong(value.group(1)), value.group(3)))
-        .map(target -> parts.addresses.process(member, target));
+        .map(target -> wiring.resolver.unnamed(member, target));
   }
 
   /// The `Member` that the program has may be old, so only its id counts.
   private Optional<String> valueOf(NodeId member, String name) {
-    if (parts.driver.closed().isPresent()) {
+    if (wiring.driver.closeReason().isPresent()) {
       return Optional.empty();
     }
-    if (member.equals(parts.addresses.self())) {
+    if (member.equals(wiring.resolver.self())) {
       return Optional.ofNullable(own.get(name)).map(offer -> offer.value);
     }
-    return parts.members.all().stream()
+    return wiring.members.all().stream()
         .filter(each -> each.id().equals(member))
         .findAny()
         .map(each -> each.state().get(KEY + name));
@@ -166,7 +166,7 @@ final class OfferedActorRegistry {
   }
 
   private String nameOf(Class<?> protocol) {
-    if (!parts.schema.knowsPartOf(Objects.requireNonNull(protocol, "protocol"))) {
+    if (!wiring.schema.knowsPartOf(Objects.requireNonNull(protocol, "protocol"))) {
       throw new IllegalArgumentException(
           protocol.getName()
               + " cannot be the protocol of an offer, because this node cannot send it. Register"

@@ -36,15 +36,15 @@ import org.slf4j.Logger;
 /// They only put all other frames into the [InboundFrameExecutor] of the other node. That executor
 /// handles these frames, and also the loss of the node.
 ///
-/// *Invariant*: [Events#opened] happens-before the first frame of a link is handled, and no frame
-/// of the link is handled after [Events#lost].
+/// *Invariant*: [Events#onLinkOpened] happens-before the first frame of a link is handled, and no frame
+/// of the link is handled after [Events#onPeerLost].
 final class PeerLinkRegistry implements SessionListener {
 
   private final Logger log = WarmUp.logger("dev.talma.cluster");
   private final WireSchema schema;
-  private final Room room;
-  private final TypeCompatibilityCheck misfits;
-  private final BiFunction<ReliableChannel, PeerCodec, PeerLink> linking;
+  private final Room limits;
+  private final TypeCompatibilityCheck typeCheck;
+  private final BiFunction<ReliableChannel, PeerCodec, PeerLink> linkFactory;
   private final InboundFrameHandler inbound;
   private final SessionListener membership;
   private final AgreementDriver views;
@@ -54,13 +54,15 @@ final class PeerLinkRegistry implements SessionListener {
 
   /// The executor of each node. If a node comes back before its loss is handled, its new link has
   /// the same executor, so that the loss is handled first.
-  private final ConcurrentMap<NodeId, InboundFrameExecutor> readers = new ConcurrentHashMap<>();
+  private final ConcurrentMap<NodeId, InboundFrameExecutor> executors = new ConcurrentHashMap<>();
 
   /// A link, and the executor that handles its frames.
   ///
-  /// @param misfits the differences between the actor types of the two nodes
+  /// @param mismatches the differences between the actor types of the two nodes
   private record Contact(
-      PeerLink link, InboundFrameExecutor reader, List<TypeCompatibilityCheck.Misfit> misfits) {}
+      PeerLink link,
+      InboundFrameExecutor executor,
+      List<TypeCompatibilityCheck.Mismatch> mismatches) {}
 
   /// The number of the next new channel. The number changes when a node is lost, so that the new
   /// channel to that node has another number than the old channel.
@@ -70,26 +72,26 @@ final class PeerLinkRegistry implements SessionListener {
   /// calls the methods.
   interface Events {
     /// Reports a new link, before the first frame of the other node is handled.
-    void opened(PeerLink link);
+    void onLinkOpened(PeerLink link);
 
     /// Reports that the other node is lost, after the frames that had arrived from it were handled.
-    void lost(PeerLink link);
+    void onPeerLost(PeerLink link);
   }
 
-  /// @param room how many frames and bytes may wait for a node without a session
+  /// @param limits how many frames and bytes may wait for a node without a session
   PeerLinkRegistry(
       WireSchema schema,
-      Room room,
+      Room limits,
       TypeCompatibilityCheck misfits,
-      BiFunction<ReliableChannel, PeerCodec, PeerLink> linking,
+      BiFunction<ReliableChannel, PeerCodec, PeerLink> linkFactory,
       InboundFrameHandler inbound,
       SessionListener membership,
       AgreementDriver views,
       Events events) {
     this.schema = schema;
-    this.room = room;
-    this.misfits = misfits;
-    this.linking = linking;
+    this.limits = limits;
+    this.typeCheck = misfits;
+    this.linkFactory = linkFactory;
     this.inbound = inbound;
     this.membership = membership;
     this.views = views;
@@ -97,9 +99,11 @@ final class PeerLinkRegistry implements SessionListener {
   }
 
   @Override
-  public ChannelResumeState pipe(NodeId peer) {
+  public ChannelResumeState resumeState(NodeId peer) {
     Contact contact = contacts.get(peer);
-    return contact == null ? new ChannelResumeState(nextId, 0, 0) : contact.link.channel().state();
+    return contact == null
+        ? new ChannelResumeState(nextId, 0, 0)
+        : contact.link.channel().resumeState();
   }
 
   private static long newId() {
@@ -116,19 +120,19 @@ final class PeerLinkRegistry implements SessionListener {
   }
 
   @Override
-  public void opened(Session session) {
+  public void onOpened(Session session) {
     NodeId peer = session.peer();
     Contact contact = contacts.get(peer);
-    if (contact != null && contact.link.channel().isForgotten(session.peerPipe())) {
-      lost(peer, "it has forgotten this node");
+    if (contact != null && contact.link.channel().isForgotten(session.peerResumeState())) {
+      onPeerLost(peer, "it has forgotten this node");
       contact = null;
-    } else if (contact == null && session.pipe().peerId() != 0) {
+    } else if (contact == null && session.resumeState().peerId() != 0) {
       session.close("it was removed while it connected"); // the next session begins a new link
       return;
     }
     if (contact == null) {
       try {
-        contact = begin(session);
+        contact = createLink(session);
       } catch (MalformedException e) {
         log.error(
             "The connection with {} is closed, because its first message cannot be read: {}",
@@ -141,31 +145,32 @@ final class PeerLinkRegistry implements SessionListener {
     bySession.put(session, contact);
     List<Session.Frame> abandoned = contact.link.channel().withdraw(Session.Frame::isAbandoned);
     if (!abandoned.isEmpty()) {
-      contact.reader.add(new ReliableChannel.Lost(abandoned, 0)::report);
+      contact.executor.add(new ReliableChannel.Lost(abandoned, 0)::report);
     }
-    switch (contact.link.channel().opened(session)) {
+    switch (contact.link.channel().onSessionOpened(session)) {
       case FITS -> {
-        membership.opened(session);
+        membership.onOpened(session);
         views.opened(
-            session, contact.misfits.stream().noneMatch(TypeCompatibilityCheck.Misfit::there));
+            session, contact.mismatches.stream().noneMatch(TypeCompatibilityCheck.Mismatch::there));
       }
       case IS_LATE -> session.close("another connection has replaced it");
       case DIFFERS -> {
         String why = "the two nodes have counted different numbers of messages";
         session.close(why);
-        lost(peer, why);
+        onPeerLost(peer, why);
       }
     }
   }
 
   /// Creates the link for the first session with a node, with a codec for the types of that node.
-  private Contact begin(Session session) {
+  private Contact createLink(Session session) {
     NodeId peer = session.peer();
-    PeerTypeCatalog catalog = PeerTypeCatalog.read(session.greeting());
+    PeerTypeCatalog catalog = PeerTypeCatalog.read(session.handshakeData());
     PeerCodec codec = schema.peer(catalog.table(), peer.name());
-    PeerLink link = linking.apply(new ReliableChannel(peer, session.pipe().id(), room), codec);
-    InboundFrameExecutor reader =
-        readers.compute(
+    PeerLink link =
+        linkFactory.apply(new ReliableChannel(peer, session.resumeState().id(), limits), codec);
+    InboundFrameExecutor executor =
+        executors.compute(
             peer,
             (_, present) -> {
               InboundFrameExecutor used =
@@ -173,47 +178,47 @@ final class PeerLinkRegistry implements SessionListener {
               used.links++;
               return used;
             });
-    List<TypeCompatibilityCheck.Misfit> differences = misfits.compare(peer, catalog, codec);
-    Contact contact = new Contact(link, reader, differences);
+    List<TypeCompatibilityCheck.Mismatch> differences = typeCheck.compare(peer, catalog, codec);
+    Contact contact = new Contact(link, executor, differences);
     contacts.put(peer, contact);
-    reader.add(
+    executor.add(
         () -> {
-          misfits.log(peer, differences);
-          events.opened(link);
+          typeCheck.log(peer, differences);
+          events.onLinkOpened(link);
         });
     return contact;
   }
 
   /// {@return why this node cannot join a cluster with another node; empty if it can, as far as the
   /// actor types of the two nodes are concerned}
-  Optional<String> misfit(NodeId peer) {
+  Optional<String> typeMismatch(NodeId peer) {
     Contact contact = contacts.get(peer);
     return contact == null
         ? Optional.empty()
-        : contact.misfits.stream()
-            .filter(TypeCompatibilityCheck.Misfit::here)
-            .map(TypeCompatibilityCheck.Misfit::why)
+        : contact.mismatches.stream()
+            .filter(TypeCompatibilityCheck.Mismatch::here)
+            .map(TypeCompatibilityCheck.Mismatch::why)
             .findFirst();
   }
 
   @Override
-  public void received(Session session, TrafficClass trafficClass, ByteBuf frame) {
+  public void onFrame(Session session, TrafficClass trafficClass, ByteBuf frame) {
     if (trafficClass == TrafficClass.CONTROL) {
       if (AgreementDriver.isFor(frame)) {
         views.received(session, frame);
       } else {
-        membership.received(session, trafficClass, frame);
+        membership.onFrame(session, trafficClass, frame);
       }
       return;
     }
     Contact contact = bySession.get(session);
     if (contact != null) {
-      contact.link.channel().arrived();
+      contact.link.channel().onFrameReceived();
       int length = frame.readableBytes();
       // this copies the bytes, except for a long frame, whose bytes already are an array of their
       // own
       ByteInput in = ByteInput.of(ByteBufUtil.getBytes(frame, frame.readerIndex(), length, false));
-      contact.reader.add(() -> handle(session, contact.link, in, length));
+      contact.executor.add(() -> handle(session, contact.link, in, length));
     }
   }
 
@@ -229,43 +234,43 @@ final class PeerLinkRegistry implements SessionListener {
   }
 
   @Override
-  public void hasRoom(Session session) {
+  public void onCapacityAvailable(Session session) {
     Contact contact = bySession.get(session);
     if (contact != null) {
-      contact.link.channel().proceed();
+      contact.link.channel().resumeSending();
     }
   }
 
   @Override
-  public boolean unconfirmed(Session session, List<Session.Frame> frames) {
+  public boolean onUnconfirmed(Session session, List<Session.Frame> frames) {
     Contact contact = bySession.get(session);
     if (contact != null) {
-      ReliableChannel.Lost lost = contact.link.channel().ended(session, frames);
-      contact.reader.add(lost::report);
+      ReliableChannel.Lost lost = contact.link.channel().onSessionEnded(session, frames);
+      contact.executor.add(lost::report);
     }
     return contact != null;
   }
 
   @Override
-  public void closed(Session session, String why) {
-    membership.closed(session, why);
+  public void onClosed(Session session, String why) {
+    membership.onClosed(session, why);
     views.closed(session);
     Contact contact = bySession.remove(session);
     if (contact != null) {
       NodeId peer = session.peer();
-      contact.reader.add(() -> log.info("The connection with {} has ended: {}", peer, why));
+      contact.executor.add(() -> log.info("The connection with {} has ended: {}", peer, why));
       if (views.view().filter(view -> view.contains(peer)).isEmpty()) {
-        lost(peer, why);
+        onPeerLost(peer, why);
       }
     }
   }
 
   /// Runs a task on the executor of a node, after the frames that have arrived from that node. Does
   /// nothing if there is no link with the node.
-  void afterFrames(NodeId peer, Runnable task) {
+  void runAfterFrames(NodeId peer, Runnable task) {
     Contact contact = contacts.get(peer);
     if (contact != null) {
-      contact.reader.add(task);
+      contact.executor.add(task);
     }
   }
 
@@ -273,29 +278,29 @@ final class PeerLinkRegistry implements SessionListener {
   /// lost frames and the loss of the node. If the node comes back, it gets a new link.
   ///
   /// @param why the reason, for the lost node
-  void lost(NodeId peer, String why) {
+  void onPeerLost(NodeId peer, String why) {
     nextId = newId();
     Contact contact = contacts.remove(peer);
     if (contact != null) {
       ReliableChannel.Lost frames = contact.link.channel().close(why);
-      contact.reader.add(
+      contact.executor.add(
           () -> {
             contact.link.end();
             frames.report();
-            events.lost(contact.link);
-            var _ = readers.computeIfPresent(peer, (_, used) -> --used.links == 0 ? null : used);
+            events.onPeerLost(contact.link);
+            var _ = executors.computeIfPresent(peer, (_, used) -> --used.links == 0 ? null : used);
           });
     }
   }
 
   /// Ends all links. The network must be closed already.
   void close() {
-    contacts.keySet().forEach(peer -> lost(peer, "this node is closed"));
+    contacts.keySet().forEach(peer -> onPeerLost(peer, "this node is closed"));
   }
 
   /// Returns whether the loss of all nodes is handled. On the thread of an [InboundFrameExecutor],
   /// the result is always true, because an executor must not wait for itself.
-  boolean isOver() {
-    return readers.isEmpty() || InboundFrameExecutor.isCurrent();
+  boolean isTerminated() {
+    return executors.isEmpty() || InboundFrameExecutor.isCurrent();
   }
 }

@@ -14,24 +14,24 @@ import java.util.Optional;
 ///
 /// *Threading*: the thread of the node's checks.
 final class QuorumCheck {
-  private final NodeWiring parts;
+  private final NodeWiring wiring;
   private final long joinedBy;
   private boolean wasReady;
 
-  QuorumCheck(NodeWiring parts, Duration toJoin) {
-    this.parts = parts;
+  QuorumCheck(NodeWiring wiring, Duration toJoin) {
+    this.wiring = wiring;
     this.joinedBy = System.nanoTime() + toJoin.toNanos();
   }
 
   void run() {
-    Problems problems = parts.gateway.local().problems();
-    RoutingTable routing = parts.driver.routing();
-    List<AgreedMember> winners = parts.unreachableMembers.cutOffFrom();
+    Problems problems = wiring.gateway.local().problems();
+    RoutingTable routing = wiring.driver.routing();
+    List<AgreedMember> winners = wiring.unreachableMembers.cutOffFrom();
     if (routing.isReady() && winners.isEmpty()) {
       wasReady = true;
       problems.clear(Kind.NO_QUORUM, "");
-    } else if (parts.isOpen()
-        && !parts.viewChangeNotifier.isAllClosing()
+    } else if (wiring.isOpen()
+        && !wiring.viewChangeNotifier.isAllClosing()
         && (wasReady || System.nanoTime() - joinedBy > 0)) {
       problems.report(
           Kind.NO_QUORUM,
@@ -48,27 +48,27 @@ final class QuorumCheck {
     if (routing.isReady()) {
       return "It is cut off from the members that serve the durable actors, " + shown(winners);
     }
-    if (!parts.migration().isDone()) {
+    if (!wiring.migration().isDone()) {
       return "It joins when its store has migrated the tables";
     }
-    Optional<String> failure = parts.views.failure();
+    Optional<String> failure = wiring.views.failure();
     if (failure.isPresent() && !routing.isValid()) {
       return "It cannot renew its lease in the database of its cluster: "
           + PlainText.of(failure.get());
     }
     if (routing.owners().isEmpty()) {
       return "It is no member of a cluster yet"
-          + parts
+          + wiring
               .views
               .view()
               .map(
                   view ->
                       ". It has to reach the members %s, and they have to reach it at %s"
-                          .formatted(shown(view.members()), parts.address()))
+                          .formatted(shown(view.members()), wiring.address()))
               .orElse("");
     }
     return routing.isValid()
         ? routing.refusal().orElse("")
-        : "It does not reach " + parts.engine.shown(routing.owners().get().view());
+        : "It does not reach " + wiring.engine.shown(routing.owners().get().view());
   }
 }

@@ -27,7 +27,7 @@ final class UnreachableMembers {
   private static final Duration REMOVAL = Duration.ofSeconds(1);
 
   private final NodeId self;
-  private final NodeWiring parts;
+  private final NodeWiring wiring;
   private final PendingRemoteAsks pendingAsks;
 
   /// Since when this node has suspected each member.
@@ -38,9 +38,9 @@ final class UnreachableMembers {
 
   private Set<String> reported = Set.of();
 
-  UnreachableMembers(NodeId self, NodeWiring parts, PendingRemoteAsks pendingAsks) {
+  UnreachableMembers(NodeId self, NodeWiring wiring, PendingRemoteAsks pendingAsks) {
     this.self = self;
-    this.parts = parts;
+    this.wiring = wiring;
     this.pendingAsks = pendingAsks;
   }
 
@@ -68,7 +68,7 @@ final class UnreachableMembers {
       NodeId node = member.id();
       if (member.suspected() > 0 && suspects.containsKey(node)) {
         String why = node.name() + " does not answer, and the actor starts on another node";
-        parts.linkRegistry.afterFrames(
+        wiring.linkRegistry.runAfterFrames(
             node, () -> pendingAsks.lost(node, target -> hasLeft(target, node), why));
       }
     }
@@ -76,7 +76,7 @@ final class UnreachableMembers {
 
   private boolean hasLeft(Object target, NodeId node) {
     return target instanceof ActorRef<?> ref
-        && parts.gateway.route(ref).orElse(null) instanceof NamedRoute named
+        && wiring.gateway.route(ref).orElse(null) instanceof NamedRoute named
         && named.type().isDurable()
         && Objects.requireNonNull(routing).owner(named.key()).filter(node::equals).isEmpty();
   }
@@ -84,7 +84,7 @@ final class UnreachableMembers {
   /// {@return the members that serve the durable actors in place of this node, and that it does not
   /// reach; empty unless this node is on the losing side of a partition}
   List<AgreedMember> cutOffFrom() {
-    return parts
+    return wiring
         .views
         .view()
         .filter(view -> view.find(self).filter(own -> own.suspected() > 0).isPresent())
@@ -98,9 +98,9 @@ final class UnreachableMembers {
   ///
   /// @param newcomers why nodes that want to join were not reached
   void report(Map<NodeId, String> newcomers) {
-    View view = parts.views.view().filter(known -> known.contains(self)).orElse(null);
+    View view = wiring.views.view().filter(known -> known.contains(self)).orElse(null);
     Map<String, String> details = new HashMap<>();
-    if (view != null && parts.isOpen()) {
+    if (view != null && wiring.isOpen()) {
       newcomers.forEach(
           (node, why) -> {
             if (!view.contains(node)) {
@@ -108,7 +108,7 @@ final class UnreachableMembers {
             }
           });
       long now = System.nanoTime();
-      long patience = parts.engine.agreementSettings().lease().plus(REMOVAL).toNanos();
+      long patience = wiring.engine.agreementSettings().lease().plus(REMOVAL).toNanos();
       for (AgreedMember member : view.members()) {
         if (!member.isClient() && now - suspects.getOrDefault(member.id(), now) > patience) {
           details.put(
@@ -118,7 +118,7 @@ final class UnreachableMembers {
         }
       }
     }
-    Problems problems = parts.gateway.local().problems();
+    Problems problems = wiring.gateway.local().problems();
     details.forEach((name, detail) -> problems.report(Kind.UNREACHABLE_NODE, name, detail));
     reported.stream()
         .filter(name -> !details.containsKey(name))

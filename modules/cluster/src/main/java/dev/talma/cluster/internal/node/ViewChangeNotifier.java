@@ -20,7 +20,7 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
 
   private final Logger log = WarmUp.logger("dev.talma.cluster");
   private final NodeId id;
-  private final NodeWiring parts;
+  private final NodeWiring wiring;
   private volatile boolean allClose;
 
   // Only the thread of the agreement uses the fields below.
@@ -32,9 +32,9 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
 
   private boolean lossIsLogged;
 
-  ViewChangeNotifier(NodeId id, NodeWiring parts) {
+  ViewChangeNotifier(NodeId id, NodeWiring wiring) {
     this.id = id;
-    this.parts = parts;
+    this.wiring = wiring;
   }
 
   /// Called when all nodes of the cluster are about to be closed. After this call, the log does not
@@ -55,7 +55,7 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
         view.number(),
         view.members(),
         view.voters());
-    parts.roleHostHistory.follow(view);
+    wiring.roleHostHistory.follow(view);
     View former = before.orElse(view);
     if (former.contains(id) && !view.keeps(former, id)) {
       removed(former.identity(), view.identity());
@@ -65,26 +65,26 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
     for (AgreedMember each : former.members()) {
       // This node may not have been a member in the former view. Meanwhile, the members may have
       // accepted this node, and may have sent actors to it. So the links that work stay.
-      boolean stays = !former.contains(id) && parts.hasSession(each.id());
+      boolean stays = !former.contains(id) && wiring.hasSession(each.id());
       if (!each.id().equals(id) && !view.keeps(former, each.id()) && !stays) {
-        parts.actors.removed(each.id());
-        parts.linkRegistry.lost(
+        wiring.router.removed(each.id());
+        wiring.linkRegistry.onPeerLost(
             each.id(), id.name() + " regards " + each.id().name() + " as removed");
       }
     }
     if (view.contains(id)) {
-      RoutingTable routing = parts.driver.routing();
-      parts.driver.follow(view);
-      parts.unreachableMembers.followed(parts.driver.routing());
+      RoutingTable routing = wiring.driver.routing();
+      wiring.driver.follow(view);
+      wiring.unreachableMembers.followed(wiring.driver.routing());
       if (before.isEmpty() || !view.hasSamePlaces(former)) {
-        parts.members.follow(view);
+        wiring.members.follow(view);
         logMissingMembers(routing);
       }
     }
-    parts.leases.follow(view.contains(id) ? view.leases() : Map.of());
+    wiring.leases.follow(view.contains(id) ? view.leases() : Map.of());
     // last, so that no event says that a removed member is reachable again
     if (before.isEmpty() || !former.members().equals(view.members())) {
-      parts.membership.follow(view);
+      wiring.membership.follow(view);
     }
   }
 
@@ -95,17 +95,17 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
       log.warn(
           "The durable actors of this node start on other nodes, because {}. They come back"
               + " afterwards",
-          parts.gateway.storeFails()
+          wiring.gateway.storeFails()
               ? "the store fails only for this node"
               : "it seemed to be dead, or older members do not reach it");
     }
   }
 
   private void logMissingMembers(RoutingTable before) {
-    Optional<String> why = parts.driver.routing().refusal();
+    Optional<String> why = wiring.driver.routing().refusal();
     if (why.isPresent()
         && !why.equals(before.refusal())
-        && parts.driver.leaving().isEmpty()
+        && wiring.driver.leaveReason().isEmpty()
         && !allClose) {
       if (before.owners().isPresent() && before.refusal().isEmpty()) {
         log.warn("{}. The named actors of this node stop", why.get());
@@ -124,10 +124,13 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
     if (wasValid) {
       leaseChanged = OptionalLong.of(System.nanoTime());
     }
-    parts.driver.lease(now);
-    Optional<View> view = parts.views.view().filter(known -> known.contains(id));
-    parts.leases.follow(view.filter(_ -> now).map(View::leases).orElse(Map.of()));
-    if (wasValid && view.isPresent() && parts.driver.leaving().isEmpty() && now == lossIsLogged) {
+    wiring.driver.onLeaseChanged(now);
+    Optional<View> view = wiring.views.view().filter(known -> known.contains(id));
+    wiring.leases.follow(view.filter(_ -> now).map(View::leases).orElse(Map.of()));
+    if (wasValid
+        && view.isPresent()
+        && wiring.driver.leaveReason().isEmpty()
+        && now == lossIsLogged) {
       logLease(now, view.get());
       lossIsLogged = !now;
     }
@@ -147,14 +150,14 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
           "This node has lost its lease, because it could not renew it with {}. So other nodes may run its"
               + " named actors soon. The named actors of this node stop until it has its lease"
               + " again",
-          parts.engine.shown(view)
-              + parts.views.failure().map(why -> " (" + PlainText.of(why) + ")").orElse(""));
+          wiring.engine.shown(view)
+              + wiring.views.failure().map(why -> " (" + PlainText.of(why) + ")").orElse(""));
     }
   }
 
   @Override
   public void refused(String why) {
-    parts.refused(why);
+    wiring.refused(why);
   }
 
   /// Called when the present named actors of this node have to end, because other nodes may run
@@ -163,8 +166,8 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
   /// @param former the cluster that this node has belonged to
   /// @param next the cluster whose view it follows now
   private void removed(ClusterIdentity former, ClusterIdentity next) {
-    parts.driver.removed();
-    if (parts.driver.leaving().isPresent()) {
+    wiring.driver.onRemoved();
+    if (wiring.driver.leaveReason().isPresent()) {
       return;
     }
     String why;
@@ -184,6 +187,6 @@ final class ViewChangeNotifier implements AgreementDriver.Listener {
               + " ended without their states");
       why = "the cluster of " + id.name() + " was created again";
     }
-    parts.actors.dropAll(why);
+    wiring.router.dropAll(why);
   }
 }

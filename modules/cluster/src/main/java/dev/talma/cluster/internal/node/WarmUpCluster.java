@@ -89,7 +89,7 @@ final class WarmUpCluster implements WarmUp.Part {
     followAll(staying, readers);
 
     ClusterNode leaving = start(settings.withNode("warm-up-2"));
-    staying.parts().membership.probe(leaving.id());
+    staying.wiring().membership.probe(leaving.id());
     askAll(staying);
     followAll(staying, readers);
     askAll(leaving);

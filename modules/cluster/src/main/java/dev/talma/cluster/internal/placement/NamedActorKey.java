@@ -10,9 +10,9 @@ import java.util.Optional;
 /// @param name the name of the actor
 /// @param role the role that this node knows for the type; used only if the view does not contain
 ///   the type
-/// @param mark a hash of the type and the name, which is the same on all nodes; two actors may have
+/// @param hash a hash of the type and the name, which is the same on all nodes; two actors may have
 ///   the same hash
-public record NamedActorKey(String type, String name, String role, long mark) {
+public record NamedActorKey(String type, String name, String role, long hash) {
 
   /// Refuses null.
   public NamedActorKey {

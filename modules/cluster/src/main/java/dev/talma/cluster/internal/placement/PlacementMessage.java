@@ -19,7 +19,7 @@ public sealed interface PlacementMessage {
   ///
   /// @param since the number of the view with which the moves have begun
   /// @param part the number of this part, from 1
-  /// @param busy the [hashes][NamedActorKey#mark()] of the actors that are still missing, because
+  /// @param busy the [hashes][NamedActorKey#hash()] of the actors that are still missing, because
   ///   they handle a message
   record Sent(long since, int part, Set<Long> busy) implements PlacementMessage {
     /// Copies the set.

@@ -18,24 +18,25 @@ public final class RoutingTable {
   private final NodeId self;
   private final @Nullable ShardOwners owners;
   private final Optional<String> refused;
+
   /// Whether the lease of this node is valid.
-  private final boolean valid;
+  private final boolean isLeaseValid;
 
   /// For each incoming transfer of which at least one part is released: the hashes of the actors
   /// that this node has not received yet.
-  private final Map<ShardTransfer, Set<Long>> opened;
+  private final Map<ShardTransfer, Set<Long>> missingActors;
 
   RoutingTable(
       NodeId self,
       @Nullable ShardOwners owners,
       Optional<String> refused,
-      boolean valid,
-      Map<ShardTransfer, Set<Long>> opened) {
+      boolean isLeaseValid,
+      Map<ShardTransfer, Set<Long>> missingActors) {
     this.self = self;
     this.owners = owners;
     this.refused = refused;
-    this.valid = valid;
-    this.opened = Map.copyOf(opened);
+    this.isLeaseValid = isLeaseValid;
+    this.missingActors = Map.copyOf(missingActors);
   }
 
   /// {@return the owners in the current view; empty if this node follows none yet}
@@ -57,7 +58,7 @@ public final class RoutingTable {
 
   /// {@return whether this node follows a view, and its lease is valid}
   public boolean isValid() {
-    return owners != null && valid;
+    return owners != null && isLeaseValid;
   }
 
   /// {@return whether this node follows the given view, or a later view of the same cluster}
@@ -83,7 +84,7 @@ public final class RoutingTable {
   public Optional<NodeId> owner(NamedActorKey key) {
     return owners == null || refused.isPresent()
         ? Optional.empty()
-        : owners.owner(key.type(), owners.shard(key.mark()));
+        : owners.owner(key.type(), owners.shard(key.hash()));
   }
 
   /// {@return the node that still hands the shard of an actor over to this node; empty if there is
@@ -103,7 +104,7 @@ public final class RoutingTable {
 
   private Optional<ShardMove> moveOf(NamedActorKey key) {
     return Optional.ofNullable(owners)
-        .map(known -> known.move(key.type(), known.shard(key.mark())));
+        .map(known -> known.move(key.type(), known.shard(key.hash())));
   }
 
   /// {@return whether the shard of an actor is on its way from one node to another}
@@ -111,7 +112,7 @@ public final class RoutingTable {
   /// @param key the actor
   public boolean isMoving(NamedActorKey key) {
     return Optional.ofNullable(owners)
-        .map(known -> known.move(key.type(), known.shard(key.mark())))
+        .map(known -> known.move(key.type(), known.shard(key.hash())))
         .flatMap(ShardMove::from)
         .isPresent();
   }
@@ -123,14 +124,14 @@ public final class RoutingTable {
   /// the actor.
   ///
   /// @param key the actor
-  public ActorLocation place(NamedActorKey key) {
+  public ActorLocation locate(NamedActorKey key) {
     if (owners == null) {
       return ActorLocation.UNKNOWN;
     }
     if (refused.isPresent()) {
       return new ActorLocation.Nowhere(refused.get());
     }
-    int shard = owners.shard(key.mark());
+    int shard = owners.shard(key.hash());
     Optional<NodeId> owner = owners.owner(key.type(), shard);
     if (owner.isEmpty()) {
       ShardAllocation known = owners.view().types().get(key.type());
@@ -152,14 +153,14 @@ public final class RoutingTable {
           owner.get(),
           leaves && move != null ? new ShardTransfer(owner.get(), move.since()) : null);
     }
-    if (!valid) {
+    if (!isLeaseValid) {
       return ActorLocation.LATER;
     }
     if (from.isEmpty() || move == null) {
       return ActorLocation.HERE;
     }
-    Set<Long> missing = opened.get(new ShardTransfer(from.get(), move.since()));
-    return missing == null || missing.contains(key.mark())
+    Set<Long> missing = missingActors.get(new ShardTransfer(from.get(), move.since()));
+    return missing == null || missing.contains(key.hash())
         ? ActorLocation.LATER
         : ActorLocation.HERE;
   }

@@ -105,7 +105,8 @@ final class ClusterDiscovery {
     boolean outranks = attempt.filter(own -> found.identity().outranks(own.identity())).isPresent();
     return (isAdrift(now) || outranks)
         && found.voters().stream().anyMatch(voter -> voter.id().equals(self))
-        && attempts.stream().allMatch(voters -> FoundingPolicy.blocks(found.voters(), voters));
+        && attempts.stream()
+            .allMatch(voters -> FoundingPolicy.blocksQuorum(found.voters(), voters));
   }
 
   /// {@return the cluster that this node should create now; empty if there is none}
@@ -122,7 +123,7 @@ final class ClusterDiscovery {
     if (!(decision instanceof FoundingPolicy.Decision.Yes yes)) {
       if (decision instanceof FoundingPolicy.Decision.Wait(List<String> absent) && !hasToldOfWait) {
         hasToldOfWait = true;
-        port.waitsFor(absent);
+        port.onWaitingForVoters(absent);
       }
       together = List.of();
       return Optional.empty();
@@ -138,11 +139,11 @@ final class ClusterDiscovery {
     together = yes.voters();
     isTogetherSuccessor = yes.isSuccessor();
     // If the first node does not create the cluster in time, the second one does, and so on.
-    if (now - togetherSince < yes.patience() + yes.voters().indexOf(own.self()) * lease / 2) {
+    if (now - togetherSince < yes.waitNanos() + yes.voters().indexOf(own.self()) * lease / 2) {
       return Optional.empty();
     }
     if (!yes.absent().isEmpty()) {
-      port.foundsWithout(yes.absent());
+      port.onFoundingWithoutVoters(yes.absent());
     }
     ClusterIdentity identity = new ClusterIdentity(port.wallClock(), self);
     return Optional.of(new AgreementMessage.Found(identity, yes.voters(), yes.isSuccessor()));

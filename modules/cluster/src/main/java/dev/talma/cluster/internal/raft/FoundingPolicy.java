@@ -42,11 +42,11 @@ final class FoundingPolicy {
     /// The nodes may create a cluster, if they remain connected for a time.
     ///
     /// @param voters the nodes, in the order in which they try to become the founder
-    /// @param patience how long they wait for other nodes, in nanoseconds
+    /// @param waitNanos how long they wait for other nodes, in nanoseconds
     /// @param isSuccessor whether they know of a former cluster
     /// @param absent the names of the former voters, if these can run without the nodes
     record Yes(
-        List<FoundingStatus.Voter> voters, long patience, boolean isSuccessor, List<String> absent)
+        List<FoundingStatus.Voter> voters, long waitNanos, boolean isSuccessor, List<String> absent)
         implements Decision {}
   }
 
@@ -97,7 +97,8 @@ final class FoundingPolicy {
             .toList();
     List<FoundingStatus.Voter> voters =
         adrift.stream()
-            .filter(node -> node.equals(self) || isSeed.test(node) || standsIn(node, rivals))
+            .filter(
+                node -> node.equals(self) || isSeed.test(node) || representsAnyVoter(node, rivals))
             .sorted(Comparator.comparing(node -> !isSeed.test(node)))
             .map(FoundingStatus::self)
             .toList();
@@ -105,14 +106,14 @@ final class FoundingPolicy {
     long lease = agreementSettings.lease().toNanos();
     long seeds = adrift.stream().filter(isSeed).count();
     boolean hasSeeds = 2 * seeds > founders.count();
-    boolean hasVoters = !former.isEmpty() && former.stream().allMatch(v -> elects(voters, v));
+    boolean hasVoters = !former.isEmpty() && former.stream().allMatch(v -> isMajority(voters, v));
     if (rivals.isEmpty() && hasSeeds) {
       // A seed that is missing may belong to a former cluster, whose leases have to end first.
-      long patience = seeds >= founders.count() ? agreementSettings.listening().toNanos() : lease;
-      return new Decision.Yes(voters, patience, false, List.of());
+      long waitNanos = seeds >= founders.count() ? agreementSettings.listening().toNanos() : lease;
+      return new Decision.Yes(voters, waitNanos, false, List.of());
     }
-    if (rivals.stream().allMatch(rival -> blocks(voters, rival))) {
-      Set<NodeId> seated =
+    if (rivals.stream().allMatch(rival -> blocksQuorum(voters, rival))) {
+      Set<NodeId> stillVoting =
           adrift.stream()
               .filter(FoundingStatus::votes)
               .map(n -> n.self().id())
@@ -120,7 +121,9 @@ final class FoundingPolicy {
       boolean mayRecover =
           former.stream()
               .anyMatch(
-                  v -> 2 * v.stream().filter(one -> seated.contains(one.id())).count() > v.size());
+                  v ->
+                      2 * v.stream().filter(one -> stillVoting.contains(one.id())).count()
+                          > v.size());
       return hasSeeds || hasVoters
           ? new Decision.Yes(voters, lease * (mayRecover ? ELECTION_LEASES : 1), true, List.of())
           : new Decision.No();
@@ -139,27 +142,29 @@ final class FoundingPolicy {
     return hasSeeds ? new Decision.Wait(absent) : new Decision.No();
   }
 
-  private static boolean standsIn(FoundingStatus node, List<List<FoundingStatus.Voter>> lists) {
+  private static boolean representsAnyVoter(
+      FoundingStatus node, List<List<FoundingStatus.Voter>> lists) {
     return lists.stream().flatMap(List::stream).anyMatch(node.self()::standsFor);
   }
 
   /// {@return how many of the voters are among the nodes, or have been replaced by one of them}
-  private static long present(List<FoundingStatus.Voter> nodes, List<FoundingStatus.Voter> voters) {
+  private static long countRepresented(
+      List<FoundingStatus.Voter> nodes, List<FoundingStatus.Voter> voters) {
     return voters.stream()
         .filter(voter -> nodes.stream().anyMatch(n -> n.standsFor(voter)))
         .count();
   }
 
   /// Returns whether the nodes represent a majority of the voters.
-  private static boolean elects(
+  private static boolean isMajority(
       List<FoundingStatus.Voter> nodes, List<FoundingStatus.Voter> voters) {
-    return 2 * present(nodes, voters) > voters.size();
+    return 2 * countRepresented(nodes, voters) > voters.size();
   }
 
   /// Returns whether a Raft group of the voters has no quorum for a commit without the nodes. With
   /// four or six voters, a leader of MicroRaft needs only half of them to commit.
-  static boolean blocks(List<FoundingStatus.Voter> nodes, List<FoundingStatus.Voter> voters) {
+  static boolean blocksQuorum(List<FoundingStatus.Voter> nodes, List<FoundingStatus.Voter> voters) {
     int quorum = voters.size() == 2 ? 2 : (voters.size() + 1) / 2;
-    return voters.size() - present(nodes, voters) < quorum;
+    return voters.size() - countRepresented(nodes, voters) < quorum;
   }
 }

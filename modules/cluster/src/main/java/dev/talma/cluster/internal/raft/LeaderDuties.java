@@ -71,7 +71,7 @@ final class LeaderDuties {
   /// Begins the next write, if one is needed. {@return whether it has begun one}
   boolean work(long now) {
     if (now - lastRun > lease / 3) { // this leader is new, or its process has stood still
-      replica.planner().forgiveUntil(now - lease / 2);
+      replica.planner().ignoreSilenceUntil(now - lease / 2);
     }
     lastRun = now;
     hasFinished = false;
@@ -79,7 +79,7 @@ final class LeaderDuties {
       return false;
     }
     RaftGroupMembers group = replica.raft().getCommittedMembers();
-    List<VoterId> voting = RaftReplica.seats(group.getVotingMembers());
+    List<VoterId> voting = RaftReplica.voterIds(group.getVotingMembers());
     NodeId self = replica.voterId().node();
     List<NodeId> voters =
         voting.stream()
@@ -102,16 +102,16 @@ final class LeaderDuties {
     if (isChanging || !mayChange || view.number() == 0 || !view.voters().equals(voters)) {
       return false;
     }
-    Optional<VoterSelection.Step> step =
+    Optional<VoterSelection.VoterChange> voterChange =
         VoterSelection.next(
             replica.voterId(),
-            RaftReplica.seats(group.getMembers()),
+            RaftReplica.voterIds(group.getMembers()),
             voting,
             VoterSelection.wanted(replica.table(), voters, isReached, port.founders().count()),
             view,
             node -> replica.planner().age(node, now) < lease / 3);
-    step.ifPresent(next -> change(next, group.getLogIndex(), view.number()));
-    return step.isPresent();
+    voterChange.ifPresent(next -> change(next, group.getLogIndex(), view.number()));
+    return voterChange.isPresent();
   }
 
   private void written(@Nullable Throwable failure) {
@@ -138,20 +138,20 @@ final class LeaderDuties {
             .allMatch(node -> waited - replica.planner().age(node, now) >= lease);
   }
 
-  private void change(VoterSelection.Step step, long index, long view) {
+  private void change(VoterSelection.VoterChange voterChange, long index, long view) {
     RaftNode raft = replica.raft();
     CompletableFuture<?> change =
-        switch (step) {
-          case VoterSelection.Step.Appoint(NodeId node) -> {
+        switch (voterChange) {
+          case VoterSelection.VoterChange.Appoint(NodeId node) -> {
             long serial = ((long) raft.getTerm().getTerm() << Integer.SIZE) + index;
             yield raft.changeMembership(
                 new VoterId(node, view, serial), MembershipChangeMode.ADD_LEARNER, index);
           }
-          case VoterSelection.Step.Promote(VoterId voterId) ->
+          case VoterSelection.VoterChange.Promote(VoterId voterId) ->
               raft.getReport().thenCompose(report -> promote(voterId, report.getResult(), index));
-          case VoterSelection.Step.Remove(VoterId voterId) ->
+          case VoterSelection.VoterChange.Remove(VoterId voterId) ->
               raft.changeMembership(voterId, MembershipChangeMode.REMOVE_MEMBER, index);
-          case VoterSelection.Step.HandOver(VoterId voterId) -> replica.handOver(voterId);
+          case VoterSelection.VoterChange.HandOver(VoterId voterId) -> replica.handOver(voterId);
         };
     isChanging = true;
     var _ =

@@ -48,18 +48,18 @@ final class Pipelining {
     sent.keySet().retainAll(state.remoteMembers());
     offers.keySet().retainAll(state.remoteMembers());
     long last = state.log().lastLogOrSnapshotIndex();
-    for (RaftEndpoint seat : state.remoteMembers()) {
-      FollowerState follower = leader.getFollowerState(seat);
+    for (RaftEndpoint voterId : state.remoteMembers()) {
+      FollowerState follower = leader.getFollowerState(voterId);
       long next = follower.nextIndex();
-      if (!state.isVotingMember(seat) && follower.matchIndex() == 0 && next > 1) {
+      if (!state.isVotingMember(voterId) && follower.matchIndex() == 0 && next > 1) {
         follower.nextIndex(1); // a new replica has an empty log
         follower.resetRequestBackoff();
-        raft.sendAppendEntriesRequest(seat);
-      } else if (last > sent.getOrDefault(seat, 0L)
+        raft.sendAppendEntriesRequest(voterId);
+      } else if (last > sent.getOrDefault(voterId, 0L)
           && next <= last
           && last - next < BATCH
           && state.log().containsLogEntry(next - 1)) {
-        raft.send(seat, entries(raft, next, last));
+        raft.send(voterId, entries(raft, next, last));
       }
     }
   }

@@ -49,8 +49,8 @@ final class RaftFormat {
 
   static byte[] bytes(Packet packet) {
     AgreementWriter out = new AgreementWriter();
-    seat(packet.to, out);
-    seat(packet.message.getSender(), out).number(packet.message.getTerm());
+    voterId(packet.to, out);
+    voterId(packet.message.getSender(), out).number(packet.message.getTerm());
     switch (packet.message) {
       case AppendEntriesRequest it ->
           out.kind(1)
@@ -77,7 +77,7 @@ final class RaftFormat {
             .number(it.getSnapshotIndex())
             .number(it.getTotalSnapshotChunkCount())
             .optional(Optional.ofNullable(it.getSnapshotChunk()), chunk -> chunk(chunk, out));
-        group(it.getGroupMembersView(), seats(it.getSnapshottedMembers(), out))
+        group(it.getGroupMembersView(), voterIds(it.getSnapshottedMembers(), out))
             .number(it.getQuerySequenceNumber())
             .number(it.getFlowControlSequenceNumber());
       }
@@ -103,7 +103,7 @@ final class RaftFormat {
   /// @throws MalformedException if the bytes are malformed
   static Packet read(ClusterIdentity group, byte[] bytes) {
     return AgreementReader.read(
-        bytes, in -> new Packet(seat(in), message(group, seat(in), small(in), in)));
+        bytes, in -> new Packet(voterId(in), message(group, voterId(in), small(in), in)));
   }
 
   private static RaftMessage message(
@@ -154,7 +154,7 @@ final class RaftFormat {
               .setSnapshotIndex(in.number())
               .setTotalSnapshotChunkCount(small(in))
               .setSnapshotChunk(in.optional(() -> chunk(in)).orElse(null))
-              .setSnapshottedMembers(seats(in))
+              .setSnapshottedMembers(voterIds(in))
               .setGroupMembersView(group(in))
               .setQuerySequenceNumber(in.number())
               .setFlowControlSequenceNumber(in.number())
@@ -224,34 +224,34 @@ final class RaftFormat {
 
   // --- voter ids
 
-  private static AgreementWriter seat(RaftEndpoint endpoint, AgreementWriter out) {
+  private static AgreementWriter voterId(RaftEndpoint endpoint, AgreementWriter out) {
     VoterId voterId = (VoterId) endpoint;
     return out.node(voterId.node()).number(voterId.view()).number(voterId.serial());
   }
 
-  private static VoterId seat(AgreementReader in) {
+  private static VoterId voterId(AgreementReader in) {
     return new VoterId(in.node(), in.number(), in.number());
   }
 
-  private static AgreementWriter seats(Collection<RaftEndpoint> seats, AgreementWriter out) {
-    return out.all(seats, (RaftEndpoint each) -> seat(each, out));
+  private static AgreementWriter voterIds(Collection<RaftEndpoint> voterIds, AgreementWriter out) {
+    return out.all(voterIds, (RaftEndpoint each) -> voterId(each, out));
   }
 
-  private static List<RaftEndpoint> seats(AgreementReader in) {
-    return in.all(() -> seat(in));
+  private static List<RaftEndpoint> voterIds(AgreementReader in) {
+    return in.all(() -> voterId(in));
   }
 
   private static AgreementWriter group(RaftGroupMembersView group, AgreementWriter out) {
-    seats(group.getMembers(), out.number(group.getLogIndex()));
-    return seats(group.getVotingMembers(), out);
+    voterIds(group.getMembers(), out.number(group.getLogIndex()));
+    return voterIds(group.getVotingMembers(), out);
   }
 
   private static RaftGroupMembersView group(AgreementReader in) {
     return MODELS
         .createRaftGroupMembersViewBuilder()
         .setLogIndex(in.number())
-        .setMembers(seats(in))
-        .setVotingMembers(seats(in))
+        .setMembers(voterIds(in))
+        .setVotingMembers(voterIds(in))
         .build();
   }
 
@@ -262,9 +262,9 @@ final class RaftFormat {
     switch (entry.getOperation()) {
       case TableCommand command -> out.kind(1).command(command);
       case UpdateRaftGroupMembersOp change -> {
-        seats(change.getMembers(), out.kind(2));
-        seats(change.getVotingMembers(), out);
-        seat(change.getEndpoint(), out).number(MODES.indexOf(change.getMode()));
+        voterIds(change.getMembers(), out.kind(2));
+        voterIds(change.getVotingMembers(), out);
+        voterId(change.getEndpoint(), out).number(MODES.indexOf(change.getMode()));
       }
       default -> out.kind(3);
     }
@@ -286,9 +286,9 @@ final class RaftFormat {
       case 2 ->
           MODELS
               .createUpdateRaftGroupMembersOpBuilder()
-              .setMembers(seats(in))
-              .setVotingMembers(seats(in))
-              .setEndpoint(seat(in))
+              .setMembers(voterIds(in))
+              .setVotingMembers(voterIds(in))
+              .setEndpoint(voterId(in))
               .setMode(MODES.get(in.upTo(MODES.size() - 1)))
               .build();
       case 3 -> NEW_TERM;

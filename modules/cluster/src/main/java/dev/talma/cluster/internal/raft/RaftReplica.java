@@ -58,7 +58,7 @@ final class RaftReplica {
   private final VoterId voterId;
   private final ClusterIdentity identity;
   private final BiConsumer<NodeId, AgreementMessage.Raft> network;
-  private final RaftScheduler time;
+  private final RaftScheduler scheduler;
   private final RaftNode raft;
   private final ViewPlanner planner;
   private final Pipelining pipelining = new Pipelining();
@@ -89,7 +89,7 @@ final class RaftReplica {
     long deference =
         voterId.serial() == 0 ? FOUNDER_LEASES * agreementSettings.lease().toNanos() : modesty;
     this.modestUntil = identity.founder().equals(voterId.node()) ? now : now + deference;
-    this.time = new RaftScheduler(agreementSettings.lease(), random, now);
+    this.scheduler = new RaftScheduler(agreementSettings.lease(), random, now);
     List<NodeId> voters = first.stream().map(VoterId::node).toList();
     this.table =
         new MembershipTable(View.founding(identity, voters, agreementSettings.shards()), Map.of());
@@ -100,8 +100,8 @@ final class RaftReplica {
             .setLocalEndpoint(voterId)
             .setInitialGroupMembers(List.copyOf(first))
             .setConfig(CONFIG)
-            .setExecutor(time)
-            .setClock(time)
+            .setExecutor(scheduler)
+            .setClock(scheduler)
             .setRandom(new Random(random.nextLong()))
             .setTransport(new ToOthers())
             .setStateMachine(new Copy())
@@ -141,14 +141,14 @@ final class RaftReplica {
     return leader().equals(Optional.of(voterId));
   }
 
-  static List<VoterId> seats(Collection<RaftEndpoint> endpoints) {
+  static List<VoterId> voterIds(Collection<RaftEndpoint> endpoints) {
     return endpoints.stream().map(VoterId.class::cast).toList();
   }
 
   /// Lets Raft handle all that is due.
   void run(long present) {
     now = present;
-    time.run(present);
+    scheduler.run(present);
   }
 
   /// See [Pipelining#flush]. Called at each tick.
@@ -162,7 +162,7 @@ final class RaftReplica {
   CompletableFuture<?> handOver(VoterId to) {
     modestUntil = now + 2 * modesty;
     CompletableFuture<?> done = raft.transferLeadership(to);
-    time.submit(() -> pipelining.handOver((RaftNodeImpl) raft, to));
+    scheduler.submit(() -> pipelining.handOver((RaftNodeImpl) raft, to));
     return done;
   }
 
@@ -185,7 +185,7 @@ final class RaftReplica {
       ((RaftNodeImpl) raft).toFollower(answer.getTerm());
     }
     if (message instanceof TriggerLeaderElectionRequest) {
-      time.expectNoRival();
+      scheduler.expectNoRival();
     } else if (message instanceof VoteRequest request && !request.isSticky()) {
       modestUntil = now + 2 * modesty;
     } else if (message instanceof AppendEntriesRequest
@@ -228,7 +228,7 @@ final class RaftReplica {
 
     private void replace(MembershipTable next) {
       table = next;
-      planner.saw(next, now);
+      planner.onTable(next, now);
     }
 
     @Override

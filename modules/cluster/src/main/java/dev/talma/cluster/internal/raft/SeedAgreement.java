@@ -43,13 +43,13 @@ import org.jspecify.annotations.Nullable;
 /// A client uses this class with every engine, because it only sends renewals to members.
 public final class SeedAgreement implements Agreement {
   /// A node that reaches no voter sends its renewals to at most this many other members.
-  private static final int STAND_INS = 2;
+  private static final int FALLBACK_MEMBERS = 2;
 
   private final NodeId self;
   private final AgreementSettings agreementSettings;
   private final RandomGenerator random;
   private final Port port;
-  private final LocalMemberState own;
+  private final LocalMemberState local;
   private final ClusterDiscovery discovery;
 
   /// The nodes with which this node has a session, and whether each of them may join.
@@ -57,20 +57,21 @@ public final class SeedAgreement implements Agreement {
 
   /// The clusters that this node has left for another one. It has ended its actors or has given up
   /// its vote in them, so it can only come back as a new member.
-  private final Set<ClusterIdentity> former = new HashSet<>();
+  private final Set<ClusterIdentity> formerClusters = new HashSet<>();
 
   /// For each cluster, the serial number of the last [VoterId] to which a leader has appointed this
   /// node.
   ///
   /// *Invariant*: this node never starts a second replica for an appointment, because that replica
   /// would have forgotten its votes.
-  private final Map<ClusterIdentity, Long> lastSeats = new HashMap<>();
+  private final Map<ClusterIdentity, Long> lastVoterSerials = new HashMap<>();
 
-  /// The answers to the renewals that this node has written for itself as the leader. [#work]
+  /// The answers to the renewals that this node has written for itself as the leader. [#runRaft]
   /// handles them.
   private final Queue<AgreementMessage.Renewed> ownAnswers = new ArrayDeque<>();
+
   private @Nullable RaftReplica replica;
-  private @Nullable LeaderDuties leader;
+  private @Nullable LeaderDuties leaderDuties;
 
   /// The writes of a former leadership may never end, so each leadership has a new object.
   private RenewalCoalescer renewalCoalescer = new RenewalCoalescer();
@@ -82,7 +83,7 @@ public final class SeedAgreement implements Agreement {
   private OptionalLong changedAt;
 
   /// Whether the leader may have new work.
-  private boolean hasNews;
+  private boolean leaderMayHaveWork;
 
   public SeedAgreement(
       NodeId self,
@@ -95,7 +96,7 @@ public final class SeedAgreement implements Agreement {
     this.agreementSettings = agreementSettings;
     this.random = random;
     this.port = port;
-    this.own = new LocalMemberState(self, report, agreementSettings, port, now);
+    this.local = new LocalMemberState(self, report, agreementSettings, port, now);
     this.discovery = new ClusterDiscovery(self, agreementSettings, port, now);
     this.nextRenewal = now;
     this.nextHello = now;
@@ -112,63 +113,63 @@ public final class SeedAgreement implements Agreement {
     return discovery
         .attempt()
         .map(AgreementMessage.Found::identity)
-        .or(() -> own.view().map(View::identity));
+        .or(() -> local.view().map(View::identity));
   }
 
-  private boolean isOwn(ClusterIdentity identity) {
+  private boolean isOwnCluster(ClusterIdentity identity) {
     return identity().equals(Optional.of(identity));
   }
 
   @Override
-  public void say(UnaryOperator<NodeReport> change, long now) {
-    if (own.say(change)) {
+  public void updateReport(UnaryOperator<NodeReport> change, long now) {
+    if (local.updateReport(change)) {
       changedAt = OptionalLong.of(now);
       renew(now);
-      work(now);
+      runRaft(now);
     }
   }
 
   @Override
-  public void connected(NodeId peer, boolean mayJoin, long now) {
+  public void onConnected(NodeId peer, boolean mayJoin, long now) {
     connected.put(peer, mayJoin);
-    port.send(peer, new AgreementMessage.Hello(now, standing(now)));
-    if (!own.hasLease(now) && servers().contains(peer)) {
+    port.send(peer, new AgreementMessage.Hello(now, foundingStatus(now)));
+    if (!local.hasLease(now) && voterNodes().contains(peer)) {
       renew(now);
-      work(now);
+      runRaft(now);
     }
   }
 
   @Override
-  public void disconnected(NodeId peer, long now) {
+  public void onDisconnected(NodeId peer, long now) {
     connected.remove(peer);
     discovery.forget(peer);
   }
 
   @Override
   public boolean reachesEngine(long now) {
-    return own.sinceStored(now) < agreementSettings.lease().toNanos() / 2;
+    return local.sinceStored(now) < agreementSettings.lease().toNanos() / 2;
   }
 
   @Override
-  public void tick(long now) {
+  public void onTick(long now) {
     boolean isSeed = port.founders().hasSelf();
-    if (isSeed != own.report().isSeed()) {
-      say(report -> report.withSeed(isSeed), now);
+    if (isSeed != local.report().isSeed()) {
+      updateReport(report -> report.withSeed(isSeed), now);
     }
     if (discovery.isAdrift(now)) {
-      discovery.due(standing(now), now).ifPresent(found -> agree(found, now));
+      discovery.due(foundingStatus(now), now).ifPresent(found -> acceptFounding(found, now));
     }
     if (now - nextHello >= 0) {
-      greet(now);
+      sendHellos(now);
     }
     if (now - nextRenewal >= 0) {
       renew(now);
     }
-    if (leader != null) {
-      leader.tick();
+    if (leaderDuties != null) {
+      leaderDuties.tick();
     }
-    hasNews = true;
-    work(now);
+    leaderMayHaveWork = true;
+    runRaft(now);
     if (replica != null) {
       replica.flush();
     }
@@ -178,23 +179,23 @@ public final class SeedAgreement implements Agreement {
 
   /// Sends a `Hello` to each connected node that is no member, or to all of them if this node has
   /// no lease. The founder of a new cluster also repeats its invitation.
-  private void greet(long now) {
+  private void sendHellos(long now) {
     nextHello = now + agreementSettings.period();
-    Optional<View> view = own.view().filter(_ -> own.hasLease(now));
-    List<NodeId> strangers =
+    Optional<View> view = local.view().filter(_ -> local.hasLease(now));
+    List<NodeId> recipients =
         connected.keySet().stream()
             .filter(id -> view.filter(v -> v.contains(id)).isEmpty())
             .toList();
-    if (!strangers.isEmpty()) {
-      AgreementMessage hello = new AgreementMessage.Hello(now, standing(now));
-      strangers.forEach(peer -> port.send(peer, hello));
+    if (!recipients.isEmpty()) {
+      AgreementMessage hello = new AgreementMessage.Hello(now, foundingStatus(now));
+      recipients.forEach(peer -> port.send(peer, hello));
     }
     discovery.attempt().filter(_ -> !discovery.isAdrift(now)).ifPresent(this::invite);
   }
 
   /// {@return how this node could take part in creating a cluster}
-  private FoundingStatus standing(long now) {
-    NodeReport report = own.report();
+  private FoundingStatus foundingStatus(long now) {
+    NodeReport report = local.report();
     FoundingStatus.State state;
     if (report.capabilities().isClient()) {
       state = FoundingStatus.State.CLIENT;
@@ -210,9 +211,9 @@ public final class SeedAgreement implements Agreement {
     return new FoundingStatus(
         new FoundingStatus.Voter(self, Optional.of(report.capabilities().address())),
         state,
-        own.view().map(FoundingStatus.Known::of),
+        local.view().map(FoundingStatus.Known::of),
         votes,
-        own.view().map(view -> knownVoters(view, votes)).orElse(List.of()),
+        local.view().map(view -> knownVoters(view, votes)).orElse(List.of()),
         discovery.attempts());
   }
 
@@ -221,7 +222,7 @@ public final class SeedAgreement implements Agreement {
     Set<Set<NodeId>> all = new LinkedHashSet<>(List.of(new LinkedHashSet<>(view.voters())));
     if (votes && replica != null && replica.table().view().number() >= view.number()) {
       Set<NodeId> inLog = new LinkedHashSet<>();
-      RaftReplica.seats(replica.raft().getEffectiveMembers().getVotingMembers())
+      RaftReplica.voterIds(replica.raft().getEffectiveMembers().getVotingMembers())
           .forEach(voterId -> inLog.add(voterId.node()));
       all.add(inLog);
     }
@@ -238,7 +239,7 @@ public final class SeedAgreement implements Agreement {
 
   /// Leaves the current cluster, and starts a Raft replica as one of the first voters of a new
   /// cluster.
-  private void agree(AgreementMessage.Found found, long now) {
+  private void acceptFounding(AgreementMessage.Found found, long now) {
     leaveCluster();
     discovery.agreed(found, now);
     invite(found);
@@ -266,38 +267,40 @@ public final class SeedAgreement implements Agreement {
   }
 
   private void leaveCluster() {
-    identity().ifPresent(former::add);
-    leaveSeat();
+    identity().ifPresent(formerClusters::add);
+    dropReplica();
   }
 
-  private void leaveSeat() {
+  private void dropReplica() {
     replica = null;
     stepDown();
   }
 
   private void stepDown() {
-    leader = null;
+    leaderDuties = null;
     renewalCoalescer = new RenewalCoalescer();
   }
 
   /// Handles the answer of a running cluster to a `Hello`: follows the view if the cluster is that
   /// of this node, and otherwise may switch to that cluster.
-  private void alive(AgreementMessage.Alive alive, long now) {
+  private void onAlive(AgreementMessage.Alive alive, long now) {
     if (now - alive.time() > agreementSettings.lease().toNanos()) {
       return; // the cluster may have stopped since then
     }
-    if (isOwn(alive.identity())) {
+    if (isOwnCluster(alive.identity())) {
       alive.view().ifPresent(view -> follow(view, now));
       discovery.ranAt(alive.time());
       return;
     }
     // The answer omits a view that this node follows, even if it has agreed to a new cluster since.
     Optional<View> other =
-        alive.view().or(() -> own.view().filter(view -> view.identity().equals(alive.identity())));
-    if (other.isPresent() && joins(other.get(), now)) {
+        alive
+            .view()
+            .or(() -> local.view().filter(view -> view.identity().equals(alive.identity())));
+    if (other.isPresent() && shouldJoin(other.get(), now)) {
       leaveCluster();
       discovery.joined(now);
-      boolean _ = own.follow(other.get(), now);
+      boolean _ = local.follow(other.get(), now);
       renew(now);
     }
   }
@@ -305,14 +308,14 @@ public final class SeedAgreement implements Agreement {
   /// Returns whether this node switches to another running cluster. It does so if that cluster is
   /// older, or if this node has no running cluster. A cluster that this node has left must first
   /// have removed this node.
-  private boolean joins(View other, long now) {
-    if (former.contains(other.identity())
+  private boolean shouldJoin(View other, long now) {
+    if (formerClusters.contains(other.identity())
         && (other.contains(self) || other.voters().contains(self))) {
       return false;
     }
     return discovery.attempt().isPresent()
         || discovery.isAdrift(now)
-        || identity().filter(present -> !other.identity().outranks(present)).isEmpty();
+        || identity().filter(current -> !other.identity().outranks(current)).isEmpty();
   }
 
   // --- renewals
@@ -320,37 +323,37 @@ public final class SeedAgreement implements Agreement {
   /// Sends the next renewal to the leader, or to all connected voters if the answers are late. The
   /// leader writes its own renewal directly.
   private void renew(long now) {
-    boolean isLate = own.sinceStored(now) > agreementSettings.period() * 3 / 2;
+    boolean isLate = local.sinceStored(now) > agreementSettings.period() * 3 / 2;
     boolean isUrgent = changedAt.isPresent() || (isLate && !discovery.isAdrift(now));
     nextRenewal = now + agreementSettings.period() / (isUrgent ? 4 : 1);
     if (identity().isEmpty()) {
       return;
     }
     var request =
-        new AgreementMessage.Renew(now, identity().orElseThrow(), own.renewal(identity()));
+        new AgreementMessage.Renew(now, identity().orElseThrow(), local.renewal(identity()));
     if (replica != null && replica.leads()) {
       store(self, request);
       return;
     }
-    List<NodeId> targets = servers().stream().filter(connected::containsKey).toList();
+    List<NodeId> targets = voterNodes().stream().filter(connected::containsKey).toList();
     if (targets.isEmpty()) {
       targets =
-          own.view().stream()
+          local.view().stream()
               .flatMap(view -> view.members().stream())
               .filter(member -> !member.isClient() && connected.containsKey(member.id()))
               .map(AgreedMember::id)
-              .limit(STAND_INS)
+              .limit(FALLBACK_MEMBERS)
               .toList();
     }
     targets.stream().limit(isLate ? targets.size() : 1).forEach(to -> port.send(to, request));
   }
 
   /// {@return the voters, the leader first, as far as this node knows them}
-  private List<NodeId> servers() {
+  private List<NodeId> voterNodes() {
     Stream<NodeId> voters =
         discovery.attempt().isPresent()
             ? discovery.attempt().orElseThrow().voters().stream().map(FoundingStatus.Voter::id)
-            : own.view().stream().flatMap(view -> view.voters().stream());
+            : local.view().stream().flatMap(view -> view.voters().stream());
     return Stream.concat(knownLeader().stream(), voters).distinct().toList();
   }
 
@@ -360,20 +363,20 @@ public final class SeedAgreement implements Agreement {
 
   /// Stores a renewal if this node is the leader, and otherwise forwards it. A renewal is forwarded
   /// only once.
-  private void serve(NodeId from, AgreementMessage.Renew request) {
+  private void onRenew(NodeId from, AgreementMessage.Renew request) {
     NodeId asker = request.renewal().node();
     boolean isWelcome =
         !asker.equals(from)
             || connected.getOrDefault(asker, false)
-            || servers().contains(asker)
-            || own.view().filter(view -> view.contains(asker)).isPresent();
-    if (!isOwn(request.identity()) || !isWelcome) {
+            || voterNodes().contains(asker)
+            || local.view().filter(view -> view.contains(asker)).isPresent();
+    if (!isOwnCluster(request.identity()) || !isWelcome) {
       return;
     }
     if (replica != null && replica.leads()) {
       store(from, request);
     } else if (asker.equals(from)) {
-      servers().stream()
+      voterNodes().stream()
           .filter(id -> !id.equals(self) && !id.equals(from))
           .findFirst()
           .ifPresent(to -> port.send(to, request));
@@ -381,27 +384,27 @@ public final class SeedAgreement implements Agreement {
   }
 
   private void store(NodeId from, AgreementMessage.Renew request) {
-    RaftReplica present = Objects.requireNonNull(replica);
-    if (present.table().awaitsRevocation(request.renewal().node())) {
+    RaftReplica current = Objects.requireNonNull(replica);
+    if (current.table().awaitsRevocation(request.renewal().node())) {
       return; // on slow links, a further renewal would overtake each revocation
     }
-    renewalCoalescer.add(from, request).ifPresent(first -> write(present, renewalCoalescer, first));
+    renewalCoalescer.add(from, request).ifPresent(first -> write(current, renewalCoalescer, first));
   }
 
   /// Replicates a renewal. After the commit, it answers the senders. It also begins to write the
   /// next waiting renewal of the same node, even after a failure.
-  private void write(RaftReplica present, RenewalCoalescer all, RenewalCoalescer.Pending pending) {
+  private void write(RaftReplica current, RenewalCoalescer all, RenewalCoalescer.Pending pending) {
     AgreementMessage.Renew request = pending.request();
-    MemberRow row = present.table().rows().get(request.renewal().node());
-    boolean isNews = row == null || !row.report().equals(request.renewal().report());
+    MemberRow row = current.table().rows().get(request.renewal().node());
+    boolean isChanged = row == null || !row.report().equals(request.renewal().report());
     var _ =
-        present
+        current
             .write(request.renewal())
             .whenComplete(
                 (table, failure) -> {
-                  all.written(pending).ifPresent(next -> write(present, all, next));
+                  all.written(pending).ifPresent(next -> write(current, all, next));
                   if (failure == null) {
-                    hasNews |= isNews;
+                    leaderMayHaveWork |= isChanged;
                     answer(pending, AgreementMessage.Renewed.of(request, table));
                   }
                 });
@@ -421,17 +424,17 @@ public final class SeedAgreement implements Agreement {
 
   /// Handles the answer to a renewal of this node: follows the view in it, and then extends the
   /// lease if it was granted.
-  private void renewed(AgreementMessage.Renewed answer, long now) {
-    if (!isOwn(answer.identity())) {
+  private void onRenewed(AgreementMessage.Renewed answer, long now) {
+    if (!isOwnCluster(answer.identity())) {
       return;
     }
     answer.view().ifPresent(view -> follow(view, now));
     discovery.ranAt(answer.time());
-    own.stored(answer.time(), answer.granted());
+    local.onRenewalStored(answer.time(), answer.granted());
     if (answer.time() - changedAt.orElse(now) >= 0) {
       changedAt = OptionalLong.empty();
     }
-    if (changedAt.isEmpty() && (own.hasLease(now) || !own.isMember())) {
+    if (changedAt.isEmpty() && (local.hasLease(now) || !local.isMember())) {
       nextRenewal = answer.time() + agreementSettings.period();
     }
   }
@@ -441,24 +444,24 @@ public final class SeedAgreement implements Agreement {
   /// Adopts a newer view of the cluster of this node. Drops the Raft replica if this node is no
   /// longer a voter.
   private void follow(View next, long now) {
-    Optional<View> last = own.view().filter(view -> view.identity().equals(next.identity()));
-    if (!isOwn(next.identity()) || !own.follow(next, now)) {
+    Optional<View> last = local.view().filter(view -> view.identity().equals(next.identity()));
+    if (!isOwnCluster(next.identity()) || !local.follow(next, now)) {
       return;
     }
     if (discovery.attempt().isPresent()) {
       discovery.joined(now);
     }
-    if (replica != null && hasLostSeat(replica.voterId(), last, next)) {
-      leaveSeat();
+    if (replica != null && isRemovedAsVoter(replica.voterId(), last, next)) {
+      dropReplica();
     }
-    if (own.isMember() && !own.hasLease(now)) {
+    if (local.isMember() && !local.hasLease(now)) {
       renew(now);
     }
   }
 
   /// Returns whether the next view shows that the appointment of this node as a voter has ended. A
   /// removed voter may never get the log entry of its removal, so it learns from the views.
-  private boolean hasLostSeat(VoterId voterId, Optional<View> last, View next) {
+  private boolean isRemovedAsVoter(VoterId voterId, Optional<View> last, View next) {
     boolean hasVoted =
         last.filter(view -> view.number() > voterId.view() && view.voters().contains(self))
             .isPresent();
@@ -471,51 +474,51 @@ public final class SeedAgreement implements Agreement {
 
   /// Runs the Raft replica and the [LeaderDuties] until they wait for a message or for a later
   /// time.
-  private void work(long now) {
-    for (RaftReplica present = replica; present != null; present = replica) {
-      present.run(now);
-      View view = present.table().view();
-      Optional<View> last = own.view().filter(known -> known.identity().equals(view.identity()));
+  private void runRaft(long now) {
+    for (RaftReplica current = replica; current != null; current = replica) {
+      current.run(now);
+      View view = current.table().view();
+      Optional<View> last = local.view().filter(known -> known.identity().equals(view.identity()));
       if (view.number() > last.map(View::number).orElse(0L)) {
-        if (present.leads()) {
-          own.announce(view);
+        if (current.leads()) {
+          local.announce(view);
         }
-        hasNews = true;
+        leaderMayHaveWork = true;
         follow(view, now);
       } else if (!ownAnswers.isEmpty()) {
-        renewed(ownAnswers.remove(), now);
-      } else if (present.isOver()) {
-        leaveSeat();
-      } else if (!lead(present, now)) {
+        onRenewed(ownAnswers.remove(), now);
+      } else if (current.isOver()) {
+        dropReplica();
+      } else if (!runLeaderDuties(current, now)) {
         return;
       }
     }
   }
 
   /// {@return whether the leader has given Raft something to do}
-  private boolean lead(RaftReplica present, long now) {
-    if (!present.leads()) {
+  private boolean runLeaderDuties(RaftReplica current, long now) {
+    if (!current.leads()) {
       stepDown();
       return false;
     }
-    if (leader == null) {
+    if (leaderDuties == null) {
       boolean isSuccessor =
           discovery.attempt().filter(AgreementMessage.Found::isSuccessor).isPresent();
-      leader =
+      leaderDuties =
           new LeaderDuties(
-              present, agreementSettings, port, connected::containsKey, isSuccessor, now);
+              current, agreementSettings, port, connected::containsKey, isSuccessor, now);
       renew(now);
       return true;
     }
-    boolean isDue = hasNews || leader.hasFinished();
-    hasNews = false;
-    return isDue && leader.work(now);
+    boolean isDue = leaderMayHaveWork || leaderDuties.hasFinished();
+    leaderMayHaveWork = false;
+    return isDue && leaderDuties.work(now);
   }
 
   /// Passes a Raft message to the replica that it is addressed to. If a leader addresses this node
   /// with a newer [VoterId], that is an appointment, and this node first starts a new replica.
-  private void raft(AgreementMessage.Raft message, long now) {
-    if (!isOwn(message.identity()) || own.report().capabilities().isClient()) {
+  private void onRaftMessage(AgreementMessage.Raft message, long now) {
+    if (!isOwnCluster(message.identity()) || local.report().capabilities().isClient()) {
       return;
     }
     RaftFormat.Packet packet = RaftFormat.read(message.identity(), message.bytes());
@@ -525,9 +528,9 @@ public final class SeedAgreement implements Agreement {
             || packet.message() instanceof InstallSnapshotRequest;
     if (isOfLeader
         && voterId.node().equals(self)
-        && voterId.serial() > lastSeats.getOrDefault(message.identity(), 0L)) {
-      lastSeats.put(message.identity(), voterId.serial());
-      leaveSeat();
+        && voterId.serial() > lastVoterSerials.getOrDefault(message.identity(), 0L)) {
+      lastVoterSerials.put(message.identity(), voterId.serial());
+      dropReplica();
       List<VoterId> first = List.of((VoterId) packet.message().getSender());
       replica =
           new RaftReplica(
@@ -542,35 +545,35 @@ public final class SeedAgreement implements Agreement {
   // --- messages
 
   @Override
-  public void received(NodeId from, AgreementMessage message, long now) {
-    if (isUnfounded(from, message, now)) {
+  public void onMessage(NodeId from, AgreementMessage message, long now) {
+    if (isUnauthorized(from, message, now)) {
       return;
     }
     switch (message) {
       case AgreementMessage.Hello hello -> {
         discovery.heard(from, hello.foundingStatus(), now);
-        if (!own.report().capabilities().isClient()) {
-          own.greeted(from, hello, now);
+        if (!local.report().capabilities().isClient()) {
+          local.onHello(from, hello, now);
         }
       }
-      case AgreementMessage.Alive alive -> alive(alive, now);
-      case AgreementMessage.Renew request -> serve(from, request);
-      case AgreementMessage.Renewed answer -> renewed(answer, now);
+      case AgreementMessage.Alive alive -> onAlive(alive, now);
+      case AgreementMessage.Renew request -> onRenew(from, request);
+      case AgreementMessage.Renewed answer -> onRenewed(answer, now);
       case AgreementMessage.Return(NodeId to, AgreementMessage.Renewed answer) ->
           port.send(to, answer);
       case AgreementMessage.Decided(View view) -> follow(view, now);
       case AgreementMessage.Found found -> {
-        if (standing(now).state() != FoundingStatus.State.CLIENT
-            && !isOwn(found.identity())
-            && !former.contains(found.identity())
+        if (foundingStatus(now).state() != FoundingStatus.State.CLIENT
+            && !isOwnCluster(found.identity())
+            && !formerClusters.contains(found.identity())
             && discovery.mayAgree(found, now)) {
-          agree(found, now);
+          acceptFounding(found, now);
         }
       }
-      case AgreementMessage.Raft raft -> raft(raft, now);
-      case AgreementMessage.OtherEngine() when own.isMember() -> port.metStranger(from);
+      case AgreementMessage.Raft raft -> onRaftMessage(raft, now);
+      case AgreementMessage.OtherEngine() when local.isMember() -> port.onForeignPeer(from);
       case AgreementMessage.OtherEngine() ->
-          port.refused(
+          port.onFatalError(
               """
               %s keeps the view of the cluster in a database, but this node has only seeds. Give all \
               nodes withPostgres(…), or make this node a client\
@@ -578,25 +581,25 @@ public final class SeedAgreement implements Agreement {
                   .formatted(from));
       case AgreementMessage.Changed() -> {}
     }
-    work(now);
+    runRaft(now);
   }
 
   /// Returns whether a message has to be ignored: a node that is neither a member nor a voter
   /// speaks for the engine or for another node, although the engine answers. Without a lease, this
   /// node accepts such a message, because all members that it knows may have been replaced.
-  private boolean isUnfounded(NodeId from, AgreementMessage message, long now) {
+  private boolean isUnauthorized(NodeId from, AgreementMessage message, long now) {
     boolean speaksForOthers =
         switch (message) {
           case AgreementMessage.Decided _, AgreementMessage.Renewed _, AgreementMessage.Return _ ->
               true;
-          case AgreementMessage.Alive alive -> isOwn(alive.identity());
+          case AgreementMessage.Alive alive -> isOwnCluster(alive.identity());
           case AgreementMessage.Renew passedOn -> !passedOn.renewal().node().equals(from);
           default -> false;
         };
     return speaksForOthers
-        && own.hasLease(now)
+        && local.hasLease(now)
         && reachesEngine(now)
-        && !own.view().orElseThrow().contains(from)
-        && !servers().contains(from);
+        && !local.view().orElseThrow().contains(from)
+        && !voterNodes().contains(from);
   }
 }

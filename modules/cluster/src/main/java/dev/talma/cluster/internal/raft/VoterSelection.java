@@ -20,17 +20,17 @@ final class VoterSelection {
   static final int MOST_SEEDS = 7;
 
   /// One change of the Raft group.
-  sealed interface Step {
+  sealed interface VoterChange {
     /// Adds a node as a learner, without a vote, so that it gets the log.
-    record Appoint(NodeId node) implements Step {}
+    record Appoint(NodeId node) implements VoterChange {}
 
     /// Gives a learner its vote, if it has the log.
-    record Promote(VoterId voterId) implements Step {}
+    record Promote(VoterId voterId) implements VoterChange {}
 
-    record Remove(VoterId voterId) implements Step {}
+    record Remove(VoterId voterId) implements VoterChange {}
 
     /// Makes another voter the leader, which then removes the present leader.
-    record HandOver(VoterId voterId) implements Step {}
+    record HandOver(VoterId voterId) implements VoterChange {}
   }
 
   private VoterSelection() {}
@@ -97,7 +97,7 @@ final class VoterSelection {
   ///
   /// @param voterIds all members of the Raft group, with and without a vote
   /// @param isHeard whether a node has renewed lately
-  static Optional<Step> next(
+  static Optional<VoterChange> next(
       VoterId leader,
       List<VoterId> voterIds,
       List<VoterId> voting,
@@ -109,30 +109,30 @@ final class VoterSelection {
     Predicate<VoterId> isLost = voterId -> !voterId.isHeldIn(view);
     Predicate<VoterId> isUnwanted = voterId -> !wanted.contains(voterId.node());
     Predicate<VoterId> learns = voterId -> !voting.contains(voterId);
-    Optional<Step> dead = remove(others, isLost.and(isSilent.or(learns)));
+    Optional<VoterChange> dead = remove(others, isLost.and(isSilent.or(learns)));
     if (dead.isPresent() || others.stream().anyMatch(isSilent.and(learns.negate()))) {
       return dead;
     }
     return remove(others, isLost.or(learns.and(isUnwanted)))
-        .or(() -> others.stream().filter(learns).findFirst().map(Step.Promote::new))
+        .or(() -> others.stream().filter(learns).findFirst().map(VoterChange.Promote::new))
         .or(
             () ->
                 wanted.stream()
                     .filter(id -> voterIds.stream().noneMatch(voterId -> voterId.node().equals(id)))
                     .filter(isHeard)
                     .findFirst()
-                    .map(Step.Appoint::new))
+                    .map(VoterChange.Appoint::new))
         .or(
             () ->
                 others.stream()
                     .filter(
                         voterId -> isUnwanted.or(isLost).test(leader) && !isUnwanted.test(voterId))
                     .findFirst()
-                    .map(Step.HandOver::new))
+                    .map(VoterChange.HandOver::new))
         .or(() -> wanted.contains(leader.node()) ? remove(others, isUnwanted) : Optional.empty());
   }
 
-  private static Optional<Step> remove(List<VoterId> voterIds, Predicate<VoterId> which) {
-    return voterIds.stream().filter(which).findFirst().map(Step.Remove::new);
+  private static Optional<VoterChange> remove(List<VoterId> voterIds, Predicate<VoterId> which) {
+    return voterIds.stream().filter(which).findFirst().map(VoterChange.Remove::new);
   }
 }

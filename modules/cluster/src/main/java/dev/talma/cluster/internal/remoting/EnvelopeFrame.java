@@ -72,7 +72,7 @@ final class EnvelopeFrame implements Session.Frame {
     } else if (isOpen) {
       unreachable(envelope, target, "the connection was lost before the message left");
     } else {
-      envelope.deadLetter(target, DeadLetter.Reason.NODE_LOST);
+      envelope.reportDeadLetter(target, DeadLetter.Reason.NODE_LOST);
     }
   }
 
@@ -81,12 +81,12 @@ final class EnvelopeFrame implements Session.Frame {
   @Override
   public void uncertain() {
     traffic.lost();
-    envelope.deadLetter(target, DeadLetter.Reason.NODE_LOST);
+    envelope.reportDeadLetter(target, DeadLetter.Reason.NODE_LOST);
   }
 
   /// Reports that a message cannot be sent, because there is no connection with the other node.
   static void unreachable(RoutableEnvelope envelope, ActorRef<?> target, String why) {
-    envelope.undeliverable(
+    envelope.reportUndeliverable(
         target, DeadLetter.Reason.NODE_LOST, new AskFailure.NotSent(target, why));
   }
 }

@@ -58,13 +58,13 @@ public final class ExportedActors {
     }
 
     @Override
-    public void ended(ExitReason reason) {
+    public void onEnded(ExitReason reason) {
       exported.remove(target.number());
       watchers.forEach(node -> encoder.tell(node, new NodeMessage.Ended(target, reason)));
     }
 
     @Override
-    public void departed() { // only named actors depart, and NamedWatches watches those
+    public void onMoved() { // only named actors depart, and NamedWatches watches those
       exported.remove(target.number());
     }
   }
@@ -148,20 +148,20 @@ public final class ExportedActors {
     return known
         .get(
             new Key(node, target.number()),
-            _ -> gateway.ref(target.path(), new ProcessRoute(this, node, target)))
+            _ -> gateway.ref(target.path(), new UnnamedActorRoute(this, node, target)))
         .ref();
   }
 
   /// {@return a reference to an ended actor of this node}
   public ActorRef<?> ended(RemoteTarget.Single target) {
-    Handle<Object> handle = gateway.ref(target.path(), new ProcessRoute(this, self, target));
+    Handle<Object> handle = gateway.ref(target.path(), new UnnamedActorRoute(this, self, target));
     handle.end(ExitReason.noProcess());
     return handle.ref();
   }
 
   /// The route to an actor of another node. The actor is not a named actor.
-  public record ProcessRoute(ExportedActors exportedActors, NodeId node, RemoteTarget.Single target)
-      implements Route {
+  public record UnnamedActorRoute(
+      ExportedActors exportedActors, NodeId node, RemoteTarget.Single target) implements Route {
     @Override
     public void carry(RoutableEnvelope envelope) {
       ActorRef<?> ref = exportedActors.ref(node, target);
@@ -217,7 +217,7 @@ public final class ExportedActors {
   public void lost(NodeId node) {
     exported.values().forEach(each -> each.watchers.remove(node));
     for (Handle<?> handle : known.values()) {
-      if (gateway.route(handle.ref()).orElseThrow() instanceof ProcessRoute(_, NodeId at, _)
+      if (gateway.route(handle.ref()).orElseThrow() instanceof UnnamedActorRoute(_, NodeId at, _)
           && at.equals(node)) {
         handle.tell(ExitReason.noConnection());
       }

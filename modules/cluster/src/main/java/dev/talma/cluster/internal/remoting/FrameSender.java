@@ -47,7 +47,7 @@ public final class FrameSender {
   /// for a slow node take little memory.
   void sendInTurn(PeerLink link, Supplier<Session.Frame> frame) {
     if (link.channel().isLong() && mayBlock()) {
-      Gateway.aboutToBlock();
+      Gateway.prepareToBlock();
       link.channel().send(frame, outbound.patience().toNanos());
     } else {
       link.channel().send(frame.get());

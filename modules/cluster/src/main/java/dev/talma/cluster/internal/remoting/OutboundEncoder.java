@@ -175,7 +175,7 @@ public final class OutboundEncoder {
             asked.askId,
             hasReason ? Optional.of(envelope.reason()) : Optional.empty(),
             trace(envelope, ref));
-    byte[] bytes = MessageFrameCodec.letter(link, remoteEnvelope, source, moved, self);
+    byte[] bytes = MessageFrameCodec.envelope(link, remoteEnvelope, source, moved, self);
     Session.Frame frame =
         moved
             ? new NodeMessageFrame(bytes, traffic)
@@ -224,7 +224,7 @@ public final class OutboundEncoder {
 
   /// Waits, up to a limit, until the queue is shorter.
   void await(EncodedEnvelope encoded) {
-    Gateway.aboutToBlock();
+    Gateway.prepareToBlock();
     encoded.patient =
         encoded.link.channel().awaitShorter(frameSender.outbound().patience().toNanos());
   }
@@ -244,8 +244,8 @@ public final class OutboundEncoder {
         .channel()
         .withdraw(
             frame ->
-                frame instanceof EnvelopeFrame letter
-                    && letter.address() instanceof RemoteTarget.Named named
+                frame instanceof EnvelopeFrame envelopeFrame
+                    && envelopeFrame.address() instanceof RemoteTarget.Named named
                     && selected.test(named))
         .stream()
         .map(frame -> ((EnvelopeFrame) frame).withdrawn())
@@ -259,7 +259,7 @@ public final class OutboundEncoder {
 
   /// Reports that a request is not sent, because its asker has stopped waiting.
   public static void abandoned(RoutableEnvelope envelope, ActorRef<?> ref) {
-    envelope.undeliverable(ref, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
+    envelope.reportUndeliverable(ref, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
   }
 
   /// Sends an encoded message or signal. If there is no room, the message or signal waits in the
@@ -327,7 +327,7 @@ public final class OutboundEncoder {
         Optional.of(RemoteAskId.of(self, number, ask.nanosLeft())),
         true,
         () -> {
-          ask.requestCopied(message.getClass());
+          ask.onRequestCopied(message.getClass());
           pendingAsks.register(number, ask, request, link.peer(), ref);
         });
   }
@@ -363,7 +363,7 @@ public final class OutboundEncoder {
   }
 
   private Session.Frame frame(PeerLink link, NodeMessage nodeMessage) {
-    byte[] bytes = MessageFrameCodec.note(link, nodeMessage);
+    byte[] bytes = MessageFrameCodec.nodeMessage(link, nodeMessage);
     return switch (nodeMessage) {
       case NodeMessage.Answer _, NodeMessage.Failure _, NodeMessage.Ended _ ->
           new NodeMessageFrame(bytes, traffic);

@@ -8,12 +8,12 @@ import dev.talma.remote.PendingReply;
 public record RemoteReplySender(RemoteAskId askId, Class<?> request, OutboundEncoder encoder)
     implements PendingReply.Outcome {
   @Override
-  public void answered(Object value) {
+  public void onReply(Object value) {
     encoder.answer(askId, request, value);
   }
 
   @Override
-  public void failed(AskFailure failure) {
+  public void onFailure(AskFailure failure) {
     encoder.fail(askId, failure);
   }
 }

@@ -77,7 +77,7 @@ public final class SenderBackPressure {
                   .orElse(nanos);
     }
     if (now - end <= 0 && isWorthIt()) {
-      Gateway.aboutToBlock();
+      Gateway.prepareToBlock();
       LockSupport.parkNanos(this, PAUSE_NANOS);
       requireNotInterrupted();
       return true;
@@ -100,7 +100,7 @@ public final class SenderBackPressure {
     if (OutboundEncoder.isAbandoned(envelope)) {
       OutboundEncoder.abandoned(envelope, ref);
     } else if (outbound().whenFull() == Outbound.WhenFull.DROP || !FrameSender.mayWait()) {
-      envelope.undeliverable(ref, DeadLetter.Reason.OVERFLOW, new AskFailure.Full(ref));
+      envelope.reportUndeliverable(ref, DeadLetter.Reason.OVERFLOW, new AskFailure.Full(ref));
     } else {
       throw failure.apply("The message for " + ref.path() + " was not sent, because " + why);
     }

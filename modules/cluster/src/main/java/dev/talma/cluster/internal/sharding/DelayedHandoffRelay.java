@@ -26,7 +26,7 @@ import java.util.function.LongFunction;
 ///
 /// *Threading*: the thread of the [PlacementDriver]; any thread may call [#hold] and [#isSpared].
 final class DelayedHandoffRelay {
-  private final NamedActorRouter actors;
+  private final NamedActorRouter router;
   private final EnvelopeDispatcher dispatcher;
   private final PlacementDriver driver;
   private final AtomicLong ids = new AtomicLong();
@@ -34,8 +34,8 @@ final class DelayedHandoffRelay {
   private final Set<String> reportedTypes = new HashSet<>();
 
   DelayedHandoffRelay(
-      NamedActorRouter actors, EnvelopeDispatcher dispatcher, PlacementDriver driver) {
-    this.actors = actors;
+      NamedActorRouter router, EnvelopeDispatcher dispatcher, PlacementDriver driver) {
+    this.router = router;
     this.dispatcher = dispatcher;
     this.driver = driver;
   }
@@ -49,7 +49,7 @@ final class DelayedHandoffRelay {
       if (link.knowsDetours()) {
         stay.flatMap(it -> wanted(each.to().target(), it)).ifPresent(wanted::add);
       } else {
-        stay.ifPresent(Stay::limit);
+        stay.ifPresent(Stay::applyShutdownLimit);
       }
     }
     return wanted.isEmpty()
@@ -66,7 +66,7 @@ final class DelayedHandoffRelay {
     if (!envelope.kind().isMessage() || envelope.from().isEmpty()) {
       return false;
     }
-    Activation activation = actors.activations().find(to.target());
+    Activation activation = router.activations().find(to.target());
     return activation != null
         && activation.last() == envelope.from().get()
         && stayOf(activation).map(Stay::takesOwnMessage).orElse(true);
@@ -76,7 +76,7 @@ final class DelayedHandoffRelay {
     Optional<Stay.Demand> demand = stay.takeDemand();
     if (demand.isPresent()
         && stay.isOverdue()
-        && driver.leaving().isEmpty()
+        && driver.leaveReason().isEmpty()
         && reportedTypes.add(actor.type())) {
       NodeLog.staysOnOldNode(actor);
     }
@@ -112,7 +112,7 @@ final class DelayedHandoffRelay {
         tell(link, new Detour.Done(id, !shardEnvelopes.isEmpty()));
       }
       case Detour.Hold(long id) -> {
-        actors.unrouted().retire(link);
+        router.unrouted().retire(link);
         tell(link, new Detour.Done(id, false));
       }
       case Detour.Done(long id, boolean hasSent) ->
@@ -122,11 +122,11 @@ final class DelayedHandoffRelay {
 
   private List<ShardEnvelope> take(PeerLink link, Detour.Wanted wanted) {
     var target = new RemoteTarget.Named(wanted.type(), wanted.name());
-    Activation waiting = actors.activations().find(target);
+    Activation waiting = router.activations().find(target);
     RoutingTable routing = driver.routing();
     if (waiting != null
         && !link.isBusy(target)
-        && waiting.to().place(routing) instanceof ActorLocation.Later
+        && waiting.to().locate(routing) instanceof ActorLocation.Later
         && routing.formerOwner(waiting.to().key()).equals(Optional.of(link.peer()))) {
       return waiting.remove(
           shardEnvelope ->
@@ -136,7 +136,7 @@ final class DelayedHandoffRelay {
   }
 
   private static boolean isFrom(ShardEnvelope shardEnvelope, Set<String> paths) {
-    return shardEnvelope instanceof ShardEnvelope.OfParcel it
+    return shardEnvelope instanceof ShardEnvelope.OfMessage it
         && it.envelope().from().filter(sender -> paths.contains(sender.path())).isPresent();
   }
 }

@@ -49,7 +49,7 @@ public final class EnvelopeDispatcher {
   }
 
   /// {@return an envelope from another node, converted for an actor of this node}
-  public RoutableEnvelope parcel(RemoteEnvelope remoteEnvelope) {
+  public RoutableEnvelope toRoutable(RemoteEnvelope remoteEnvelope) {
     boolean isSystem = remoteEnvelope.kind() == RoutableEnvelope.Kind.SYSTEM_MESSAGE;
     if (!remoteEnvelope.kind().isMessage()) {
       return gateway.signal(remoteEnvelope.kind(), remoteEnvelope.from(), remoteEnvelope.reason());
@@ -122,26 +122,26 @@ public final class EnvelopeDispatcher {
 
   /// Called if the receiver has ended on this node.
   public static void ended(RoutableEnvelope envelope, ActorRef<?> former) {
-    envelope.undeliverable(
+    envelope.reportUndeliverable(
         former,
         DeadLetter.Reason.NO_PROCESS,
         new AskFailure.NoProcess(former, former.exitReason().orElse(ExitReason.noProcess())));
   }
 
   static void refuse(RoutableEnvelope envelope, ActorRef<?> ref, TalmaException why) {
-    envelope.undeliverable(ref, DeadLetter.Reason.NODE_LOST, new AskFailure.Refused(why));
+    envelope.reportUndeliverable(ref, DeadLetter.Reason.NODE_LOST, new AskFailure.Refused(why));
   }
 
   /// Encodes an envelope for another node. {@return a task that sends it}
-  Runnable forward(ShardEnvelope.OfParcel item, PeerLink link, boolean moved) {
-    RoutableEnvelope envelope = item.envelope();
-    NamedRoute to = item.to();
+  Runnable forward(ShardEnvelope.OfMessage shardEnvelope, PeerLink link, boolean moved) {
+    RoutableEnvelope envelope = shardEnvelope.envelope();
+    NamedRoute to = shardEnvelope.to();
     try {
       OutboundEncoder.EncodedEnvelope encoded =
-          encoder.write(link, envelope, to.ref(), to.target(), item.source(), true, moved);
-      envelope.taken();
+          encoder.write(link, envelope, to.ref(), to.target(), shardEnvelope.source(), true, moved);
+      envelope.onTaken();
       return () -> {
-        if (item.source().equals(encoder.self())) {
+        if (shardEnvelope.source().equals(encoder.self())) {
           namedLinks.sends(envelope, to.target(), link.peer());
         }
         encoder.sendSurely(encoded);

@@ -57,7 +57,7 @@ final class HandoffReturn {
         .noneMatch(it -> it.owner().equals(dispatcher.encoder().self()) && it.from().isPresent())) {
       return false;
     }
-    Map<Activation, PeerLink> stranded = new HashMap<>();
+    Map<Activation, PeerLink> returning = new HashMap<>();
     holdSenders();
     holdSenders(); // a part that was on its way is released now
     if (timeLeft.isPositive() && !driver.awaitsOnlyBusyActors()) {
@@ -68,16 +68,16 @@ final class HandoffReturn {
           .routing()
           .formerOwner(each.to().key())
           .flatMap(links::find)
-          .ifPresent(it -> stranded.put(each, it));
+          .ifPresent(it -> returning.put(each, it));
     }
-    stranded.forEach(
+    returning.forEach(
         (activation, link) -> {
           // No view has this transfer, so the actor stays stopped.
           activation.join(new ShardTransfer(link.peer(), 0));
           handoffs.move(activation);
         });
-    await(() -> stranded.keySet().stream().noneMatch(Activation::isActive), end);
-    stranded.forEach(this::send);
+    await(() -> returning.keySet().stream().noneMatch(Activation::isActive), end);
+    returning.forEach(this::send);
     holdSenders(); // the former owners have everything before they get newer messages
     return true;
   }
@@ -95,7 +95,7 @@ final class HandoffReturn {
   }
 
   private void send(Activation activation, PeerLink link) {
-    if (activation.to().place(driver.routing()) == ActorLocation.HERE) {
+    if (activation.to().locate(driver.routing()) == ActorLocation.HERE) {
       activation
           .send(1)
           .ifPresent(

@@ -36,7 +36,7 @@ final class Handoffs implements PlacementDriver.Actors {
   private static final int FETCH_MILLIS = 50;
 
   final DelayedHandoffRelay relay;
-  private final NamedActorRouter actors;
+  private final NamedActorRouter router;
   private final Activations activations;
   private final EnvelopeDispatcher dispatcher;
   private final PeerLinks links;
@@ -57,23 +57,23 @@ final class Handoffs implements PlacementDriver.Actors {
   private final Duration askWait;
 
   Handoffs(
-      NamedActorRouter actors,
+      NamedActorRouter router,
       Activations activations,
       EnvelopeDispatcher dispatcher,
       PeerLinks links,
       PlacementDriver driver,
       Duration leaveTimeout) {
     this.askWait = leaveTimeout.minus(leaveTimeout.dividedBy(5));
-    this.actors = actors;
+    this.router = router;
     this.activations = activations;
     this.dispatcher = dispatcher;
     this.links = links;
     this.driver = driver;
-    this.relay = new DelayedHandoffRelay(actors, dispatcher, driver);
+    this.relay = new DelayedHandoffRelay(router, dispatcher, driver);
   }
 
-  private ActorLocation place(Activation activation) {
-    return activation.to().place(driver.routing());
+  private ActorLocation locate(Activation activation) {
+    return activation.to().locate(driver.routing());
   }
 
   // --- actors that leave
@@ -84,7 +84,7 @@ final class Handoffs implements PlacementDriver.Actors {
       busy.putIfAbsent(transfer, new HashSet<>());
     }
     for (Activation each : activations.all()) {
-      if (place(each) instanceof ActorLocation.There(_, ShardTransfer of) && transfer.equals(of)) {
+      if (locate(each) instanceof ActorLocation.There(_, ShardTransfer of) && transfer.equals(of)) {
         join(each, transfer);
       }
     }
@@ -98,7 +98,7 @@ final class Handoffs implements PlacementDriver.Actors {
       isLate = !busy.getOrDefault(transfer, Set.of()).isEmpty() && late.add(transfer);
     }
     if (isLate) {
-      driver.ready(transfer);
+      driver.onActorsReady(transfer);
     }
   }
 
@@ -136,7 +136,7 @@ final class Handoffs implements PlacementDriver.Actors {
             .map(link -> relay.fetch(link, staying))
             .orElseGet(() -> CompletableFuture.completedFuture(false));
     fetches.put(transfer, fetched);
-    if (driver.closed().isEmpty()) {
+    if (driver.closeReason().isEmpty()) {
       var _ =
           fetched.thenApply(
               hasBrought -> {
@@ -144,15 +144,16 @@ final class Handoffs implements PlacementDriver.Actors {
                     Math.min(FETCH_MILLIS, hasBrought ? 1 + staying.size() / 10 : 2 * lastPause);
                 return TimeSource.system()
                     .schedule(
-                        Duration.ofMillis(pause), () -> driver.later(() -> fetch(transfer, pause)));
+                        Duration.ofMillis(pause),
+                        () -> driver.runLater(() -> fetch(transfer, pause)));
               });
     }
   }
 
   /// Called when an actor has started. Meanwhile, this node may have to hand it over.
   void started(Activation activation) {
-    if (activation.transfer() != null || place(activation) != ActorLocation.HERE) {
-      driver.later(() -> review(activation));
+    if (activation.transfer() != null || locate(activation) != ActorLocation.HERE) {
+      driver.runLater(() -> review(activation));
     }
   }
 
@@ -221,7 +222,7 @@ final class Handoffs implements PlacementDriver.Actors {
     @Override
     public void carry(RoutableEnvelope envelope) {
       ShardEnvelope shardEnvelope =
-          new ShardEnvelope.OfParcel(activation.to(), envelope, dispatcher.encoder().self());
+          new ShardEnvelope.OfMessage(activation.to(), envelope, dispatcher.encoder().self());
       Activation.Taken taken = activation.takeFrom(leaver, shardEnvelope);
       if (taken instanceof Activation.Taken.Kept
           || (taken instanceof Activation.Taken.By(ActorRef<?> next)
@@ -233,7 +234,7 @@ final class Handoffs implements PlacementDriver.Actors {
         shardEnvelope.refuse(
             dispatcher, activation.to().ref(), "the other nodes have removed this node");
       } else {
-        actors.carry(activation.to(), envelope);
+        router.send(activation.to(), envelope);
       }
     }
 
@@ -249,7 +250,7 @@ final class Handoffs implements PlacementDriver.Actors {
     ShardTransfer transfer = activation.transfer();
     if (transfer == null) { // the next activation of the name may have messages already
       RemoteTarget.Named target = activation.to().target();
-      driver.later(() -> Optional.ofNullable(activations.find(target)).ifPresent(this::review));
+      driver.runLater(() -> Optional.ofNullable(activations.find(target)).ifPresent(this::review));
       return;
     }
     synchronized (busy) {
@@ -268,7 +269,7 @@ final class Handoffs implements PlacementDriver.Actors {
       ready = others != null && (others.isEmpty() || late.contains(transfer));
     }
     if (ready) {
-      driver.ready(transfer);
+      driver.onActorsReady(transfer);
     }
   }
 
@@ -306,7 +307,7 @@ final class Handoffs implements PlacementDriver.Actors {
     }
     Optional<PeerLink> link = links.find(transfer.peer());
     if (link.isEmpty()) { // the two nodes are still connecting
-      var _ = TimeSource.system().schedule(SOON, () -> driver.later(() -> send(transfer, part)));
+      var _ = TimeSource.system().schedule(SOON, () -> driver.runLater(() -> send(transfer, part)));
       return;
     }
     if (link.get().isRetired()) {
@@ -319,7 +320,7 @@ final class Handoffs implements PlacementDriver.Actors {
     }
     Set<Long> missing = new HashSet<>();
     for (Activation each : activations.all()) {
-      if (place(each) instanceof ActorLocation.There(_, ShardTransfer of) && transfer.equals(of)) {
+      if (locate(each) instanceof ActorLocation.There(_, ShardTransfer of) && transfer.equals(of)) {
         join(each, transfer); // it may have got its first message after depart()
       }
       if (!transfer.equals(each.transfer())) {
@@ -329,7 +330,7 @@ final class Handoffs implements PlacementDriver.Actors {
       if (content.isPresent()) {
         send(link.get(), each, content.get());
       } else if (each.isMissing()) {
-        missing.add(each.to().key().mark());
+        missing.add(each.to().key().hash());
       }
     }
     boolean _ =
@@ -339,7 +340,7 @@ final class Handoffs implements PlacementDriver.Actors {
                 transfer.peer(),
                 new NodeMessage.Placement(
                     new PlacementMessage.Sent(transfer.since(), part, missing)));
-    driver.sent(transfer, part);
+    driver.onPartSent(transfer, part);
     if (fetched == null && !missing.isEmpty()) { // no node sends by an older view any more
       fetch(transfer, FETCH_MILLIS);
     }
@@ -365,8 +366,8 @@ final class Handoffs implements PlacementDriver.Actors {
       if (transfer.equals(each.transfer()) && each.isSentWith(part)) {
         List<ShardEnvelope> rest = each.drop();
         activations.remove(each);
-        actors.watches().departed(each.to().target());
-        rest.forEach(actors::redirect);
+        router.watches().departed(each.to().target());
+        rest.forEach(router::redirect);
       }
     }
   }
@@ -389,25 +390,25 @@ final class Handoffs implements PlacementDriver.Actors {
 
   @Override
   public void recall() {
-    actors.unrouted().recall();
+    router.unrouted().recall();
   }
 
   @Override
   public void review() {
     activations.all().forEach(this::review);
-    actors.watches().renew();
-    actors.reviewed();
+    router.watches().renew();
+    router.reviewed();
   }
 
   /// Decides again what happens to an actor and its messages.
   private void review(Activation activation) {
-    switch (place(activation)) {
+    switch (locate(activation)) {
       case ActorLocation.Here() -> {
         if (!activation.endIfIdle()) {
           activations.startLater(activation, false);
         } else {
           activations.remove(activation);
-          actors.watches().departed(activation.to().target());
+          router.watches().departed(activation.to().target());
         }
       }
       case ActorLocation.Later() ->
@@ -422,10 +423,10 @@ final class Handoffs implements PlacementDriver.Actors {
           activation
               .state()
               .ifPresent(
-                  state -> actors.redirect(new ShardEnvelope.OfState(activation.to(), state)));
+                  state -> router.redirect(new ShardEnvelope.OfState(activation.to(), state)));
           List<ShardEnvelope> rest = activation.end();
           activations.remove(activation);
-          rest.forEach(actors::redirect);
+          rest.forEach(router::redirect);
         }
       }
       case ActorLocation.Unknown() -> {}

@@ -77,7 +77,7 @@ public final class NamedActorRouter implements Activations.Relatives {
     this.watches = new NamedWatches(this, dispatcher, driver, activations);
     this.unrouted = new UnroutedMessageBuffer(this, dispatcher, links, driver);
     this.runningActorQuery = new RunningActorQuery(activations, dispatcher, links, driver);
-    driver.begin(handoffs);
+    driver.setActors(handoffs);
   }
 
   String clusterName() {
@@ -198,7 +198,7 @@ public final class NamedActorRouter implements Activations.Relatives {
   }
 
   /// Sends a message or a signal to a named actor. May block.
-  void carry(NamedRoute to, RoutableEnvelope envelope) {
+  void send(NamedRoute to, RoutableEnvelope envelope) {
     OutboundEncoder.@Nullable EncodedEnvelope encoded = expected(to, envelope);
     @Nullable ActorRef<?> started = null;
     SenderBackPressure wait =
@@ -218,18 +218,18 @@ public final class NamedActorRouter implements Activations.Relatives {
           if (taken) {
             return;
           }
-          if (ref.equals(started) && !dispatcher.gateway().leavesMessages(ref)) {
+          if (ref.equals(started) && !dispatcher.gateway().passesMessagesToSuccessor(ref)) {
             EnvelopeDispatcher.ended(
                 envelope, ref); // it has crashed at once, and is not started again
             return;
           }
           if (activation.keepForNext(
-              new ShardEnvelope.OfParcel(to, envelope, dispatcher.encoder().self()))) {
+              new ShardEnvelope.OfMessage(to, envelope, dispatcher.encoder().self()))) {
             return;
           }
         }
         case Outcome.Start(Activation activation) -> {
-          if (started != null && !dispatcher.gateway().leavesMessages(started)) {
+          if (started != null && !dispatcher.gateway().passesMessagesToSuccessor(started)) {
             activation.unclaim();
             activations.startLater(activation, false);
             EnvelopeDispatcher.ended(envelope, to.ref());
@@ -238,13 +238,13 @@ public final class NamedActorRouter implements Activations.Relatives {
           try {
             started = activations.start(activation);
           } catch (StartFailure failure) {
-            new ShardEnvelope.OfParcel(to, envelope, dispatcher.encoder().self())
+            new ShardEnvelope.OfMessage(to, envelope, dispatcher.encoder().self())
                 .notStarted(dispatcher, to.ref(), failure);
             return;
           }
         }
         case Outcome.Starting(Activation activation) -> {
-          Gateway.aboutToBlock();
+          Gateway.prepareToBlock();
           activation.awaitStart();
           wait.requireNotInterrupted();
         }
@@ -267,7 +267,7 @@ public final class NamedActorRouter implements Activations.Relatives {
   /// null if no other node owns the actor, or if there is no link with the owner}
   private OutboundEncoder.@Nullable EncodedEnvelope expected(
       NamedRoute to, RoutableEnvelope envelope) {
-    if (!(to.place(driver.routing()) instanceof ActorLocation.There(NodeId owner, _))
+    if (!(to.locate(driver.routing()) instanceof ActorLocation.There(NodeId owner, _))
         || handoffs.relay.isSpared(to, envelope)) {
       return null;
     }
@@ -283,9 +283,9 @@ public final class NamedActorRouter implements Activations.Relatives {
       OutboundEncoder.@Nullable EncodedEnvelope encoded,
       SenderBackPressure wait) {
     dispatcher.namedLinks().sends(envelope, to.target());
-    long stamp = driver.enter();
+    long stamp = driver.readLock();
     try {
-      ActorLocation location = to.place(driver.routing());
+      ActorLocation location = to.locate(driver.routing());
       if (location instanceof ActorLocation.Nowhere(String why)) {
         throw refusal(envelope, why);
       }
@@ -293,29 +293,29 @@ public final class NamedActorRouter implements Activations.Relatives {
       if (location == ActorLocation.UNKNOWN) {
         return isMessage && envelope.ask().isEmpty() && FrameSender.mayBlock()
             ? new Outcome.Wait("this node has not joined the cluster yet")
-            : hold(to, envelope);
+            : buffer(to, envelope);
       }
       if (unrouted.holds(to.target())) {
         if (isMessage && wait.isWorthIt()) {
           return new Outcome.Wait("earlier messages still wait for the node of the actor");
         }
         if (unrouted.addBehind(
-            new ShardEnvelope.OfParcel(to, envelope, dispatcher.encoder().self()))) {
+            new ShardEnvelope.OfMessage(to, envelope, dispatcher.encoder().self()))) {
           return Outcome.DONE;
         }
       }
       return location instanceof ActorLocation.There(NodeId owner, _)
               && !handoffs.relay.isSpared(to, envelope)
           ? forward(to, envelope, encoded, wait, owner)
-          : here(to, envelope, location == ActorLocation.HERE);
+          : routeLocally(to, envelope, location == ActorLocation.HERE);
     } finally {
-      driver.leave(stamp);
+      driver.unlockRead(stamp);
     }
   }
 
   /// Buffers a message on this node, so that its sender can continue.
-  private Outcome hold(NamedRoute to, RoutableEnvelope envelope) {
-    unrouted.add(new ShardEnvelope.OfParcel(to, envelope, dispatcher.encoder().self()));
+  private Outcome buffer(NamedRoute to, RoutableEnvelope envelope) {
+    unrouted.add(new ShardEnvelope.OfMessage(to, envelope, dispatcher.encoder().self()));
     return Outcome.DONE;
   }
 
@@ -323,18 +323,18 @@ public final class NamedActorRouter implements Activations.Relatives {
   /// lock.
   ///
   /// @param open whether the actor may run on this node now
-  private Outcome here(NamedRoute to, RoutableEnvelope envelope, boolean open) {
+  private Outcome routeLocally(NamedRoute to, RoutableEnvelope envelope, boolean open) {
     boolean patient = envelope.kind().isMessage() && FrameSender.mayBlock();
     while (true) {
       Activation activation =
-          ShardEnvelope.OfParcel.starts(envelope.kind()) || !open
+          ShardEnvelope.OfMessage.starts(envelope.kind()) || !open
               ? activations.enter(to)
               : activations.find(to.target());
       if (activation == null) {
         return Outcome.DONE; // a signal for an actor that does not run
       }
       switch (activation.take(
-          new ShardEnvelope.OfParcel(to, envelope, dispatcher.encoder().self()), open, patient)) {
+          new ShardEnvelope.OfMessage(to, envelope, dispatcher.encoder().self()), open, patient)) {
         case Activation.Taken.By(ActorRef<?> ref) -> {
           return new Outcome.Here(activation, ref);
         }
@@ -366,7 +366,7 @@ public final class NamedActorRouter implements Activations.Relatives {
     if (link.isEmpty()) {
       return isMessage && wait.isWorthIt()
           ? new Outcome.Wait("there is no connection with " + owner.name() + " yet")
-          : hold(to, envelope);
+          : buffer(to, envelope);
     }
     if (isMessage && link.get().isBusy(to.target())) {
       return new Outcome.Wait(link.get().busyText());
@@ -390,8 +390,8 @@ public final class NamedActorRouter implements Activations.Relatives {
 
   /// {@return the exception for the sender of a refused message}
   private TalmaException refusal(RoutableEnvelope envelope, String why) {
-    Optional<String> leaving = driver.leaving();
-    return leaving.isPresent() && !ShardEnvelope.OfParcel.isAskedElsewhere(envelope)
+    Optional<String> leaving = driver.leaveReason();
+    return leaving.isPresent() && !ShardEnvelope.OfMessage.isAskedElsewhere(envelope)
         ? new SystemClosedException(leaving.get())
         : new ClusterUnavailableException(why);
   }
@@ -406,20 +406,20 @@ public final class NamedActorRouter implements Activations.Relatives {
   ///   actor
   public void arrived(NodeId peer, ShardEnvelope shardEnvelope, boolean moved) {
     ActorLocation location;
-    long stamp = driver.enter();
+    long stamp = driver.readLock();
     try {
       location =
           !moved && driver.isOutdated(peer)
               ? new ActorLocation.Nowhere(
                   "the other nodes have removed the node that got the message")
-              : shardEnvelope.to().place(driver.routing());
+              : shardEnvelope.to().locate(driver.routing());
       if (!(location instanceof ActorLocation.There(_, var transfer) && transfer == null)
           && !(location instanceof ActorLocation.Nowhere)) {
-        take(shardEnvelope, moved, location == ActorLocation.HERE);
+        accept(shardEnvelope, moved, location == ActorLocation.HERE);
         return;
       }
     } finally {
-      driver.leave(stamp);
+      driver.unlockRead(stamp);
     }
     if (location instanceof ActorLocation.Nowhere(String why)) {
       shardEnvelope.refuse(dispatcher, shardEnvelope.to().ref(), why);
@@ -432,7 +432,7 @@ public final class NamedActorRouter implements Activations.Relatives {
   /// read lock.
   ///
   /// @param open whether the actor may run on this node now
-  void take(ShardEnvelope shardEnvelope, boolean moved, boolean open) {
+  void accept(ShardEnvelope shardEnvelope, boolean moved, boolean open) {
     while (true) {
       Activation activation =
           shardEnvelope.starts() || !open
@@ -483,35 +483,35 @@ public final class NamedActorRouter implements Activations.Relatives {
     while (true) {
       ActorLocation location;
       Optional<PeerLink> link = Optional.empty();
-      long read = driver.enter();
+      long read = driver.readLock();
       try {
-        location = shardEnvelope.to().place(driver.routing());
+        location = shardEnvelope.to().locate(driver.routing());
         if (location instanceof ActorLocation.There(NodeId owner, _)) {
           link = links.find(owner).filter(there -> !there.isRetired());
         }
         if (link.isEmpty() && !(location instanceof ActorLocation.Nowhere)) {
-          take(
+          accept(
               shardEnvelope,
               false,
               location == ActorLocation.HERE); // perhaps until the two nodes are connected
           return;
         }
       } finally {
-        driver.leave(read);
+        driver.unlockRead(read);
       }
       if (location instanceof ActorLocation.Nowhere(String why)) {
         shardEnvelope.refuse(dispatcher, shardEnvelope.to().ref(), why);
         return;
       }
       Runnable send = shardEnvelope.prepare(dispatcher, link.orElseThrow(), false);
-      long stamp = driver.enter();
+      long stamp = driver.readLock();
       try {
-        if (shardEnvelope.to().place(driver.routing()).equals(location)) {
+        if (shardEnvelope.to().locate(driver.routing()).equals(location)) {
           send.run();
           return;
         }
       } finally {
-        driver.leave(stamp);
+        driver.unlockRead(stamp);
       }
     }
   }
@@ -533,8 +533,8 @@ public final class NamedActorRouter implements Activations.Relatives {
     reviewed = view;
     if (view != null
         && (former == null || !view.hasSamePlaces(former))
-        && driver.leaving().isEmpty()) {
-      dispatcher.gateway().ownersChanged();
+        && driver.leaveReason().isEmpty()) {
+      dispatcher.gateway().onOwnersChanged();
     }
   }
 
@@ -586,12 +586,12 @@ public final class NamedActorRouter implements Activations.Relatives {
   }
 
   /// See [HandoffReturn#returnAll].
-  public boolean returnStranded(Duration timeLeft) {
+  public boolean returnActors(Duration timeLeft) {
     return new HandoffReturn(activations, handoffs, dispatcher, links, driver).returnAll(timeLeft);
   }
 
-  /// Whether this closing node need not wait any longer before it calls [#returnStranded].
-  public boolean isStranded() {
+  /// Whether this closing node need not wait any longer before it calls [#returnActors].
+  public boolean shouldReturnActors() {
     // A former owner that closes, too, ends its busy actors soon, and could not keep the others.
     return driver.awaitsOnlyBusyActors()
         && driver.routing().owners().map(ShardOwners::view).stream()
@@ -605,7 +605,7 @@ public final class NamedActorRouter implements Activations.Relatives {
 
   /// Called on the `InboundFrameExecutor` of another node.
   public void received(PeerLink link, Detour detour) {
-    driver.later(() -> handoffs.relay.received(link, detour));
+    driver.runLater(() -> handoffs.relay.received(link, detour));
   }
 
   /// Whether the shard of an actor is on its way from one node to another.
@@ -617,14 +617,18 @@ public final class NamedActorRouter implements Activations.Relatives {
   /// messages are dropped, because their senders may have successors whose messages have arrived
   /// already.
   public void dropAll(String why) {
-    driver.exclusively(() -> links.all().forEach(unrouted::recallAll));
-    unrouted.clear().forEach(item -> item.refuse(dispatcher, item.to().ref(), why));
+    driver.runExclusively(() -> links.all().forEach(unrouted::recallAll));
+    unrouted
+        .clear()
+        .forEach(shardEnvelope -> shardEnvelope.refuse(dispatcher, shardEnvelope.to().ref(), why));
     handoffs.dropAll(why);
   }
 
   /// Called when this node is closed. Reports all waiting messages as lost.
   public void close(String why) {
-    unrouted.clear().forEach(item -> item.closed(dispatcher, item.to().ref(), why));
+    unrouted
+        .clear()
+        .forEach(shardEnvelope -> shardEnvelope.closed(dispatcher, shardEnvelope.to().ref(), why));
     for (Activation each : activations.all()) {
       if (!each.isActive()) {
         each.end().forEach(shardEnvelope -> shardEnvelope.closed(dispatcher, each.to().ref(), why));

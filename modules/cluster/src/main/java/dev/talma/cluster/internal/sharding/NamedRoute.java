@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The route to a named actor, on whichever node it lives.
 public final class NamedRoute implements Route {
-  private final NamedActorRouter actors;
+  private final NamedActorRouter router;
   private final RemoteTarget.Named target;
   private volatile Kind kind;
 
-  /// The last result of [#place]. For the next message, the routing table is mostly the same.
+  /// The last result of [#locate]. For the next message, the routing table is mostly the same.
   private volatile @Nullable Known known;
 
   /// The node that was told that this node watches the actor; null if there is none.
@@ -37,8 +37,8 @@ public final class NamedRoute implements Route {
 
   private record Known(RoutingTable routing, NamedActorKey key, ActorLocation location) {}
 
-  NamedRoute(NamedActorRouter actors, ActorType<?> type, RemoteTarget.Named target) {
-    this.actors = actors;
+  NamedRoute(NamedActorRouter router, ActorType<?> type, RemoteTarget.Named target) {
+    this.router = router;
     this.target = target;
     this.kind = Kind.of(type, target);
   }
@@ -66,17 +66,17 @@ public final class NamedRoute implements Route {
 
   /// {@return the reference that programs use}
   ActorRef<?> ref() {
-    return actors.handle(target).ref();
+    return router.handle(target).ref();
   }
 
   /// {@return where the actor lives}
-  ActorLocation place(RoutingTable routing) {
+  ActorLocation locate(RoutingTable routing) {
     Known last = known;
     NamedActorKey key = kind.key;
     if (last != null && last.routing == routing && last.key == key) {
       return last.location;
     }
-    ActorLocation location = routing.place(key);
+    ActorLocation location = routing.locate(key);
     known = new Known(routing, key, location);
     return location;
   }
@@ -91,19 +91,19 @@ public final class NamedRoute implements Route {
 
   @Override
   public void carry(RoutableEnvelope envelope) {
-    actors.carry(this, envelope);
+    router.send(this, envelope);
   }
 
   @Override
   public Optional<ActorRef<?>> here() {
-    return actors.here(target);
+    return router.here(target);
   }
 
   @Override
   public Optional<String> delay() {
-    return actors.isWithoutCluster()
+    return router.isWithoutCluster()
         ? Optional.of("this node has not joined a cluster yet")
-        : Optional.of("its shard has to move to another node").filter(_ -> actors.isMoving(this));
+        : Optional.of("its shard has to move to another node").filter(_ -> router.isMoving(this));
   }
 
   /// Returns whether the watchers want the actor to be started.
@@ -114,16 +114,16 @@ public final class NamedRoute implements Route {
   @Override
   public void watch(boolean starts) {
     started = starts;
-    actors.watches().watch(this);
+    router.watches().watch(this);
   }
 
   @Override
   public void unwatch() {
-    actors.watches().unwatch(this);
+    router.watches().unwatch(this);
   }
 
   @Override
   public String toString() {
-    return actors.clusterName() + ":";
+    return router.clusterName() + ":";
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.Function;
 /// was told about the watch. When an actor moves, each watching node sees that in the new view, and
 /// tells the new owner node about its watch.
 public final class NamedWatches {
-  private final NamedActorRouter actors;
+  private final NamedActorRouter router;
   private final EnvelopeDispatcher dispatcher;
   private final PlacementDriver driver;
   private final Activations activations;
@@ -28,11 +28,11 @@ public final class NamedWatches {
   private final RemoteWatchers<Activation> former = new RemoteWatchers<>();
 
   NamedWatches(
-      NamedActorRouter actors,
+      NamedActorRouter router,
       EnvelopeDispatcher dispatcher,
       PlacementDriver driver,
       Activations activations) {
-    this.actors = actors;
+    this.router = router;
     this.dispatcher = dispatcher;
     this.driver = driver;
     this.activations = activations;
@@ -44,7 +44,7 @@ public final class NamedWatches {
   /// watching actor arrive after the watch. The caller holds the lock of the reference, which must
   /// be taken before the lock of the [PlacementDriver].
   void watch(NamedRoute route) {
-    endIf(actors.handle(route.target()), _ -> renew(route, false));
+    endIf(router.handle(route.target()), _ -> renew(route, false));
   }
 
   void unwatch(NamedRoute route) {
@@ -68,8 +68,8 @@ public final class NamedWatches {
   /// here to the nodes that wait for their end. Starts watched actors whose start had to wait.
   void renew() {
     watchers.actors(Wish.ABSENCE).forEach(this::tellAbsence);
-    watchers.actors(Wish.START).forEach(target -> start(actors.route(target)));
-    for (Handle<?> handle : actors.handles()) {
+    watchers.actors(Wish.START).forEach(target -> start(router.route(target)));
+    for (Handle<?> handle : router.handles()) {
       endIf(handle, route -> handle.isWatched() ? renew(route, true) : Optional.empty());
     }
   }
@@ -80,7 +80,7 @@ public final class NamedWatches {
   private void endIf(Handle<?> handle, Function<NamedRoute, Optional<ExitReason>> reason) {
     Runnable telling = () -> {};
     synchronized (handle) {
-      NamedRoute route = actors.route(handle);
+      NamedRoute route = router.route(handle);
       Optional<ExitReason> over = reason.apply(route);
       if (over.isPresent()) {
         unwatch(route);
@@ -137,7 +137,7 @@ public final class NamedWatches {
   /// Called when a node reports the end of an actor that this node watches.
   public void heard(RemoteTarget.Named target, NodeId from, ExitReason reason) {
     endIf(
-        actors.handle(target),
+        router.handle(target),
         route -> {
           if (from.equals(route.watchedAt())) {
             route.watchedAt(null); // that node needs no unwatch
@@ -152,10 +152,10 @@ public final class NamedWatches {
     watchers.forget(node, _ -> true);
     former.forget(node, _ -> true);
     for (NamedLinks.Between link : dispatcher.namedLinks().lost(node)) {
-      ActorRef<?> there = actors.handle(link.there()).ref();
+      ActorRef<?> there = router.handle(link.there()).ref();
       dispatcher.exit(link.here(), there);
     }
-    for (Handle<?> handle : actors.handles()) {
+    for (Handle<?> handle : router.handles()) {
       endIf(
           handle,
           route -> isWith(node, route) ? Optional.of(ExitReason.noConnection()) : Optional.empty());
@@ -173,7 +173,7 @@ public final class NamedWatches {
   ///
   /// @param starts whether the actor is started if it does not run
   public void begin(RemoteTarget.Named target, NodeId watcher, boolean starts) {
-    NamedRoute route = actors.route(target);
+    NamedRoute route = router.route(target);
     if (starts) {
       activations.with(target, there -> begin(target, watcher, there));
       if (watchers.has(target, Wish.START)) {
@@ -194,7 +194,7 @@ public final class NamedWatches {
 
   /// Starts an actor for its watchers, if it may run on this node.
   private void start(NamedRoute route) {
-    if (route.place(driver.routing()) == ActorLocation.HERE) {
+    if (route.locate(driver.routing()) == ActorLocation.HERE) {
       activations.startLater(activations.enter(route), true);
     }
   }
@@ -204,7 +204,7 @@ public final class NamedWatches {
   private void tellAbsence(RemoteTarget.Named target) {
     Activation there = activations.find(target);
     if ((there == null || !there.isActive())
-        && actors.route(target).place(driver.routing()) == ActorLocation.HERE) {
+        && router.route(target).locate(driver.routing()) == ActorLocation.HERE) {
       tell(watchers.take(target, wish -> wish == Wish.ABSENCE), target, ExitReason.noProcess());
     }
   }

@@ -40,13 +40,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Invariant*: no thread blocks or runs code of the program while it holds one of the locks.
 public final class PlacementDriver {
-  private static final long LOOK_NANOS = 500_000;
+  private static final long POLL_NANOS = 500_000;
   private static final Duration LEASE_CHECK = Duration.ofMillis(10);
 
   /// How long a node that is shutting down lets the next part wait for an acknowledgement. Without
   /// a wait, each of many busy actors would get a part of its own, and each part searches all
   /// actors.
-  private static final Duration CONFIRMATION_WAIT = Duration.ofMillis(100);
+  private static final Duration ACK_WAIT = Duration.ofMillis(100);
 
   /// Carries out the actions that concern actors, one after the other.
   interface Actors {
@@ -87,9 +87,10 @@ public final class PlacementDriver {
 
   /// Completed when [Placement#hasLeft()] has become true.
   private final CompletableFuture<Void> left = new CompletableFuture<>();
+
   private @Nullable Actors actors;
-  private volatile @Nullable String closed;
-  private volatile @Nullable String leaving;
+  private volatile @Nullable String closeReason;
+  private volatile @Nullable String leaveReason;
   private volatile OptionalLong leavingSince = OptionalLong.empty();
 
   /// @param report tells the planner from which nodes this node has received all actors
@@ -109,7 +110,7 @@ public final class PlacementDriver {
 
   /// Completes the construction: [Actors] needs this driver, so it cannot be an argument of the
   /// constructor.
-  void begin(Actors those) {
+  void setActors(Actors those) {
     actors = those;
   }
 
@@ -124,18 +125,18 @@ public final class PlacementDriver {
   // --- the locks
 
   /// Takes the read lock, so that the routing table cannot change. The caller must not block before
-  /// it calls [#leave(long)]. {@return the stamp of the lock}
-  long enter() {
+  /// it calls [#unlockRead(long)]. {@return the stamp of the lock}
+  long readLock() {
     return lock.readLock();
   }
 
-  void leave(long stamp) {
+  void unlockRead(long stamp) {
     lock.unlockRead(stamp);
   }
 
   /// Runs a task under the write lock, so that no message is routed meanwhile. The task must not
   /// block or run code of the program.
-  void exclusively(Runnable task) {
+  void runExclusively(Runnable task) {
     long stamp = lock.writeLock();
     try {
       task.run();
@@ -151,17 +152,17 @@ public final class PlacementDriver {
 
   /// Returns whether this node has received all actors that have to move here, except the actors
   /// that still handle a message.
-  public boolean hasArrivals() {
+  public boolean haveAllArrived() {
     long stamp = lock.readLock();
     try {
-      return placement.hasArrivals();
+      return placement.haveAllArrived();
     } finally {
       lock.unlockRead(stamp);
     }
   }
 
   /// Runs a task on the thread of this driver, after the actions and tasks that are queued already.
-  void later(Runnable task) {
+  void runLater(Runnable task) {
     executor.add(task);
   }
 
@@ -176,11 +177,11 @@ public final class PlacementDriver {
     }
   }
 
-  /// See [Placement#removed()].
-  public void removed() {
+  /// See [Placement#onRemoved()].
+  public void onRemoved() {
     apply(
         each -> {
-          each.removed();
+          each.onRemoved();
           return List.of();
         });
   }
@@ -191,42 +192,42 @@ public final class PlacementDriver {
   }
 
   /// Lets the named actors of this node run or stop, because its lease has begun or ended.
-  public void lease(boolean valid) {
-    apply(each -> each.lease(valid));
+  public void onLeaseChanged(boolean valid) {
+    apply(each -> each.onLeaseChanged(valid));
   }
 
-  /// See [Placement#neverConnected]. Does nothing if a link with the client has begun meanwhile.
-  public void neverConnected(NodeId client) {
-    apply(each -> links.find(client).isPresent() ? List.of() : each.neverConnected(client));
+  /// See [Placement#onNeverConnected]. Does nothing if a link with the client has begun meanwhile.
+  public void onNeverConnected(NodeId client) {
+    apply(each -> links.find(client).isPresent() ? List.of() : each.onNeverConnected(client));
   }
 
-  /// Lets the next part of a transfer be sent, because actors are ready. See [Placement#ready].
-  void ready(ShardTransfer transfer) {
-    apply(each -> each.ready(transfer));
+  /// Lets the next part of a transfer be sent, because actors are ready. See [Placement#onActorsReady].
+  void onActorsReady(ShardTransfer transfer) {
+    apply(each -> each.onActorsReady(transfer));
   }
 
   /// Starts the timer for the acknowledgement of a part that is on the link now. A node without a
   /// lease does not acknowledge the part, for example while the database is down. If this node is
   /// shutting down, it must send the later parts anyway, or it would exit with their states.
-  void sent(ShardTransfer transfer, int part) {
+  void onPartSent(ShardTransfer transfer, int part) {
     Runnable check =
         () -> {
-          if (closed != null) {
+          if (closeReason != null) {
             return;
           }
-          if (leaving != null) {
-            apply(each -> each.stopWaitingFor(transfer, part));
-          } else if (waitsFor(transfer, part)) {
-            sent(transfer, part); // the shutdown may begin later
+          if (leaveReason != null) {
+            apply(each -> each.stopAwaitingAck(transfer, part));
+          } else if (awaitsAck(transfer, part)) {
+            onPartSent(transfer, part); // the shutdown may begin later
           }
         };
-    var _ = TimeSource.system().schedule(CONFIRMATION_WAIT, () -> later(check));
+    var _ = TimeSource.system().schedule(ACK_WAIT, () -> runLater(check));
   }
 
-  private boolean waitsFor(ShardTransfer transfer, int part) {
+  private boolean awaitsAck(ShardTransfer transfer, int part) {
     long stamp = lock.readLock();
     try {
-      return placement.waitsFor(transfer, part);
+      return placement.awaitsAck(transfer, part);
     } finally {
       lock.unlockRead(stamp);
     }
@@ -235,12 +236,12 @@ public final class PlacementDriver {
   /// Registers a new link, and tells the other node which view this node follows, if that view
   /// contains the other node. New messages for named actors use the link only after a
   /// [review][Actors#review()], so that the watches that have waited for the link go first.
-  public void opened(PeerLink link) {
+  public void onLinkOpened(PeerLink link) {
     long stamp = lock.writeLock();
     try {
-      link.isNew(true);
+      link.setNew(true);
       links.add(link);
-      placement.connected(link.peer());
+      placement.onConnected(link.peer());
       placement
           .routing()
           .owners()
@@ -254,13 +255,13 @@ public final class PlacementDriver {
     } finally {
       lock.unlockWrite(stamp);
     }
-    later(
+    runLater(
         () -> {
           try {
             actors().review(); // messages and watches may have waited for this link
           } finally {
-            exclusively(
-                () -> link.isNew(false)); // so that the next review sees all that has waited
+            runExclusively(
+                () -> link.setNew(false)); // so that the next review sees all that has waited
           }
           actors().review();
         });
@@ -268,12 +269,12 @@ public final class PlacementDriver {
 
   /// Passes a message of another node to the placement. Runs on the `InboundFrameExecutor` of that
   /// node, and blocks it after a [PlacementMessage.Follows] until this node follows that view, too.
-  public void received(PeerLink link, PlacementMessage message) {
+  public void onMessage(PeerLink link, PlacementMessage message) {
     if (message instanceof PlacementMessage.Follows(ClusterIdentity identity, long number)
         && !awaitView(link, identity, number)) {
       return;
     }
-    apply(each -> each.received(link.peer(), message));
+    apply(each -> each.onMessage(link.peer(), message));
   }
 
   /// Waits until this node follows the view of another node. The other node routes its later
@@ -281,24 +282,26 @@ public final class PlacementDriver {
   /// not follow the view, because the other node is about to leave its cluster for the cluster of
   /// this node}
   private boolean awaitView(PeerLink link, ClusterIdentity identity, long number) {
-    while (!routing().follows(identity, number) && !link.channel().isOver() && closed == null) {
+    while (!routing().follows(identity, number)
+        && !link.channel().isClosed()
+        && closeReason == null) {
       if (routing().outranks(identity)) {
         return false;
       }
-      LockSupport.parkNanos(this, LOOK_NANOS);
+      LockSupport.parkNanos(this, POLL_NANOS);
     }
     return true;
   }
 
   private void apply(Function<Placement, List<PlacementAction>> event) {
-    exclusively(() -> event.apply(placement).forEach(this::perform));
+    runExclusively(() -> event.apply(placement).forEach(this::perform));
   }
 
   private void perform(PlacementAction action) {
     switch (action) {
       // The earlier reviews run first. They end an actor from before the move, whose state is old.
       case PlacementAction.Tell(NodeId peer, PlacementMessage.Received received) ->
-          executor.add(() -> confirm(peer, received));
+          executor.add(() -> acknowledge(peer, received));
       case PlacementAction.Tell(NodeId peer, PlacementMessage message) -> tell(peer, message);
       case PlacementAction.Depart(ShardTransfer transfer) ->
           executor.add(() -> actors().depart(transfer));
@@ -320,18 +323,18 @@ public final class PlacementDriver {
   /// copy of the actors. Without a lease, this node may be removed before it can run the actors,
   /// and their states would be lost. A node that is shutting down acknowledges at once, because it
   /// has to pass the actors on.
-  private void confirm(NodeId peer, PlacementMessage.Received received) {
-    if (leaving != null || hasLease.getAsBoolean() || exitsWithUnsentStates(peer)) {
+  private void acknowledge(NodeId peer, PlacementMessage.Received received) {
+    if (leaveReason != null || hasLease.getAsBoolean() || exitsWithUnsentStates(peer)) {
       tell(peer, received);
       return;
     }
     Runnable again =
         () -> {
-          if (closed == null && expects(new ShardTransfer(peer, received.since()))) {
-            confirm(peer, received);
+          if (closeReason == null && expects(new ShardTransfer(peer, received.since()))) {
+            acknowledge(peer, received);
           }
         };
-    var _ = TimeSource.system().schedule(LEASE_CHECK, () -> later(again));
+    var _ = TimeSource.system().schedule(LEASE_CHECK, () -> runLater(again));
   }
 
   /// A node of release 8 sends no further part before an acknowledgement, even if it is shutting
@@ -366,12 +369,12 @@ public final class PlacementDriver {
   /// parts even without a lease, and waits only briefly for the acknowledgements of its own parts.
   ///
   /// @param why the reason that senders on this node get if no other node can run the actor
-  public void leave(String why) {
+  public void beginLeave(String why) {
     leavingSince = OptionalLong.of(System.nanoTime());
-    leaving = why;
+    leaveReason = why;
   }
 
-  /// {@return the `System.nanoTime()` of [#leave(String)]}
+  /// {@return the `System.nanoTime()` of [#beginLeave(String)]}
   public OptionalLong leavingSince() {
     return leavingSince;
   }
@@ -386,10 +389,10 @@ public final class PlacementDriver {
     }
   }
 
-  /// {@return the reason from [#leave(String)]; empty if this node has not begun to leave the
+  /// {@return the reason from [#beginLeave(String)]; empty if this node has not begun to leave the
   /// cluster}
-  public Optional<String> leaving() {
-    return Optional.ofNullable(leaving);
+  public Optional<String> leaveReason() {
+    return Optional.ofNullable(leaveReason);
   }
 
   /// Waits until this leaving node has handed over everything. {@return false after the timeout}
@@ -406,21 +409,21 @@ public final class PlacementDriver {
 
   /// Ends the routing of messages. If this method is called again, the first reason stays.
   public void close(String why) {
-    if (closed == null) {
-      closed = why;
+    if (closeReason == null) {
+      closeReason = why;
     }
   }
 
   /// {@return the reason from [#close(String)]; empty if this node is open}
-  public Optional<String> closed() {
-    return Optional.ofNullable(closed);
+  public Optional<String> closeReason() {
+    return Optional.ofNullable(closeReason);
   }
 
   /// Checks that messages are still routed.
   ///
   /// @throws SystemClosedException if [#close(String)] was called
   public void requireOpen() {
-    String why = closed;
+    String why = closeReason;
     if (why != null) {
       throw new SystemClosedException(why);
     }

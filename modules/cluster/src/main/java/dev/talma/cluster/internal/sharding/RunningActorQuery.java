@@ -60,7 +60,7 @@ public final class RunningActorQuery {
   /// @param outage says why this node has no lease; empty while the lease is valid
   public List<String> list(
       String type, String after, int limit, Duration timeout, Supplier<Optional<String>> outage) {
-    Gateway.aboutToBlock();
+    Gateway.prepareToBlock();
     Deadline deadline = new Deadline(type, timeout);
     try {
       driver.requireOpen();

@@ -45,7 +45,7 @@ public sealed interface ShardEnvelope {
   /// A message or a signal.
   ///
   /// @param source the node of the sender
-  record OfParcel(NamedRoute to, RoutableEnvelope envelope, NodeId source)
+  record OfMessage(NamedRoute to, RoutableEnvelope envelope, NodeId source)
       implements ShardEnvelope {
     @Override
     public boolean starts() {
@@ -77,12 +77,12 @@ public sealed interface ShardEnvelope {
           && dispatcher.gateway().isClosing()
           && isAskedElsewhere(envelope)) {
         // The actor has not failed, so the asker may repeat the request for the next owner.
-        envelope.undeliverable(
+        envelope.reportUndeliverable(
             ref,
             DeadLetter.Reason.NODE_LOST,
             new AskFailure.NotSent(ref, "the node is closing, and could not start the actor"));
       } else {
-        envelope.undeliverable(ref, failure.reason(), failure.told());
+        envelope.reportUndeliverable(ref, failure.reason(), failure.told());
       }
     }
 
@@ -94,7 +94,7 @@ public sealed interface ShardEnvelope {
     @Override
     public void closed(EnvelopeDispatcher dispatcher, ActorRef<?> ref, String why) {
       if (isAskedElsewhere(envelope)) { // the asker notices that this node is lost
-        envelope.deadLetter(ref, DeadLetter.Reason.NODE_LOST);
+        envelope.reportDeadLetter(ref, DeadLetter.Reason.NODE_LOST);
       } else {
         EnvelopeDispatcher.refuse(envelope, ref, new SystemClosedException(why));
       }

@@ -35,19 +35,19 @@ final class UnroutedMessageBuffer {
   /// How many messages of a name are passed on before the other tasks of the driver get their turn.
   private static final int BATCH = 1024;
 
-  private final NamedActorRouter actors;
+  private final NamedActorRouter router;
   private final EnvelopeDispatcher dispatcher;
   private final PeerLinks links;
   private final PlacementDriver driver;
-  private final ConcurrentMap<RemoteTarget.Named, Deque<ShardEnvelope.OfParcel>> queues =
+  private final ConcurrentMap<RemoteTarget.Named, Deque<ShardEnvelope.OfMessage>> queues =
       new ConcurrentHashMap<>();
 
   UnroutedMessageBuffer(
-      NamedActorRouter actors,
+      NamedActorRouter router,
       EnvelopeDispatcher dispatcher,
       PeerLinks links,
       PlacementDriver driver) {
-    this.actors = actors;
+    this.router = router;
     this.dispatcher = dispatcher;
     this.links = links;
     this.driver = driver;
@@ -59,23 +59,23 @@ final class UnroutedMessageBuffer {
   }
 
   /// Adds an envelope that cannot be passed on before the next review.
-  void add(ShardEnvelope.OfParcel item) {
+  void add(ShardEnvelope.OfMessage shardEnvelope) {
     queues.compute(
-        item.to().target(),
+        shardEnvelope.to().target(),
         (_, present) -> {
-          Deque<ShardEnvelope.OfParcel> queue =
+          Deque<ShardEnvelope.OfMessage> queue =
               present == null ? new ConcurrentLinkedDeque<>() : present;
-          queue.add(item);
+          queue.add(shardEnvelope);
           return queue;
         });
   }
 
   /// Adds an envelope behind the waiting envelopes of its actor. {@return false if there are none}
-  boolean addBehind(ShardEnvelope.OfParcel item) {
+  boolean addBehind(ShardEnvelope.OfMessage shardEnvelope) {
     return queues.computeIfPresent(
-            item.to().target(),
+            shardEnvelope.to().target(),
             (_, queue) -> {
-              queue.add(item);
+              queue.add(shardEnvelope);
               return queue;
             })
         != null;
@@ -89,14 +89,14 @@ final class UnroutedMessageBuffer {
     RoutingTable routing = driver.routing();
     for (PeerLink link : links.all()) {
       Optional<NodeId> peer = Optional.of(link.peer());
-      recall(link, target -> !routing.owner(actors.route(target).key()).equals(peer));
+      recall(link, target -> !routing.owner(router.route(target).key()).equals(peer));
     }
   }
 
   /// Takes back all unsent messages that wait for a removed member, and closes its link for later
   /// messages.
   void retire(PeerLink link) {
-    driver.exclusively(
+    driver.runExclusively(
         () -> {
           link.retire();
           recallAll(link);
@@ -113,15 +113,15 @@ final class UnroutedMessageBuffer {
       queues
           .computeIfAbsent(each.target(), _ -> new ConcurrentLinkedDeque<>())
           .addFirst(
-              new ShardEnvelope.OfParcel(
-                  actors.route(each.target()), each.envelope(), each.source()));
+              new ShardEnvelope.OfMessage(
+                  router.route(each.target()), each.envelope(), each.source()));
     }
   }
 
   /// Removes all envelopes. {@return the envelopes}
-  List<ShardEnvelope.OfParcel> clear() {
-    List<ShardEnvelope.OfParcel> all = new ArrayList<>();
-    driver.exclusively(
+  List<ShardEnvelope.OfMessage> clear() {
+    List<ShardEnvelope.OfMessage> all = new ArrayList<>();
+    driver.runExclusively(
         () -> {
           queues.values().forEach(all::addAll);
           queues.clear();
@@ -139,25 +139,25 @@ final class UnroutedMessageBuffer {
 
   private void flush(RemoteTarget.Named target) {
     for (int i = 0; i < BATCH; i++) {
-      Optional<ShardEnvelope.OfParcel> first = first(target);
+      Optional<ShardEnvelope.OfMessage> first = first(target);
       if (first.isEmpty() || !pass(first.get())) {
         return;
       }
     }
-    driver.later(() -> ScopedValue.where(Gateway.AT_ONCE, true).run(() -> flush(target)));
+    driver.runLater(() -> ScopedValue.where(Gateway.AT_ONCE, true).run(() -> flush(target)));
   }
 
-  private Optional<ShardEnvelope.OfParcel> first(RemoteTarget.Named target) {
+  private Optional<ShardEnvelope.OfMessage> first(RemoteTarget.Named target) {
     return Optional.ofNullable(queues.get(target)).map(Deque::peek);
   }
 
   /// Passes on the first envelope of a name, unless the routing changes meanwhile. {@return false
   /// if the envelope has to wait longer}
-  private boolean pass(ShardEnvelope.OfParcel item) {
-    ActorLocation location = item.to().place(driver.routing());
-    if (OutboundEncoder.isAbandoned(item.envelope())) {
-      if (take(item, location, () -> true, () -> {})) {
-        OutboundEncoder.abandoned(item.envelope(), item.to().ref());
+  private boolean pass(ShardEnvelope.OfMessage shardEnvelope) {
+    ActorLocation location = shardEnvelope.to().locate(driver.routing());
+    if (OutboundEncoder.isAbandoned(shardEnvelope.envelope())) {
+      if (take(shardEnvelope, location, () -> true, () -> {})) {
+        OutboundEncoder.abandoned(shardEnvelope.envelope(), shardEnvelope.to().ref());
       }
       return true;
     }
@@ -166,8 +166,8 @@ final class UnroutedMessageBuffer {
         return false;
       }
       case ActorLocation.Nowhere(String why) -> {
-        if (take(item, location, () -> true, () -> {})) {
-          item.refuse(dispatcher, item.to().ref(), why);
+        if (take(shardEnvelope, location, () -> true, () -> {})) {
+          shardEnvelope.refuse(dispatcher, shardEnvelope.to().ref(), why);
         }
       }
       case ActorLocation.There(NodeId owner, _) -> {
@@ -176,15 +176,19 @@ final class UnroutedMessageBuffer {
           return false;
         }
         boolean _ =
-            take(item, location, link.get()::isUsable, item.prepare(dispatcher, link.get(), false));
+            take(
+                shardEnvelope,
+                location,
+                link.get()::isUsable,
+                shardEnvelope.prepare(dispatcher, link.get(), false));
       }
       case ActorLocation.Here _, ActorLocation.Later _ -> {
         boolean _ =
             take(
-                item,
+                shardEnvelope,
                 location,
                 () -> true,
-                () -> actors.take(item, false, location == ActorLocation.HERE));
+                () -> router.accept(shardEnvelope, false, location == ActorLocation.HERE));
       }
     }
     return true;
@@ -194,17 +198,20 @@ final class UnroutedMessageBuffer {
   /// nothing was done, because the location of the actor or the first envelope has changed, or the
   /// way is closed}
   private boolean take(
-      ShardEnvelope.OfParcel item, ActorLocation location, BooleanSupplier isOpen, Runnable step) {
-    RemoteTarget.Named target = item.to().target();
-    long stamp = driver.enter();
+      ShardEnvelope.OfMessage shardEnvelope,
+      ActorLocation location,
+      BooleanSupplier isOpen,
+      Runnable operation) {
+    RemoteTarget.Named target = shardEnvelope.to().target();
+    long stamp = driver.readLock();
     try {
-      if (first(target).orElse(null) != item
-          || !item.to().place(driver.routing()).equals(location)
+      if (first(target).orElse(null) != shardEnvelope
+          || !shardEnvelope.to().locate(driver.routing()).equals(location)
           || !isOpen.getAsBoolean()) {
         return false;
       }
       try {
-        step.run();
+        operation.run();
       } finally {
         queues.computeIfPresent(
             target,
@@ -215,7 +222,7 @@ final class UnroutedMessageBuffer {
       }
       return true;
     } finally {
-      driver.leave(stamp);
+      driver.unlockRead(stamp);
     }
   }
 }

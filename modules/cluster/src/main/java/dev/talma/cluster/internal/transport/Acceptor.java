@@ -38,7 +38,9 @@ final class Acceptor {
     var _ = outcome.thenAccept(result -> ended(channel, result));
     scope
         .tls()
-        .ifPresent(source -> channel.pipeline().addLast(new TlsDetector(source, inboundHandshake)));
+        .ifPresent(
+            tlsFactory ->
+                channel.pipeline().addLast(new TlsDetector(tlsFactory, inboundHandshake)));
     channel.pipeline().addLast(inboundHandshake.reader());
   }
 

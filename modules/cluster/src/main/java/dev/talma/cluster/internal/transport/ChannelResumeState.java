@@ -12,8 +12,8 @@ public record ChannelResumeState(long id, long peerId, long received) {
 
   /// {@return how many frames of a channel the sender of this state has received}
   ///
-  /// @param pipe the number of the channel
-  public long receivedFrom(long pipe) {
-    return peerId == pipe ? received : 0;
+  /// @param channelId the number of the channel
+  public long receivedFrom(long channelId) {
+    return peerId == channelId ? received : 0;
   }
 }

@@ -230,9 +230,9 @@ class Handshake implements FrameSink {
           if (!over) {
             HandshakeCompletion ours =
                 new HandshakeCompletion(
-                    scope.listener().pipe(other.node()),
+                    scope.listener().resumeState(other.node()),
                     scope.settings().limits().messages(),
-                    scope.greeting().apply(made.version()));
+                    scope.handshakeData().apply(made.version()));
             own = ours;
             var _ =
                 channel.writeAndFlush(

@@ -8,34 +8,36 @@ import io.netty.buffer.Unpooled;
 /// other's [ProtocolVersions] by now. So this frame and all later frames are written in the newest
 /// version that both nodes know.
 ///
-/// @param pipe what the node knows from earlier sessions
+/// @param resumeState what the node knows from earlier sessions
 /// @param room how many frames of [Session.TrafficClass#MESSAGES], and how many bytes, the node
 ///   sends without a confirmation
-/// @param greeting further data of the node, which this package does not read
+/// @param handshakeData further data of the node, which this package does not read
 @SuppressWarnings("ArrayRecordComponent") // never compared, and never changed
-record HandshakeCompletion(ChannelResumeState pipe, Room room, byte[] greeting) {
+record HandshakeCompletion(ChannelResumeState resumeState, Room room, byte[] handshakeData) {
   /// The length of the payload without the further data.
   private static final int LENGTH = 3 * Long.BYTES + Integer.BYTES + Long.BYTES;
 
   /// The greatest length of the payload.
-  static final int MAX_LENGTH = LENGTH + WireFormat.MAX_GREETING;
+  static final int MAX_LENGTH = LENGTH + WireFormat.MAX_HANDSHAKE_DATA;
 
   /// {@return the complete frame}
   ByteBuf frame(byte type) {
-    ByteBuf out = Unpooled.buffer(WireFormat.HEADER + LENGTH + greeting.length);
-    out.writeInt(LENGTH + greeting.length).writeByte(type);
-    out.writeLong(pipe.id()).writeLong(pipe.peerId()).writeLong(pipe.received());
-    return out.writeInt(room.frames()).writeLong(room.bytes()).writeBytes(greeting);
+    ByteBuf out = Unpooled.buffer(WireFormat.HEADER + LENGTH + handshakeData.length);
+    out.writeInt(LENGTH + handshakeData.length).writeByte(type);
+    out.writeLong(resumeState.id())
+        .writeLong(resumeState.peerId())
+        .writeLong(resumeState.received());
+    return out.writeInt(room.frames()).writeLong(room.bytes()).writeBytes(handshakeData);
   }
 
   static HandshakeCompletion read(ByteBuf in) {
     if (in.readableBytes() < LENGTH) {
       throw new Malformed("a proposal of " + in.readableBytes() + " bytes");
     }
-    var pipe = new ChannelResumeState(in.readLong(), in.readLong(), in.readLong());
+    var resumeState = new ChannelResumeState(in.readLong(), in.readLong(), in.readLong());
     var room = new Room(in.readInt(), in.readLong());
-    byte[] greeting = new byte[in.readableBytes()];
-    in.readBytes(greeting);
-    return new HandshakeCompletion(pipe, room, greeting);
+    byte[] handshakeData = new byte[in.readableBytes()];
+    in.readBytes(handshakeData);
+    return new HandshakeCompletion(resumeState, room, handshakeData);
   }
 }

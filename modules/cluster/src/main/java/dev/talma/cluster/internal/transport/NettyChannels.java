@@ -19,7 +19,7 @@ import javax.net.ssl.SSLException;
 /// Helper methods for the Netty channels of connections that were opened by this node or by the
 /// peer.
 final class NettyChannels {
-  private static final long REFUSAL_MILLIS = 300;
+  private static final long REJECTION_MILLIS = 300;
 
   private NettyChannels() {}
 
@@ -68,7 +68,7 @@ final class NettyChannels {
     var _ =
         channel
             .eventLoop()
-            .schedule(() -> closeNow(channel), REFUSAL_MILLIS, TimeUnit.MILLISECONDS);
+            .schedule(() -> closeNow(channel), REJECTION_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /// {@return why a connection failed, in words for a log line}

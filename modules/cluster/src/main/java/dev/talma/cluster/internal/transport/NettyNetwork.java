@@ -62,17 +62,20 @@ public final class NettyNetwork implements Network {
   ///
   /// @param settings the settings
   /// @param self the identity of this node
-  /// @param greeting returns further data for a peer, in the given version of the protocol; at most
-  ///   4 MiB. It must not block; the peer gets them from [Session#greeting()]
+  /// @param handshakeData returns further data for a peer, in the given version of the protocol; at most
+  ///   4 MiB. It must not block; the peer gets them from [Session#handshakeData()]
   /// @param listener gets all events
   /// @throws IOException if the node cannot listen at its address, or the certificates cannot be
   ///   used
   /// @throws IllegalArgumentException if the settings do not allow this address without TLS
   public static NettyNetwork start(
-      NetworkSettings settings, NodeId self, IntFunction<byte[]> greeting, SessionListener listener)
+      NetworkSettings settings,
+      NodeId self,
+      IntFunction<byte[]> handshakeData,
+      SessionListener listener)
       throws IOException {
-    int length = greeting.apply(settings.versions().newest()).length;
-    if (length > WireFormat.MAX_GREETING) {
+    int length = handshakeData.apply(settings.versions().newest()).length;
+    if (length > WireFormat.MAX_HANDSHAKE_DATA) {
       throw new IllegalArgumentException(
           "A greeting has at most 4 MiB, but this one has " + length + " bytes");
     }
@@ -80,7 +83,7 @@ public final class NettyNetwork implements Network {
     Optional<TlsHandlerFactory> tls = settings.tls().map(t -> new TlsHandlerFactory(t, settings));
     EventLoopGroup loops = EventLoops.take();
     try {
-      return listen(settings, self, greeting, listener, bind, tls, loops);
+      return listen(settings, self, handshakeData, listener, bind, tls, loops);
     } catch (IOException | RuntimeException e) {
       EventLoops.giveBack();
       throw e;
@@ -90,7 +93,7 @@ public final class NettyNetwork implements Network {
   private static NettyNetwork listen(
       NetworkSettings settings,
       NodeId self,
-      IntFunction<byte[]> greeting,
+      IntFunction<byte[]> handshakeData,
       SessionListener listener,
       InetSocketAddress bind,
       Optional<TlsHandlerFactory> tls,
@@ -140,7 +143,7 @@ public final class NettyNetwork implements Network {
               settings,
               tls,
               hello,
-              greeting,
+              handshakeData,
               new SessionRegistry(self),
               listener,
               new ThrottledErrorLog(),

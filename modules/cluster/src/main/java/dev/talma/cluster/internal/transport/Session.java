@@ -9,7 +9,7 @@ import java.time.Duration;
 /// lost, a new connection with the same peer is a new session.
 ///
 /// The peer confirms each frame of [TrafficClass#MESSAGES] when it has handled the frame. Until
-/// then, the frame takes up room in the queue. When the session ends, [SessionListener#unconfirmed]
+/// then, the frame takes up room in the queue. When the session ends, [SessionListener#onUnconfirmed]
 /// gets the frames without confirmation.
 ///
 /// *Threading*: every thread may call every method.
@@ -68,9 +68,9 @@ public interface Session {
 
   /// {@return the further data that the peer has sent in the handshake} This package has not
   /// checked the data from the peer.
-  byte[] greeting();
+  byte[] handshakeData();
 
-  /// Offers a frame without waiting. Frames that are offered before [SessionListener#opened] is
+  /// Offers a frame without waiting. Frames that are offered before [SessionListener#onOpened] is
   /// called are sent after that call. {@return whether the frame was accepted}
   ///
   /// @param trafficClass the traffic class of the frame
@@ -95,10 +95,10 @@ public interface Session {
   long confirmed();
 
   /// {@return what this node has told the peer about earlier sessions}
-  ChannelResumeState pipe();
+  ChannelResumeState resumeState();
 
   /// {@return what the peer has told this node about earlier sessions}
-  ChannelResumeState peerPipe();
+  ChannelResumeState peerResumeState();
 
   /// {@return whether another member forwards the bytes of this session, because the two nodes
   /// could not connect directly}

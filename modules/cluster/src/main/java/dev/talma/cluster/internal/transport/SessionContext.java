@@ -9,7 +9,7 @@ import java.util.function.IntFunction;
 /// @param settings the settings of the network
 /// @param tls creates the TLS handlers of new connections; empty without TLS
 /// @param self the description of this node
-/// @param greeting returns further data of this node, in the given version of the protocol
+/// @param handshakeData returns further data of this node, in the given version of the protocol
 /// @param sessionRegistry the sessions
 /// @param listener gets the events of all sessions
 /// @param errorLog logs errors
@@ -18,7 +18,7 @@ record SessionContext(
     NetworkSettings settings,
     Optional<TlsHandlerFactory> tls,
     Hello self,
-    IntFunction<byte[]> greeting,
+    IntFunction<byte[]> handshakeData,
     SessionRegistry sessionRegistry,
     SessionListener listener,
     ThrottledErrorLog errorLog,

@@ -6,8 +6,8 @@ import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 
-/// Gets the events of all sessions. For each session, the calls come in this order: [#pipe],
-/// [#opened], [#received] for each frame, [#unconfirmed], [#closed]. A new session with a peer is
+/// Gets the events of all sessions. For each session, the calls come in this order: [#resumeState],
+/// [#onOpened], [#onFrame] for each frame, [#onUnconfirmed], [#onClosed]. A new session with a peer is
 /// reported only after the end of the former session.
 ///
 /// *Threading*: the event loop of the session calls the methods, so they must not block. If a
@@ -18,7 +18,7 @@ public interface SessionListener {
   /// later calls for this session follow only if the session opens.
   ///
   /// @param peer the peer
-  default ChannelResumeState pipe(NodeId peer) {
+  default ChannelResumeState resumeState(NodeId peer) {
     return ChannelResumeState.NONE;
   }
 
@@ -34,7 +34,7 @@ public interface SessionListener {
   /// Called when a session has been opened, by this node or by the peer.
   ///
   /// @param session the session
-  void opened(Session session);
+  void onOpened(Session session);
 
   /// Called for each frame. If the frame belongs to [TrafficClass#MESSAGES], the listener has to
   /// call [Session#handled(int)] when it has handled the frame.
@@ -42,13 +42,13 @@ public interface SessionListener {
   /// @param session the session
   /// @param trafficClass the traffic class of the frame
   /// @param frame the bytes of the frame; valid only during the call
-  void received(Session session, TrafficClass trafficClass, ByteBuf frame);
+  void onFrame(Session session, TrafficClass trafficClass, ByteBuf frame);
 
   /// Called when the session has room again, after it has refused a frame of
   /// [TrafficClass#MESSAGES].
   ///
   /// @param session the session
-  default void hasRoom(Session session) {}
+  default void onCapacityAvailable(Session session) {}
 
   /// Called when a session has ended, with the frames of [TrafficClass#MESSAGES] that the peer has
   /// not confirmed. The peer may have received some of them. {@return true if the listener keeps
@@ -56,13 +56,13 @@ public interface SessionListener {
   ///
   /// @param session the session
   /// @param frames the frames, in the order of sending
-  default boolean unconfirmed(Session session, List<Session.Frame> frames) {
+  default boolean onUnconfirmed(Session session, List<Session.Frame> frames) {
     return false;
   }
 
-  /// Called when a session has ended. Before this call, [#unconfirmed] was called.
+  /// Called when a session has ended. Before this call, [#onUnconfirmed] was called.
   ///
   /// @param session the session
   /// @param why the reason in words
-  void closed(Session session, String why);
+  void onClosed(Session session, String why);
 }

@@ -58,9 +58,9 @@ final class TcpSession implements Session, FrameSink {
   /// A long frame that arrives in pieces.
   private @Nullable ByteBuf longFrame;
 
-  private ChannelResumeState pipe = ChannelResumeState.NONE;
-  private ChannelResumeState peerPipe = ChannelResumeState.NONE;
-  private byte[] greeting = {};
+  private ChannelResumeState resumeState = ChannelResumeState.NONE;
+  private ChannelResumeState peerResumeState = ChannelResumeState.NONE;
+  private byte[] handshakeData = {};
 
   // The confirmation of handled frames.
   private int frameLimit = CONFIRMED_FRAMES;
@@ -96,8 +96,8 @@ final class TcpSession implements Session, FrameSink {
   }
 
   @Override
-  public byte[] greeting() {
-    return greeting.clone();
+  public byte[] handshakeData() {
+    return handshakeData.clone();
   }
 
   @Override
@@ -106,13 +106,13 @@ final class TcpSession implements Session, FrameSink {
   }
 
   @Override
-  public ChannelResumeState pipe() {
-    return pipe;
+  public ChannelResumeState resumeState() {
+    return resumeState;
   }
 
   @Override
-  public ChannelResumeState peerPipe() {
-    return peerPipe;
+  public ChannelResumeState peerResumeState() {
+    return peerResumeState;
   }
 
   @Override
@@ -185,9 +185,9 @@ final class TcpSession implements Session, FrameSink {
   /// Called on the event loop at the end of the handshake. Tells the listener about the session,
   /// and then starts to send frames.
   void start(HandshakeCompletion ours, HandshakeCompletion theirs) {
-    pipe = ours.pipe();
-    peerPipe = theirs.pipe();
-    greeting = theirs.greeting();
+    resumeState = ours.resumeState();
+    peerResumeState = theirs.resumeState();
+    handshakeData = theirs.handshakeData();
     frameLimit = Math.clamp(theirs.room().frames() / PART, 1, CONFIRMED_FRAMES);
     byteLimit = Math.clamp(theirs.room().bytes() / PART, 1, CONFIRMED_BYTES);
     reader.handTo(this);
@@ -196,7 +196,7 @@ final class TcpSession implements Session, FrameSink {
     }
     heartbeat = new Heartbeat(loop, writer, scope.settings(), () -> probed, this::giveUp);
     ThrottledErrorLog.aside("{}: opened", this);
-    tell(() -> scope.listener().opened(this));
+    tell(() -> scope.listener().onOpened(this));
     writer.start();
   }
 
@@ -205,12 +205,12 @@ final class TcpSession implements Session, FrameSink {
     try {
       event.run();
     } catch (RuntimeException e) {
-      complain("A connection is closed, because its listener failed with " + e);
+      logError("A connection is closed, because its listener failed with " + e);
       close("internal error");
     }
   }
 
-  private void complain(String sentence) {
+  private void logError(String sentence) {
     scope.errorLog().about(peer.node(), "session", sentence);
   }
 
@@ -243,7 +243,7 @@ final class TcpSession implements Session, FrameSink {
     }
     switch (type) {
       case WireFormat.CONTROL ->
-          tell(() -> scope.listener().received(this, TrafficClass.CONTROL, payload));
+          tell(() -> scope.listener().onFrame(this, TrafficClass.CONTROL, payload));
       case WireFormat.MESSAGES -> message(payload);
       case WireFormat.LONG -> longFrame = longFrame(payload);
       case WireFormat.PIECE -> piece(payload);
@@ -252,7 +252,7 @@ final class TcpSession implements Session, FrameSink {
           throw new Malformed("a confirmation of " + payload.readableBytes() + " bytes");
         }
         if (writer.confirmed(payload.readInt())) {
-          tell(() -> scope.listener().hasRoom(this));
+          tell(() -> scope.listener().onCapacityAvailable(this));
         }
       }
       case WireFormat.PING -> writer.pong();
@@ -298,7 +298,7 @@ final class TcpSession implements Session, FrameSink {
     if (longFrame != null) {
       throw new Malformed("a frame between the pieces of another frame");
     }
-    tell(() -> scope.listener().received(this, TrafficClass.MESSAGES, payload));
+    tell(() -> scope.listener().onFrame(this, TrafficClass.MESSAGES, payload));
   }
 
   @Override
@@ -331,9 +331,9 @@ final class TcpSession implements Session, FrameSink {
 
   @Override
   public void heard() {
-    Heartbeat beats = heartbeat;
-    if (beats != null) {
-      beats.heard();
+    Heartbeat currentHeartbeat = heartbeat;
+    if (currentHeartbeat != null) {
+      currentHeartbeat.heard();
     }
   }
 
@@ -352,9 +352,9 @@ final class TcpSession implements Session, FrameSink {
   public void check(Duration patience) {
     execute(
         () -> {
-          Heartbeat beats = heartbeat;
-          if (open.get() && beats != null) {
-            beats.probe(patience.toNanos());
+          Heartbeat currentHeartbeat = heartbeat;
+          if (open.get() && currentHeartbeat != null) {
+            currentHeartbeat.probe(patience.toNanos());
           }
         });
   }
@@ -388,11 +388,11 @@ final class TcpSession implements Session, FrameSink {
     writer.stop();
     control.close();
     messages.close();
-    Heartbeat beats = heartbeat;
-    if (beats != null) {
-      beats.stop();
+    Heartbeat currentHeartbeat = heartbeat;
+    if (currentHeartbeat != null) {
+      currentHeartbeat.stop();
     }
-    if (!farewell || beats == null || !channel.isActive()) {
+    if (!farewell || currentHeartbeat == null || !channel.isActive()) {
       NettyChannels.closeNow(channel);
       return;
     }
@@ -411,7 +411,7 @@ final class TcpSession implements Session, FrameSink {
   @Override
   public void failed(Throwable cause) {
     if (!(cause instanceof IOException)) {
-      complain("A connection is closed: " + NettyChannels.reason(cause));
+      logError("A connection is closed: " + NettyChannels.reason(cause));
     }
     giveUp("the connection was lost: " + NettyChannels.reason(cause));
   }
@@ -434,14 +434,14 @@ final class TcpSession implements Session, FrameSink {
     boolean reported = heartbeat != null;
     tell(
         () -> {
-          if (!reported || !scope.listener().unconfirmed(this, frames)) {
+          if (!reported || !scope.listener().onUnconfirmed(this, frames)) {
             frames.forEach(frame -> tell(frame::lost));
           }
         });
     tell(
         () -> {
           if (reported) {
-            scope.listener().closed(this, why);
+            scope.listener().onClosed(this, why);
           }
         });
     ended.complete(null);

@@ -9,18 +9,18 @@ import io.netty.handler.ssl.SslHandler;
 /// connects without TLS gets an answer that says what is missing. Any other connection without TLS
 /// is closed.
 final class TlsDetector extends ChannelInboundHandlerAdapter {
-  private final TlsHandlerFactory source;
+  private final TlsHandlerFactory tlsFactory;
   private final InboundHandshake inboundHandshake;
 
-  TlsDetector(TlsHandlerFactory source, InboundHandshake inboundHandshake) {
-    this.source = source;
+  TlsDetector(TlsHandlerFactory tlsFactory, InboundHandshake inboundHandshake) {
+    this.tlsFactory = tlsFactory;
     this.inboundHandshake = inboundHandshake;
   }
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     var config = context.channel().config().setAutoRead(false);
-    var _ = source.refresh().thenRunAsync(() -> config.setAutoRead(true), context.executor());
+    var _ = tlsFactory.refresh().thenRunAsync(() -> config.setAutoRead(true), context.executor());
   }
 
   @Override
@@ -31,7 +31,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     }
     byte first = in.getByte(in.readerIndex());
     if (first == WireFormat.TLS_START) {
-      SslHandler handler = source.server();
+      SslHandler handler = tlsFactory.server();
       context.pipeline().replace(this, "tls", handler);
       context.pipeline().fireChannelRead(in);
       return;

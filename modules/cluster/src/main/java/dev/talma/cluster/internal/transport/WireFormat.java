@@ -68,7 +68,7 @@ final class WireFormat {
   /// The greatest length of a frame of [#CONTROL], in bytes.
   static final int MAX_CONTROL = 4 << 20;
 
-  static final int MAX_GREETING = 4 << 20;
+  static final int MAX_HANDSHAKE_DATA = 4 << 20;
   static final int MAX_HELLO = 8 * MAX_NAME;
 
   /// The greatest length of the payload of [#FORWARD], in bytes.

@@ -132,7 +132,7 @@ class BadDaysSimulationTest {
       assertEquals(
           Set.of(AgreementMessage.class.getPermittedSubclasses()),
           messages.stream().map(Object::getClass).collect(Collectors.toSet()));
-      messages.forEach(each -> node.agreement.received(stranger, each, node.clock()));
+      messages.forEach(each -> node.agreement.onMessage(stranger, each, node.clock()));
     }
     simulation.world.advance(10_000);
     assertTrue(simulation.allAgree());

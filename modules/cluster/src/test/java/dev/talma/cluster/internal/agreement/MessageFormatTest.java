@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 class MessageFormatTest {
   private static final NodeId NODE = Views.id("node-0");
   private static final NodeId OTHER = Views.id("node-1");
-  private static final ClusterIdentity ORIGIN = new ClusterIdentity(1234, NODE);
+  private static final ClusterIdentity IDENTITY = new ClusterIdentity(1234, NODE);
   private static final ProtocolVersions VERSIONS = new ProtocolVersions(4, 5);
 
   private static final View VIEW =
       new View(
-          ORIGIN,
+          IDENTITY,
           99,
           List.of(NODE),
           List.of(
@@ -67,7 +67,7 @@ class MessageFormatTest {
     var voter = new FoundingStatus.Voter(NODE, Optional.of(Views.ADDRESS));
     List<FoundingStatus.Voter> voters =
         List.of(voter, new FoundingStatus.Voter(OTHER, Optional.empty()));
-    var renewed = new AgreementMessage.Renewed(8, ORIGIN, true, Optional.of(VIEW));
+    var renewed = new AgreementMessage.Renewed(8, IDENTITY, true, Optional.of(VIEW));
     return List.of(
         new AgreementMessage.Hello(
             -7,
@@ -78,20 +78,20 @@ class MessageFormatTest {
                 true,
                 List.of(voters),
                 List.of(List.of(voter), voters))),
-        new AgreementMessage.Alive(-7, ORIGIN, Optional.empty()),
-        new AgreementMessage.Renew(9, ORIGIN, new TableCommand.Renew(OTHER, 5, 99, REPORT)),
+        new AgreementMessage.Alive(-7, IDENTITY, Optional.empty()),
+        new AgreementMessage.Renew(9, IDENTITY, new TableCommand.Renew(OTHER, 5, 99, REPORT)),
         new AgreementMessage.Renew(
             9,
-            ORIGIN,
+            IDENTITY,
             new TableCommand.Renew(
                 OTHER, 5, 99, REPORT.with(Set.of(new HandoffReceipt(NODE, 98, Set.of(0, 4095)))))),
         new AgreementMessage.Renew(
-            9, ORIGIN, new TableCommand.Renew(OTHER, 5, 99, REPORT.withDrains(true))),
+            9, IDENTITY, new TableCommand.Renew(OTHER, 5, 99, REPORT.withDrains(true))),
         renewed,
         new AgreementMessage.Return(OTHER, renewed),
         new AgreementMessage.Decided(VIEW),
         new AgreementMessage.Changed(),
-        new AgreementMessage.Found(ORIGIN, voters, true),
+        new AgreementMessage.Found(IDENTITY, voters, true),
         new AgreementMessage.OtherEngine());
   }
 
@@ -135,8 +135,8 @@ class MessageFormatTest {
   @Test
   void typesWithSameHostsShareTheirBytes() {
     List<String> types = IntStream.range(10, 60).mapToObj(i -> "t" + i).toList();
-    int one = StoredFormat.bytes(Views.view(ORIGIN, 1, Views.members(20), List.of("t10"))).length;
-    int all = StoredFormat.bytes(Views.view(ORIGIN, 1, Views.members(20), types)).length;
+    int one = StoredFormat.bytes(Views.view(IDENTITY, 1, Views.members(20), List.of("t10"))).length;
+    int all = StoredFormat.bytes(Views.view(IDENTITY, 1, Views.members(20), types)).length;
     assertEquals(49 * 4, all - one);
   }
 

@@ -27,7 +27,7 @@ final class SimulatedActors {
 
   /// A frame that one node sends to another node.
   sealed interface Frame {
-    record Letter(Note note, boolean moved) implements Frame {}
+    record SimulatedEnvelope(Note note, boolean moved) implements Frame {}
 
     record State(String key, long count) implements Frame {}
 
@@ -120,7 +120,7 @@ final class SimulatedActors {
   private void dropAll() {
     crash();
     activations.clear();
-    placement.routing().owners().ifPresent(_ -> placement.removed());
+    placement.routing().owners().ifPresent(_ -> placement.onRemoved());
   }
 
   /// Called when this node has crashed, or when another node follows a view without this node.
@@ -133,7 +133,7 @@ final class SimulatedActors {
   }
 
   void lost(Frame frame) {
-    if (frame instanceof Frame.Letter(Note note, boolean moved) && !moved) {
+    if (frame instanceof Frame.SimulatedEnvelope(Note note, boolean moved) && !moved) {
       host.ledger().lost(note);
     }
   }
@@ -143,7 +143,7 @@ final class SimulatedActors {
     if (!member) {
       return;
     }
-    perform(placement.lease(host.isValid()));
+    perform(placement.onLeaseChanged(host.isValid()));
     durable.tick();
     if (sends && !host.ledger().quiet) {
       for (int i = host.random().nextInt(3); i > 0; i--) {
@@ -153,14 +153,14 @@ final class SimulatedActors {
   }
 
   private void send(NamedActorKey key) {
-    ActorLocation location = placement.routing().place(key);
+    ActorLocation location = placement.routing().locate(key);
     if (location == ActorLocation.UNKNOWN || location instanceof ActorLocation.Nowhere) {
       return;
     }
     Note note = new Note(key.name(), self, ++numbers);
     host.ledger().sent(note);
     if (location instanceof ActorLocation.There(NodeId owner, _)) {
-      host.send(owner, new Frame.Letter(note, false));
+      host.send(owner, new Frame.SimulatedEnvelope(note, false));
     } else {
       take(note);
     }
@@ -177,7 +177,7 @@ final class SimulatedActors {
     if (activation.handles || activation.transfer != null) {
       return;
     }
-    if (placement.routing().place(activation.key) != ActorLocation.HERE || !host.isValid()) {
+    if (placement.routing().locate(activation.key) != ActorLocation.HERE || !host.isValid()) {
       return;
     }
     activation.runs = true;
@@ -206,7 +206,7 @@ final class SimulatedActors {
     if (activation.transfer == null) {
       run(activation);
     } else {
-      perform(placement.ready(activation.transfer));
+      perform(placement.onActorsReady(activation.transfer));
     }
   }
 
@@ -228,13 +228,13 @@ final class SimulatedActors {
   }
 
   void received(NodeId from, Frame frame) {
-    boolean isLetter = frame instanceof Frame.Letter || frame instanceof Frame.State;
-    if (!member || (isLetter && placement.isOutdated(from))) {
+    boolean isEnvelope = frame instanceof Frame.SimulatedEnvelope || frame instanceof Frame.State;
+    if (!member || (isEnvelope && placement.isOutdated(from))) {
       lost(frame);
       return;
     }
     switch (frame) {
-      case Frame.Control(PlacementMessage message) -> perform(placement.received(from, message));
+      case Frame.Control(PlacementMessage message) -> perform(placement.onMessage(from, message));
       case Frame.Ask(SimulatedDurableActors.Request request) -> durable.received(request);
       case Frame.Answer(SimulatedDurableActors.Request request) -> durable.answered(request);
       case Frame.State(String key, long count) -> {
@@ -242,10 +242,10 @@ final class SimulatedActors {
         activation.moved.clear(); // a former owner may have been lost in the middle of its transfer
         activation.count = count;
       }
-      case Frame.Letter(Note note, boolean moved) -> {
+      case Frame.SimulatedEnvelope(Note note, boolean moved) -> {
         if (moved) {
           activation(note.key()).moved.add(note);
-        } else if (placement.routing().place(key(note.key()))
+        } else if (placement.routing().locate(key(note.key()))
                 instanceof ActorLocation.There(NodeId owner, ShardTransfer transfer)
             && transfer == null) {
           throw new IllegalStateException(note + " belongs to " + owner + ", not to " + self);
@@ -278,7 +278,7 @@ final class SimulatedActors {
             host.send(peer, new Frame.Control(message));
         case PlacementAction.Depart(ShardTransfer transfer) -> {
           join(transfer);
-          perform(placement.ready(transfer));
+          perform(placement.onActorsReady(transfer));
         }
         case PlacementAction.Send(ShardTransfer transfer, int part) -> send(transfer, part);
         case PlacementAction.Drop(ShardTransfer transfer, int part) -> drop(transfer, part);
@@ -298,7 +298,7 @@ final class SimulatedActors {
 
   private void join(ShardTransfer transfer) {
     for (Activation each : activations.values()) {
-      if (placement.routing().place(each.key) instanceof ActorLocation.There(_, ShardTransfer of)
+      if (placement.routing().locate(each.key) instanceof ActorLocation.There(_, ShardTransfer of)
           && transfer.equals(of)) {
         each.transfer = transfer;
       }
@@ -309,14 +309,14 @@ final class SimulatedActors {
     if (activation.transfer != null) {
       return;
     }
-    if (placement.routing().place(activation.key)
+    if (placement.routing().locate(activation.key)
         instanceof ActorLocation.There(NodeId owner, ShardTransfer transfer)) {
       if (transfer == null) {
         throw new IllegalStateException(
             activation.key + " is on " + self + ", but belongs to " + owner);
       }
       activation.transfer = transfer;
-      perform(placement.ready(transfer));
+      perform(placement.onActorsReady(transfer));
     } else {
       run(activation);
     }
@@ -329,13 +329,15 @@ final class SimulatedActors {
         continue;
       }
       if (each.handles) {
-        busy.add(each.key.mark());
+        busy.add(each.key.hash());
         continue;
       }
       each.part = part;
       host.send(transfer.peer(), new Frame.State(each.key.name(), each.count));
-      each.moved.forEach(note -> host.send(transfer.peer(), new Frame.Letter(note, true)));
-      each.waiting.forEach(note -> host.send(transfer.peer(), new Frame.Letter(note, true)));
+      each.moved.forEach(
+          note -> host.send(transfer.peer(), new Frame.SimulatedEnvelope(note, true)));
+      each.waiting.forEach(
+          note -> host.send(transfer.peer(), new Frame.SimulatedEnvelope(note, true)));
     }
     host.send(
         transfer.peer(),
@@ -350,7 +352,7 @@ final class SimulatedActors {
         text.append(" ")
             .append(each.key)
             .append(" ")
-            .append(placement.routing().place(each.key))
+            .append(placement.routing().locate(each.key))
             .append(each.handles ? " handles" : "")
             .append(" step ")
             .append(each.transfer)

@@ -32,7 +32,7 @@ final class SimulatedDatabase {
     if (works && random.nextInt(300) >= world.loss) {
       commands.forEach(this::apply);
       MembershipTable read = table;
-      node.later(world.someDelay(), () -> agreement.answered(read, node.clock()));
+      node.later(world.someDelay(), () -> agreement.onCallSucceeded(read, node.clock()));
       return;
     }
     if (works) {
@@ -40,7 +40,7 @@ final class SimulatedDatabase {
         world.at(random.nextInt(4000), () -> apply(command));
       }
     }
-    node.later(random.nextInt(1000), agreement::failed);
+    node.later(random.nextInt(1000), agreement::onCallFailed);
   }
 
   private void apply(TableCommand command) {

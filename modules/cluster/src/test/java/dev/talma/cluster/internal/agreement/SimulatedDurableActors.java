@@ -79,7 +79,7 @@ final class SimulatedDurableActors {
   private void send(Request request) {
     open.put(request.number, request);
     ActorLocation location =
-        placement.routing().place(NamedActorKey.of("d", request.key, Optional.empty()));
+        placement.routing().locate(NamedActorKey.of("d", request.key, Optional.empty()));
     if (location instanceof ActorLocation.There(NodeId owner, _)) {
       host.send(owner, new Frame.Ask(request));
     } else if (location == ActorLocation.HERE) {

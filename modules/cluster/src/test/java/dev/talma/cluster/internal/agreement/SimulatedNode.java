@@ -135,7 +135,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
 
   void tick() {
     connect();
-    agreement.tick(clock());
+    agreement.onTick(clock());
     actors.tick(phase == NodeReport.Phase.STAYS);
     useLock();
     goOnLeaving();
@@ -155,10 +155,10 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
     founders = new FoundingNodes(simulation.seeds, place < simulation.seeds, seeds);
     for (NodeId peer : List.copyOf(peers)) {
       if (!reached.contains(peer) && peers.remove(peer)) {
-        agreement.disconnected(peer, clock());
+        agreement.onDisconnected(peer, clock());
       }
     }
-    reached.stream().filter(peers::add).forEach(peer -> agreement.connected(peer, true, clock()));
+    reached.stream().filter(peers::add).forEach(peer -> agreement.onConnected(peer, true, clock()));
     Map<NodeId, SuspicionReason> suspects = new HashMap<>();
     for (AgreedMember member : view == null ? List.<AgreedMember>of() : view.members()) {
       NodeId other = member.id();
@@ -168,7 +168,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
         suspects.put(other, SuspicionReason.SILENT);
       }
     }
-    agreement.say(report -> report.withSuspects(suspects), clock());
+    agreement.updateReport(report -> report.withSuspects(suspects), clock());
   }
 
   // --- faults
@@ -202,7 +202,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   private void enter(NodeReport.Phase next, long limit) {
     phase = next;
     phaseEnds = world.now + limit * MILLI;
-    agreement.say(report -> report.with(next), clock());
+    agreement.updateReport(report -> report.with(next), clock());
   }
 
   private void goOnLeaving() {
@@ -247,7 +247,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
     later(
         0,
         () ->
-            agreement.say(
+            agreement.updateReport(
                 r -> r.withLeases(ticket == 0 ? Map.of() : Map.of(LOCK, ticket)), clock()));
   }
 
@@ -277,14 +277,14 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
           () -> {
             if (world.isOpen(place, target.place)) {
               world.logDetail(() -> id + " -> " + to + " " + message);
-              target.agreement.received(id, message, target.clock());
+              target.agreement.onMessage(id, message, target.clock());
             }
           });
     }
   }
 
   @Override
-  public void follow(View next) {
+  public void onViewChanged(View next) {
     world.log(id + " follows " + brief(next));
     if (view == null && next.number() == 1 && next.voters().equals(List.of(id))) {
       FoundingStatus.Voter alone = new FoundingStatus.Voter(id, Optional.empty());
@@ -328,7 +328,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   }
 
   @Override
-  public void leaseEnds(long time) {
+  public void onLeaseExpiryChanged(long time) {
     followLock();
     leaseEnd = time;
     simulation.invariants.renewed(this);
@@ -336,12 +336,12 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   }
 
   @Override
-  public void refused(String why) {
+  public void onFatalError(String why) {
     throw new IllegalStateException(id + " is refused: " + why);
   }
 
   @Override
-  public void metStranger(NodeId peer) {
+  public void onForeignPeer(NodeId peer) {
     world.log(id + " finds no row of " + peer);
   }
 
@@ -356,12 +356,12 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   }
 
   @Override
-  public void foundsWithout(List<String> absent) {
+  public void onFoundingWithoutVoters(List<String> absent) {
     world.log(id + " creates a cluster without " + absent);
   }
 
   @Override
-  public void waitsFor(List<String> absent) {
+  public void onWaitingForVoters(List<String> absent) {
     world.log(id + " waits for " + absent);
   }
 
@@ -420,7 +420,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
 
   @Override
   public void report(Set<HandoffReceipt> receipt) {
-    later(0, () -> agreement.say(report -> report.with(receipt), clock()));
+    later(0, () -> agreement.updateReport(report -> report.with(receipt), clock()));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.talma.cluster.internal.agreement;
 
-import static dev.talma.cluster.internal.agreement.Views.RULES;
+import static dev.talma.cluster.internal.agreement.Views.SETTINGS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,18 +39,18 @@ class StoreAgreementTest {
     }
 
     @Override
-    public void follow(View view) {}
+    public void onViewChanged(View view) {}
 
     @Override
-    public void leaseEnds(long time) {}
+    public void onLeaseExpiryChanged(long time) {}
 
     @Override
-    public void refused(String why) {
+    public void onFatalError(String why) {
       fail(why);
     }
 
     @Override
-    public void metStranger(NodeId peer) {}
+    public void onForeignPeer(NodeId peer) {}
 
     @Override
     public void disconnect(NodeId peer) {}
@@ -61,10 +61,10 @@ class StoreAgreementTest {
     }
 
     @Override
-    public void foundsWithout(List<String> absent) {}
+    public void onFoundingWithoutVoters(List<String> absent) {}
 
     @Override
-    public void waitsFor(List<String> absent) {}
+    public void onWaitingForVoters(List<String> absent) {}
 
     @Override
     public FoundingNodes founders() {
@@ -81,21 +81,28 @@ class StoreAgreementTest {
     NodeReport report =
         NodeReport.of(
             new NodeCapabilities(
-                ProtocolVersions.KNOWN, Views.ADDRESS, weight, Set.of(), Map.of(), RULES.lease()));
+                ProtocolVersions.KNOWN,
+                Views.ADDRESS,
+                weight,
+                Set.of(),
+                Map.of(),
+                SETTINGS.lease()));
     StoreAgreement.Calls calls =
         commands ->
             answers.add(
                 () -> {
                   commands.forEach(command -> table = table.after(command));
-                  nodes.get(id).answered(table, now);
+                  nodes.get(id).onCallSucceeded(table, now);
                 });
-    nodes.put(id, new StoreAgreement(id, report, RULES, calls, new Quiet(), now));
+    nodes.put(id, new StoreAgreement(id, report, SETTINGS, calls, new Quiet(), now));
     return nodes.get(id);
   }
 
   private void pass(int leases) {
-    for (long end = now + leases * RULES.lease().toNanos(); now < end; now += RULES.period()) {
-      nodes.values().forEach(node -> node.tick(now));
+    for (long end = now + leases * SETTINGS.lease().toNanos();
+        now < end;
+        now += SETTINGS.period()) {
+      nodes.values().forEach(node -> node.onTick(now));
       while (!answers.isEmpty()) {
         answers.remove().run();
       }
@@ -108,12 +115,12 @@ class StoreAgreementTest {
     StoreAgreement member = start(MEMBER, 1);
     StoreAgreement client = start(CLIENT, 0);
     for (int round = 0; round < 2; round++) {
-      member.connected(CLIENT, true, now);
-      client.connected(MEMBER, true, now);
+      member.onConnected(CLIENT, true, now);
+      client.onConnected(MEMBER, true, now);
       pass(3);
       assertTrue(table.view().contains(CLIENT));
-      member.disconnected(CLIENT, now);
-      client.disconnected(MEMBER, now);
+      member.onDisconnected(CLIENT, now);
+      client.onDisconnected(MEMBER, now);
       pass(3);
       assertFalse(table.view().contains(CLIENT));
     }
@@ -133,7 +140,7 @@ class StoreAgreementTest {
             true,
             List.of(),
             List.of());
-    member.received(old, new AgreementMessage.Hello(0, foundingStatus), now);
+    member.onMessage(old, new AgreementMessage.Hello(0, foundingStatus), now);
     assertEquals(List.of(new AgreementMessage.OtherEngine()), sent);
   }
 }

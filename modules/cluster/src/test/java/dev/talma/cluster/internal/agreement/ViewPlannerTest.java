@@ -1,6 +1,6 @@
 package dev.talma.cluster.internal.agreement;
 
-import static dev.talma.cluster.internal.agreement.Views.RULES;
+import static dev.talma.cluster.internal.agreement.Views.SETTINGS;
 import static dev.talma.cluster.internal.agreement.Views.SHARDS;
 import static dev.talma.cluster.internal.agreement.Views.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests how the next view follows from a table, with simulated time.
 class ViewPlannerTest {
-  private static final long LEASE = RULES.lease().toNanos();
+  private static final long LEASE = SETTINGS.lease().toNanos();
   private static final NodeId A = id("a");
   private static final NodeId B = id("b");
   private static final NodeId C = id("c");
@@ -38,7 +38,7 @@ class ViewPlannerTest {
 
   private MembershipTable table =
       new MembershipTable(View.founding(new ClusterIdentity(0, A), List.of(), SHARDS), Map.of());
-  private ViewPlanner planner = new ViewPlanner(RULES, table, 0);
+  private ViewPlanner planner = new ViewPlanner(SETTINGS, table, 0);
   private long now;
   private long beats;
   private long wallClock;
@@ -50,7 +50,7 @@ class ViewPlannerTest {
 
   private void apply(TableCommand command) {
     table = table.after(command);
-    planner.saw(table, now);
+    planner.onTable(table, now);
   }
 
   private List<TableCommand> plan() {
@@ -68,7 +68,7 @@ class ViewPlannerTest {
 
   private void pass(long nanos) {
     for (long end = now + nanos; now < end; ) {
-      now += RULES.period();
+      now += SETTINGS.period();
       settle();
     }
   }
@@ -102,7 +102,7 @@ class ViewPlannerTest {
   }
 
   /// Lets a node report that it has got the actors of all shards that move to it.
-  private void arrived(NodeId node) {
+  private void reportReceipts(NodeId node) {
     Set<HandoffReceipt> all = new HashSet<>();
     view()
         .moves()
@@ -140,7 +140,8 @@ class ViewPlannerTest {
     var old = new ProtocolVersions(4, 5);
     join(
         FRESH,
-        NodeReport.of(new NodeCapabilities(old, Views.ADDRESS, 1, Set.of(), TYPES, RULES.lease())));
+        NodeReport.of(
+            new NodeCapabilities(old, Views.ADDRESS, 1, Set.of(), TYPES, SETTINGS.lease())));
     say(A, report -> report.withDrains(true));
     assertEquals(List.of(A, B, C, FRESH), hosts());
     lose(FRESH);
@@ -151,9 +152,9 @@ class ViewPlannerTest {
   @Tag("C-39")
   void silentMemberIsRemovedOnlyAfterWholeLease() {
     living.remove(C);
-    pass(LEASE - RULES.period());
+    pass(LEASE - SETTINGS.period());
     assertTrue(view().contains(C));
-    pass(RULES.period());
+    pass(SETTINGS.period());
     assertFalse(view().contains(C));
   }
 
@@ -175,16 +176,16 @@ class ViewPlannerTest {
   @Test
   @Tag("C-39")
   void memberWithLongerLeaseStaysUntilThatLeaseHasEnded() {
-    Duration longer = RULES.lease().multipliedBy(3);
+    Duration longer = SETTINGS.lease().multipliedBy(3);
     join(
         FRESH,
         NodeReport.of(
             new NodeCapabilities(
                 ProtocolVersions.KNOWN, Views.ADDRESS, 1, Set.of(), TYPES, longer)));
     lose(FRESH);
-    pass(2 * LEASE - RULES.period());
+    pass(2 * LEASE - SETTINGS.period());
     assertTrue(view().contains(FRESH));
-    pass(RULES.period());
+    pass(SETTINGS.period());
     assertFalse(view().contains(FRESH));
   }
 
@@ -201,7 +202,7 @@ class ViewPlannerTest {
   @Test
   void silenceDuringOutageOfEngineDoesNotCount() {
     now += 10 * LEASE;
-    planner.forgiveUntil(now);
+    planner.ignoreSilenceUntil(now);
     assertEquals(List.of(), plan());
   }
 
@@ -231,7 +232,7 @@ class ViewPlannerTest {
 
   private static NodeReport withVersions(ProtocolVersions versions) {
     return NodeReport.of(
-        new NodeCapabilities(versions, Views.ADDRESS, 1, Set.of(), Map.of(), RULES.lease()));
+        new NodeCapabilities(versions, Views.ADDRESS, 1, Set.of(), Map.of(), SETTINGS.lease()));
   }
 
   @Test
@@ -249,7 +250,7 @@ class ViewPlannerTest {
     table =
         new MembershipTable(
             View.founding(new ClusterIdentity(1, founder), List.of(founder), SHARDS), Map.of());
-    planner = new ViewPlanner(RULES, table, now);
+    planner = new ViewPlanner(SETTINGS, table, now);
     living.clear();
     living.put(new NodeId("same", "1"), Views.report());
     join(founder, Views.report());
@@ -270,7 +271,7 @@ class ViewPlannerTest {
               assertEquals(FRESH, move.owner());
               assertEquals(Optional.of(before.get(shard)), move.from());
             });
-    arrived(FRESH);
+    reportReceipts(FRESH);
     assertEquals(0, view().moves().count());
   }
 
@@ -290,7 +291,7 @@ class ViewPlannerTest {
     Map<Integer, ShardMove> first = moves("counter");
     join(id("later"), Views.report(TYPES));
     first.forEach((shard, move) -> assertEquals(move, moves("counter").get(shard)));
-    arrived(FRESH);
+    reportReceipts(FRESH);
     assertTrue(view().moves().allMatch(move -> move.owner().equals(id("later"))));
   }
 
@@ -298,7 +299,7 @@ class ViewPlannerTest {
   @Tag("C-4")
   void roleOfTypeChangesWhenAllMembersHaveNewRole() {
     join(FRESH, Views.report(TYPES));
-    arrived(FRESH);
+    reportReceipts(FRESH);
     Map<String, NodeCapabilities.Type> types =
         Map.of("counter", new NodeCapabilities.Type("back", false));
     for (NodeId node : List.of(A, B, C, FRESH)) {
@@ -342,7 +343,7 @@ class ViewPlannerTest {
     assertEquals(List.of(), plan(), "the suspect does not know the suspicion yet");
     join(C, report);
     assertTrue(view().moves().allMatch(move -> move.from().isPresent()));
-    arrived(C);
+    reportReceipts(C);
     assertEquals(before, owners("account"));
   }
 
@@ -373,8 +374,8 @@ class ViewPlannerTest {
   @Tag("C-55")
   void memberThatAnswersProbesMayReturnLateAfterOutageOfDatabase() {
     now += 10 * LEASE;
-    planner.forgiveUntil(now);
-    planner.awaitReturn(member -> !planner.isReported(member.id()), now);
+    planner.ignoreSilenceUntil(now);
+    planner.beginGracePeriod(member -> !planner.isReported(member.id()), now);
     living.remove(B);
     living.remove(C);
     say(A, report -> report.withSuspects(Map.of(C, SuspicionReason.SILENT)));
@@ -396,7 +397,7 @@ class ViewPlannerTest {
     assertEquals(Set.of(A, B, C), Set.copyOf(owners("account")));
     living.remove(B);
     living.remove(C);
-    pass(3 * RULES.period());
+    pass(3 * SETTINGS.period());
     assertEquals(Set.of(A, B), Set.copyOf(owners("account")));
   }
 
@@ -404,10 +405,12 @@ class ViewPlannerTest {
   void withoutFastFailoverDurableActorsWaitForLease() {
     planner =
         new ViewPlanner(
-            new AgreementSettings(RULES.lease(), RULES.listening(), SHARDS, false), table, now);
+            new AgreementSettings(SETTINGS.lease(), SETTINGS.listening(), SHARDS, false),
+            table,
+            now);
     living.remove(C);
     say(A, report -> report.withSuspects(Map.of(C, SuspicionReason.REFUSED)));
-    pass(LEASE - RULES.period());
+    pass(LEASE - SETTINGS.period());
     assertTrue(owners("account").contains(C));
   }
 

@@ -15,7 +15,7 @@ import java.util.Set;
 public final class Views {
   static final int SHARDS = AgreementSettings.SHARDS;
   static final Address ADDRESS = new Address("localhost", 1);
-  public static final AgreementSettings RULES =
+  public static final AgreementSettings SETTINGS =
       new AgreementSettings(Duration.ofSeconds(3), Duration.ofSeconds(1), SHARDS, true);
 
   private Views() {}
@@ -45,7 +45,7 @@ public final class Views {
   static NodeReport report(Map<String, NodeCapabilities.Type> types, String... roles) {
     return NodeReport.of(
         new NodeCapabilities(
-            ProtocolVersions.KNOWN, ADDRESS, 1, Set.of(roles), types, RULES.lease()));
+            ProtocolVersions.KNOWN, ADDRESS, 1, Set.of(roles), types, SETTINGS.lease()));
   }
 
   /// {@return the first view, with the type `counter`}

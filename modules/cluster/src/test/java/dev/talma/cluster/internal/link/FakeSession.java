@@ -52,8 +52,8 @@ public class FakeSession extends StubSession {
   /// {@return a pipe that sends its frames through this session}
   public final ReliableChannel newPipe() {
     ReliableChannel channel = new ReliableChannel(peer, 1, new Room(65_536, 64L << 20));
-    assertEquals(ReliableChannel.Fit.FITS, channel.opened(this));
-    proceed = channel::proceed;
+    assertEquals(ReliableChannel.ResumeResult.FITS, channel.onSessionOpened(this));
+    proceed = channel::resumeSending;
     return channel;
   }
 

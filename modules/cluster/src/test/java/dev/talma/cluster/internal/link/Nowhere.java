@@ -18,7 +18,7 @@ public record Nowhere(NodeId self) implements RefResolver {
   }
 
   @Override
-  public ActorRef<?> process(NodeId node, RemoteTarget.Single target) {
+  public ActorRef<?> unnamed(NodeId node, RemoteTarget.Single target) {
     throw new UnsupportedOperationException(target.path());
   }
 }

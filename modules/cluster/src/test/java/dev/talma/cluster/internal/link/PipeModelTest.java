@@ -83,12 +83,12 @@ class PipeModelTest {
     }
 
     @Override
-    public ChannelResumeState pipe() {
+    public ChannelResumeState resumeState() {
       return own;
     }
 
     @Override
-    public ChannelResumeState peerPipe() {
+    public ChannelResumeState peerResumeState() {
       return other;
     }
 
@@ -122,21 +122,24 @@ class PipeModelTest {
     }
 
     ChannelResumeState state() {
-      return channel == null ? new ChannelResumeState(nextId, 0, 0) : channel.state();
+      return channel == null ? new ChannelResumeState(nextId, 0, 0) : channel.resumeState();
     }
 
-    /// Does what [PeerLinkRegistry#opened] does. {@return whether the node has accepted the session}
+    /// Does what [PeerLinkRegistry#onOpened] does. {@return whether the node has accepted the session}
     boolean opened(End next) {
-      if (channel != null && channel.isForgotten(next.peerPipe())) {
+      if (channel != null && channel.isForgotten(next.peerResumeState())) {
         forget();
-      } else if (channel == null && next.pipe().peerId() != 0) {
+      } else if (channel == null && next.resumeState().peerId() != 0) {
         return false;
       }
       if (channel == null) {
-        channel = new ReliableChannel(next.peer(), next.pipe().id(), new Room(8, 1000));
+        channel = new ReliableChannel(next.peer(), next.resumeState().id(), new Room(8, 1000));
       }
       end = next;
-      assertEquals(ReliableChannel.Fit.FITS, channel.opened(next), "the pipes do not agree");
+      assertEquals(
+          ReliableChannel.ResumeResult.FITS,
+          channel.onSessionOpened(next),
+          "the pipes do not agree");
       return true;
     }
 
@@ -156,7 +159,7 @@ class PipeModelTest {
     void receive(End from) {
       Numbered frame = (Numbered) from.onTheWay.remove();
       from.receivedByOther++;
-      channel.arrived();
+      channel.onFrameReceived();
       assertTrue(received.add(frame.number), "received twice: " + frame.number);
       assertTrue(frame.number > last, "out of order: " + frame.number + " after " + last);
       last = frame.number;
@@ -166,7 +169,7 @@ class PipeModelTest {
       if (end != null) {
         end.open = false;
         if (channel != null) {
-          channel.ended(end, List.copyOf(end.unconfirmed)).report();
+          channel.onSessionEnded(end, List.copyOf(end.unconfirmed)).report();
         }
         end = null;
       }
@@ -282,7 +285,7 @@ class PipeModelTest {
       end.receivedByOther--;
       end.confirmed++;
       var _ = end.unconfirmed.remove();
-      one.channel.proceed();
+      one.channel.resumeSending();
     }
   }
 }

@@ -66,7 +66,7 @@ class ReliableChannelTest {
     assertEquals(Offer.ACCEPTED, channel.offer(new Numbered(0, 100)), "nothing else waits");
     assertEquals(Offer.FULL, channel.offer(frame(1)));
     channel.send(frame(2)); // this frame must not be refused
-    assertEquals(ReliableChannel.Fit.FITS, channel.opened(session));
+    assertEquals(ReliableChannel.ResumeResult.FITS, channel.onSessionOpened(session));
     assertEquals(List.of("0", "2"), taken(session));
     assertEquals(Offer.ACCEPTED, channel.offer(frame(3)));
     assertEquals(List.of("0", "2", "3"), taken(session));
@@ -79,9 +79,9 @@ class ReliableChannelTest {
     channel.send(frame(2));
     session.answer(Offer.CLOSED);
     channel.send(frame(3));
-    channel.ended(session, session.taken()).report();
+    channel.onSessionEnded(session, session.taken()).report();
     FakeSession next = new FakeSession(PEER);
-    assertEquals(ReliableChannel.Fit.FITS, channel.opened(next));
+    assertEquals(ReliableChannel.ResumeResult.FITS, channel.onSessionOpened(next));
     assertEquals(List.of("1", "2", "3"), taken(next));
     assertEquals(List.of(), lost);
   }
@@ -98,10 +98,10 @@ class ReliableChannelTest {
     ReliableChannel channel = former.newPipe();
     channel.send(frame(1));
     channel.send(frame(2));
-    channel.ended(former, former.taken().subList(1, 2)).report();
+    channel.onSessionEnded(former, former.taken().subList(1, 2)).report();
     assertEquals(
-        ReliableChannel.Fit.IS_LATE,
-        channel.opened(new FakeSession(PEER)),
+        ReliableChannel.ResumeResult.IS_LATE,
+        channel.onSessionOpened(new FakeSession(PEER)),
         "it has received no frame");
     assertEquals(List.of(), lost);
     assertFalse(channel.isClear(Long.MAX_VALUE), "the second frame still waits");
@@ -116,7 +116,7 @@ class ReliableChannelTest {
     channel.send(frame(2));
     channel.close("lost").report();
     assertEquals(List.of(), lost);
-    channel.ended(session, session.taken()).report();
+    channel.onSessionEnded(session, session.taken()).report();
     channel.send(frame(3));
     assertEquals(Offer.CLOSED, channel.offer(frame(4)));
     assertEquals(List.of("uncertain 1", "lost 2", "lost 3"), lost);

@@ -38,7 +38,7 @@ class TypeCompatibilityCheckTest {
 
   record State2(long balance, State1 former) {}
 
-  private final List<TypeCompatibilityCheck.Misfit> said = new ArrayList<>();
+  private final List<TypeCompatibilityCheck.Mismatch> said = new ArrayList<>();
 
   private static <M> ActorType<M> type(Class<M> protocol) {
     return ActorType.of("account", protocol, () -> Actor.handler(() -> (_, _) -> {}));
@@ -76,7 +76,7 @@ class TypeCompatibilityCheckTest {
   /// @param there whether the other node cannot join a cluster of the node `here`
   private String sentence(boolean here, boolean there) {
     assertEquals(1, said.size(), said::toString);
-    TypeCompatibilityCheck.Misfit misfit = said.removeFirst();
+    TypeCompatibilityCheck.Mismatch misfit = said.removeFirst();
     assertEquals(here, misfit.here());
     assertEquals(there, misfit.there());
     return misfit.why();

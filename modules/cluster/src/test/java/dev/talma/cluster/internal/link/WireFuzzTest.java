@@ -71,9 +71,9 @@ class WireFuzzTest {
   @Test
   void validFramesComeBackEqual() {
     for (RemoteEnvelope remoteEnvelope : remoteEnvelopes()) {
-      byte[] frame = MessageFrameCodec.letter(link, remoteEnvelope, THIRD, true, SELF);
+      byte[] frame = MessageFrameCodec.envelope(link, remoteEnvelope, THIRD, true, SELF);
       var read =
-          (MessageFrameCodec.Arrival.OfLetter) MessageFrameCodec.read(link, ByteInput.of(frame));
+          (MessageFrameCodec.Arrival.OfEnvelope) MessageFrameCodec.read(link, ByteInput.of(frame));
       assertEquals(remoteEnvelope.kind(), read.remoteEnvelope().kind());
       assertEquals(remoteEnvelope.message(), read.remoteEnvelope().message());
       assertEquals(remoteEnvelope.from(), read.remoteEnvelope().from());
@@ -121,8 +121,8 @@ class WireFuzzTest {
   private List<byte[]> corpus() {
     List<byte[]> corpus = new ArrayList<>();
     for (RemoteEnvelope remoteEnvelope : remoteEnvelopes()) {
-      corpus.add(MessageFrameCodec.letter(link, remoteEnvelope, SELF, false, SELF));
-      corpus.add(MessageFrameCodec.letter(link, remoteEnvelope, THIRD, true, SELF));
+      corpus.add(MessageFrameCodec.envelope(link, remoteEnvelope, SELF, false, SELF));
+      corpus.add(MessageFrameCodec.envelope(link, remoteEnvelope, THIRD, true, SELF));
     }
     Object state = new Shop.Stock(Optional.of("x"));
     corpus.add(MessageFrameCodec.state(link, new RemoteTarget.Named("shop", "a"), state, true));
@@ -131,9 +131,10 @@ class WireFuzzTest {
             link, new RemoteTarget.Named("shop", "a"), state, Shop.class, true));
     var wanted = new Detour.Wanted("shop", "a", Optional.of(Set.of("/till:1")));
     corpus.add(
-        MessageFrameCodec.note(
+        MessageFrameCodec.nodeMessage(
             link, new NodeMessage.OfDetour(new Detour.Fetch(7, List.of(wanted)))));
-    nodeMessages().forEach(nodeMessage -> corpus.add(MessageFrameCodec.note(link, nodeMessage)));
+    nodeMessages()
+        .forEach(nodeMessage -> corpus.add(MessageFrameCodec.nodeMessage(link, nodeMessage)));
     return corpus;
   }
 
@@ -219,7 +220,7 @@ class WireFuzzTest {
     }
 
     @Override
-    public ActorRef<?> process(NodeId node, RemoteTarget.Single target) {
+    public ActorRef<?> unnamed(NodeId node, RemoteTarget.Single target) {
       return actor;
     }
   }

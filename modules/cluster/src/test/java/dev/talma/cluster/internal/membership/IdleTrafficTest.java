@@ -44,21 +44,21 @@ class IdleTrafficTest {
   private SessionListener counting(SessionListener membership) {
     return new SessionListener() {
       @Override
-      public void opened(Session session) {
-        membership.opened(session);
+      public void onOpened(Session session) {
+        membership.onOpened(session);
       }
 
       @Override
-      public void received(Session session, Session.TrafficClass trafficClass, ByteBuf frame) {
+      public void onFrame(Session session, Session.TrafficClass trafficClass, ByteBuf frame) {
         if (MemoryFabric.decode(ByteBufUtil.getBytes(frame)) instanceof MemberFrame.Probe probe) {
           probes.add(probe.id());
         }
-        membership.received(session, trafficClass, frame);
+        membership.onFrame(session, trafficClass, frame);
       }
 
       @Override
-      public void closed(Session session, String why) {
-        membership.closed(session, why);
+      public void onClosed(Session session, String why) {
+        membership.onClosed(session, why);
       }
     };
   }

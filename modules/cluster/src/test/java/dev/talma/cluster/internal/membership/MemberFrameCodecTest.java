@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.membership.MemberFrame.Step;
+import dev.talma.cluster.internal.membership.MemberFrame.ProbePhase;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -26,9 +26,10 @@ class MemberFrameCodecTest {
           new MemberFrame.Values(VersionedNodeValues.NOTHING),
           new MemberFrame.ValuesWanted(),
           new MemberFrame.Rumour(A, VALUES),
-          new MemberFrame.Probe(Step.PING, new UUID(1, 2), A, B, Optional.empty(), 3),
-          new MemberFrame.Probe(Step.PING_REQUEST, new UUID(-1, 0), B, A, Optional.empty(), 0),
-          new MemberFrame.Probe(Step.ACK, new UUID(3, 4), A, B, Optional.of(B), 9));
+          new MemberFrame.Probe(ProbePhase.PING, new UUID(1, 2), A, B, Optional.empty(), 3),
+          new MemberFrame.Probe(
+              ProbePhase.PING_REQUEST, new UUID(-1, 0), B, A, Optional.empty(), 0),
+          new MemberFrame.Probe(ProbePhase.ACK, new UUID(3, 4), A, B, Optional.of(B), 9));
 
   @Test
   void eachFrameIsReadAsItWasWritten() throws IOException {

@@ -71,9 +71,9 @@ final class MemoryFabric implements AutoCloseable {
   }
 
   private void silent(Node one, Node other) {
-    Pipe pipe = one.pipes.get(other.self);
-    if (pipe != null && pipe.isCut()) {
-      pipe.end("silent");
+    MemoryConnection connection = one.connections.get(other.self);
+    if (connection != null && connection.isCut()) {
+      connection.end("silent");
     }
   }
 
@@ -107,8 +107,8 @@ final class MemoryFabric implements AutoCloseable {
       return from.equals(node) || to.equals(node);
     }
 
-    boolean is(MemberFrame.Step step) {
-      return frame instanceof MemberFrame.Probe probe && probe.step() == step;
+    boolean is(MemberFrame.ProbePhase phase) {
+      return frame instanceof MemberFrame.Probe probe && probe.phase() == phase;
     }
   }
 
@@ -147,7 +147,7 @@ final class MemoryFabric implements AutoCloseable {
     final NodeId self;
     final Address address;
     final SessionListener listener;
-    final Map<NodeId, Pipe> pipes = new ConcurrentHashMap<>();
+    final Map<NodeId, MemoryConnection> connections = new ConcurrentHashMap<>();
     boolean ended;
 
     Node(NodeId self, Address address, SessionListener listener) {
@@ -165,7 +165,7 @@ final class MemoryFabric implements AutoCloseable {
     void end(String why) {
       ended = true;
       nodes.remove(address, this);
-      List.copyOf(pipes.values()).forEach(p -> p.end(why));
+      List.copyOf(connections.values()).forEach(p -> p.end(why));
     }
 
     @Override
@@ -180,7 +180,7 @@ final class MemoryFabric implements AutoCloseable {
 
     @Override
     public Optional<Session> session(NodeId peer) {
-      return Optional.ofNullable(pipes.get(peer)).map(p -> p.endOf(this));
+      return Optional.ofNullable(connections.get(peer)).map(p -> p.endOf(this));
     }
 
     @Override
@@ -206,7 +206,7 @@ final class MemoryFabric implements AutoCloseable {
       Node other = nodes.get(to);
       if (ended || other == null || other == this) {
         result.completeExceptionally(new ConnectException("Connection refused: " + to));
-      } else if (new Pipe(this, other, relay).isCut()) {
+      } else if (new MemoryConnection(this, other, relay).isCut()) {
         if (hasTimeouts) {
           thread.schedule(
               () -> result.completeExceptionally(new IOException("Timed out: " + to)),
@@ -214,16 +214,16 @@ final class MemoryFabric implements AutoCloseable {
               TimeUnit.MILLISECONDS);
         }
       } else {
-        Pipe pipe = pipes.get(other.self);
-        if (pipe == null) {
-          Pipe fresh = new Pipe(this, other, relay);
-          pipes.put(other.self, fresh);
-          other.pipes.put(self, fresh);
-          tell(() -> listener.opened(fresh.left));
-          other.tell(() -> other.listener.opened(fresh.right));
-          pipe = fresh;
+        MemoryConnection connection = connections.get(other.self);
+        if (connection == null) {
+          MemoryConnection fresh = new MemoryConnection(this, other, relay);
+          connections.put(other.self, fresh);
+          other.connections.put(self, fresh);
+          tell(() -> listener.onOpened(fresh.left));
+          other.tell(() -> other.listener.onOpened(fresh.right));
+          connection = fresh;
         }
-        result.complete(pipe.endOf(this));
+        result.complete(connection.endOf(this));
       }
     }
 
@@ -243,7 +243,7 @@ final class MemoryFabric implements AutoCloseable {
     }
   }
 
-  private final class Pipe {
+  private final class MemoryConnection {
     final Node one;
     final Node two;
     final Optional<Node> relay;
@@ -251,7 +251,7 @@ final class MemoryFabric implements AutoCloseable {
     final End right;
     volatile boolean ended;
 
-    Pipe(Node one, Node two, Optional<Node> relay) {
+    MemoryConnection(Node one, Node two, Optional<Node> relay) {
       this.one = one;
       this.two = two;
       this.relay = relay;
@@ -274,21 +274,21 @@ final class MemoryFabric implements AutoCloseable {
     void end(String why) {
       if (!ended) {
         ended = true;
-        one.pipes.remove(two.self, this);
-        two.pipes.remove(one.self, this);
-        one.tell(() -> one.listener.closed(left, why));
-        two.tell(() -> two.listener.closed(right, why));
+        one.connections.remove(two.self, this);
+        two.connections.remove(one.self, this);
+        one.tell(() -> one.listener.onClosed(left, why));
+        two.tell(() -> two.listener.onClosed(right, why));
       }
     }
   }
 
   private final class End extends StubSession {
-    private final Pipe pipe;
+    private final MemoryConnection connection;
     private final Node here;
     private final Node there;
 
-    End(Pipe pipe, Node here, Node there) {
-      this.pipe = pipe;
+    End(MemoryConnection connection, Node here, Node there) {
+      this.connection = connection;
       this.here = here;
       this.there = there;
     }
@@ -305,18 +305,20 @@ final class MemoryFabric implements AutoCloseable {
 
     @Override
     public Offer offer(TrafficClass trafficClass, Frame frame) {
-      if (pipe.ended) {
+      if (connection.ended) {
         return Offer.CLOSED;
       }
       thread.execute(
           () -> {
             Sent next = new Sent(here.self, there.self, decode(frame.bytes()));
             sent.add(next);
-            if (!pipe.ended && !pipe.isCut() && !isLost.test(next)) {
+            if (!connection.ended && !connection.isCut() && !isLost.test(next)) {
               there.tell(
                   () ->
-                      there.listener.received(
-                          pipe.endOf(there), trafficClass, Unpooled.wrappedBuffer(frame.bytes())));
+                      there.listener.onFrame(
+                          connection.endOf(there),
+                          trafficClass,
+                          Unpooled.wrappedBuffer(frame.bytes())));
             }
           });
       return Offer.ACCEPTED;
@@ -326,25 +328,25 @@ final class MemoryFabric implements AutoCloseable {
     public void check(Duration patience) {
       thread.execute(
           () -> {
-            if (pipe.isCut() && !hasTimeouts) {
-              pipe.end("no answer");
+            if (connection.isCut() && !hasTimeouts) {
+              connection.end("no answer");
             }
           });
     }
 
     @Override
     public boolean isRelayed() {
-      return pipe.relay.isPresent();
+      return connection.relay.isPresent();
     }
 
     @Override
     public boolean isOpen() {
-      return !pipe.ended;
+      return !connection.ended;
     }
 
     @Override
     public void close(String why) {
-      thread.execute(() -> pipe.end(why));
+      thread.execute(() -> connection.end(why));
     }
   }
 }

@@ -11,7 +11,7 @@ import ch.qos.logback.core.AppenderBase;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.internal.agreement.SuspicionReason;
-import dev.talma.cluster.internal.membership.MemberFrame.Step;
+import dev.talma.cluster.internal.membership.MemberFrame.ProbePhase;
 import dev.talma.cluster.internal.membership.MemoryFabric.Sent;
 import dev.talma.cluster.internal.membership.TestNodes.TestNode;
 import dev.talma.cluster.internal.transport.Session;
@@ -85,7 +85,7 @@ class SwimTest {
     nodes.awaitSuspicions(a, Map.of(b.id(), SuspicionReason.SILENT));
     fabric.lose(sent -> sent.isBetween(a.id(), b.id()));
     all.forEach(each -> nodes.awaitSuspicions(each, Map.of()));
-    awaitMore("indirect probes", 2, sent -> sent.is(Step.PING_REQUEST));
+    awaitMore("indirect probes", 2, sent -> sent.is(ProbePhase.PING_REQUEST));
     all.forEach(each -> nodes.awaitSuspicions(each, Map.of()));
     assertFalse(a.hasSuspected(b, SuspicionReason.REFUSED));
   }
@@ -133,7 +133,7 @@ class SwimTest {
     nodes.await("forgotten", () -> a.membership.values(gone.id()).isEmpty());
     var late =
         new MemberFrame.Rumour(gone.id(), new VersionedNodeValues(9, Map.of("zone", "south")));
-    a.membership.received(
+    a.membership.onFrame(
         a.network.session(b.id()).orElseThrow(),
         Session.TrafficClass.CONTROL,
         Unpooled.wrappedBuffer(MemberFrameCodec.write(late)));

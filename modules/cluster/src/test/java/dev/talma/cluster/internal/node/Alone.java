@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /// An [Extension] for a system without other nodes: all named actors run here.
 ///
 /// @param lease whether the lease of the node is valid
-/// @param onLeft gets the calls of [#left]
+/// @param onLeft gets the calls of [#onUnhandledMessages]
 record Alone(
     Gateway gateway, BooleanSupplier lease, BiConsumer<ActorRef<?>, List<RoutableEnvelope>> onLeft)
     implements Extension {
@@ -24,7 +24,7 @@ record Alone(
   }
 
   @Override
-  public void left(ActorRef<?> ref, List<RoutableEnvelope> messages) {
+  public void onUnhandledMessages(ActorRef<?> ref, List<RoutableEnvelope> messages) {
     onLeft.accept(ref, messages);
   }
 
@@ -48,7 +48,7 @@ record Alone(
   }
 
   @Override
-  public void idle(ActorRef<?> ref) {}
+  public void onIdle(ActorRef<?> ref) {}
 
   @Override
   public boolean hasLease() {

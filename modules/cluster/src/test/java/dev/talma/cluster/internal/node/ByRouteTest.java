@@ -133,10 +133,10 @@ class ByRouteTest {
 
   private record Ended(CountDownLatch latch) implements EndListener {
     @Override
-    public void ended(ExitReason reason) {}
+    public void onEnded(ExitReason reason) {}
 
     @Override
-    public void departed() {
+    public void onMoved() {
       latch.countDown();
     }
   }

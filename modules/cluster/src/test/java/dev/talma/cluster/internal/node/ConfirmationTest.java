@@ -46,7 +46,7 @@ class ConfirmationTest {
         .follow(
             new View(
                 identity, 2, List.of(), members, AgreementSettings.SHARDS, types, Map.of(), 0));
-    node.driver().received(link, new PlacementMessage.Sent(2, 1, Set.of()));
+    node.driver().onMessage(link, new PlacementMessage.Sent(2, 1, Set.of()));
     Await.until("the node has decided", () -> node.leaseChecks() >= 3 || confirmations() > 0);
   }
 
@@ -66,7 +66,7 @@ class ConfirmationTest {
             frame ->
                 MessageFrameCodec.read(link, ByteInput.of(frame.bytes()))
                     instanceof
-                    MessageFrameCodec.Arrival.OfNote(
+                    MessageFrameCodec.Arrival.OfNodeMessage(
                         NodeMessage.Placement(PlacementMessage.Received _)))
         .count();
   }
@@ -85,7 +85,7 @@ class ConfirmationTest {
   void nodeThatShutsDownConfirmsWithoutLease() {
     receiveActorsWithoutLease(false, false);
     assertEquals(0, confirmations());
-    node.driver().leave("the node is shutting down");
+    node.driver().beginLeave("the node is shutting down");
     Await.until("the node confirms", () -> confirmations() == 1);
   }
 

@@ -83,12 +83,12 @@ class CrashDuringStartTest {
     var outcome =
         new PendingReply.Outcome() {
           @Override
-          public void answered(Object value) {
+          public void onReply(Object value) {
             onOutcome.accept(value);
           }
 
           @Override
-          public void failed(AskFailure failure) {
+          public void onFailure(AskFailure failure) {
             onOutcome.accept(failure);
           }
         };
@@ -97,6 +97,6 @@ class CrashDuringStartTest {
             .request(job, Optional.empty(), false, Map.of(), () -> {}, LONG.toNanos(), outcome);
     NamedRoute to = node.actors().route(new RemoteTarget.Named(type.name(), "a"));
     node.actors()
-        .arrived(OneNode.peer(), new ShardEnvelope.OfParcel(to, envelope, OneNode.peer()), false);
+        .arrived(OneNode.peer(), new ShardEnvelope.OfMessage(to, envelope, OneNode.peer()), false);
   }
 }

@@ -54,7 +54,8 @@ class LateLinkTest {
     ActorRef<News> watcher = News.watcher(node, heard);
     assertTrue(watcher.ask(new News.Watch(node.ofPeer(type).ref()), LONG));
     PeerLink link = node.meet(session, String.class);
-    awaitSent(link, each -> each instanceof MessageFrameCodec.Arrival.OfNote(NodeMessage.Watch _));
+    awaitSent(
+        link, each -> each instanceof MessageFrameCodec.Arrival.OfNodeMessage(NodeMessage.Watch _));
     assertTrue(watcher.ask(new News.Flush(), LONG));
     assertEquals(List.of(), List.copyOf(heard));
   }
@@ -73,7 +74,9 @@ class LateLinkTest {
     awaitSent(
         link,
         each ->
-            each instanceof MessageFrameCodec.Arrival.OfLetter(RemoteEnvelope remoteEnvelope, _, _)
+            each
+                    instanceof
+                    MessageFrameCodec.Arrival.OfEnvelope(RemoteEnvelope remoteEnvelope, _, _)
                 && remoteEnvelope.message().equals("first"));
   }
 
@@ -91,7 +94,7 @@ class LateLinkTest {
                   for (var _ : mailbox) {}
                 });
     Await.until("the link is sent", () -> !session.taken().isEmpty());
-    link.channel().ended(session, List.of());
+    link.channel().onSessionEnded(session, List.of());
     here.stop();
     assertTrue(here.awaitTermination(LONG));
   }

@@ -17,7 +17,7 @@ class NamedRouteTest {
   @Test
   void roleFromReferenceCountsEvenAfterEarlierMessage() {
     try (var cluster = DevelopmentCluster.start(1)) {
-      NamedActorRouter actors = ((ClusterNode) cluster.node(0)).parts().actors;
+      NamedActorRouter actors = ((ClusterNode) cluster.node(0)).wiring().router;
       Handle<?> first = actors.handle(TARGET);
       assertEquals("", actors.route(first).key().role());
       Handle<?> then = actors.handle(TARGET, Optional.of("back"));

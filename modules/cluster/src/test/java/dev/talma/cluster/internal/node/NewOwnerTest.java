@@ -73,7 +73,7 @@ class NewOwnerTest {
 
   private void breakConnection() {
     session.close("reset");
-    link.channel().ended(session, session.taken());
+    link.channel().onSessionEnded(session, session.taken());
   }
 
   /// Does what a node does when the other node is removed, up to the change of the routing.
@@ -129,7 +129,7 @@ class NewOwnerTest {
     List<Integer> numbers = new ArrayList<>();
     for (Session.Frame frame : session.taken()) {
       if (MessageFrameCodec.read(link, ByteInput.of(frame.bytes()))
-          instanceof MessageFrameCodec.Arrival.OfLetter(RemoteEnvelope remoteEnvelope, _, _)) {
+          instanceof MessageFrameCodec.Arrival.OfEnvelope(RemoteEnvelope remoteEnvelope, _, _)) {
         numbers.add(((Diary.Add) remoteEnvelope.message()).number());
       }
     }

@@ -93,12 +93,12 @@ class NextOfItsNameTest {
                 local,
                 new EndListener() {
                   @Override
-                  public void ended(ExitReason reason) {
+                  public void onEnded(ExitReason reason) {
                     told.countDown(); // this listener is told last
                   }
 
                   @Override
-                  public void departed() {}
+                  public void onMoved() {}
                 });
   }
 

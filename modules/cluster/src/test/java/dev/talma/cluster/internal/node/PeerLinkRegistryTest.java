@@ -68,7 +68,7 @@ class PeerLinkRegistryTest {
   private final AgreementDriver views =
       new AgreementDriver(
           OneNode.peer(),
-          new MembershipBackend(Views.RULES, Optional.empty()),
+          new MembershipBackend(Views.SETTINGS, Optional.empty()),
           () -> new FoundingNodes(0, false, Set.of()),
           null,
           new AgreementDriver.Listener() {
@@ -100,7 +100,7 @@ class PeerLinkRegistryTest {
     }
 
     @Override
-    public byte[] greeting() {
+    public byte[] handshakeData() {
       return new PeerTypeCatalog(List.of(), schema.table()).bytes();
     }
   }
@@ -117,7 +117,7 @@ class PeerLinkRegistryTest {
             Optional.empty(),
             Map.of());
     return Unpooled.wrappedBuffer(
-        MessageFrameCodec.letter(link, remoteEnvelope, OneNode.peer(), false, OneNode.peer()));
+        MessageFrameCodec.envelope(link, remoteEnvelope, OneNode.peer(), false, OneNode.peer()));
   }
 
   @Test
@@ -143,12 +143,12 @@ class PeerLinkRegistryTest {
             views,
             new PeerLinkRegistry.Events() {
               @Override
-              public void opened(PeerLink link) {
+              public void onLinkOpened(PeerLink link) {
                 isOver.countDown();
               }
 
               @Override
-              public void lost(PeerLink link) {
+              public void onPeerLost(PeerLink link) {
                 try {
                   assertTrue(isSent.await(50, TimeUnit.SECONDS));
                 } catch (InterruptedException e) {
@@ -158,12 +158,12 @@ class PeerLinkRegistryTest {
             });
     PeerLink link = node.connect(new FakeSession(OneNode.peer()), Note.class);
     Session session = new Greeted();
-    linkRegistry.opened(session);
-    linkRegistry.received(session, Session.TrafficClass.MESSAGES, note(link, 1));
+    linkRegistry.onOpened(session);
+    linkRegistry.onFrame(session, Session.TrafficClass.MESSAGES, note(link, 1));
     assertTrue(firstIsHeard.await(50, TimeUnit.SECONDS));
-    linkRegistry.lost(OneNode.peer(), "it was removed");
-    linkRegistry.received(session, Session.TrafficClass.MESSAGES, note(link, 2));
-    linkRegistry.opened(new Greeted());
+    linkRegistry.onPeerLost(OneNode.peer(), "it was removed");
+    linkRegistry.onFrame(session, Session.TrafficClass.MESSAGES, note(link, 2));
+    linkRegistry.onOpened(new Greeted());
     isSent.countDown();
     assertTrue(isOver.await(50, TimeUnit.SECONDS));
     actor.stop();
@@ -173,12 +173,12 @@ class PeerLinkRegistryTest {
 
   private static final class NoMembership implements SessionListener {
     @Override
-    public void opened(Session session) {}
+    public void onOpened(Session session) {}
 
     @Override
-    public void received(Session session, Session.TrafficClass trafficClass, ByteBuf frame) {}
+    public void onFrame(Session session, Session.TrafficClass trafficClass, ByteBuf frame) {}
 
     @Override
-    public void closed(Session session, String why) {}
+    public void onClosed(Session session, String why) {}
   }
 }

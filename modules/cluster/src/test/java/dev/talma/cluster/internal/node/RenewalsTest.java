@@ -87,8 +87,8 @@ class RenewalsTest {
       List<NodeMessage> told =
           session.taken().stream()
               .map(frame -> MessageFrameCodec.read(link, ByteInput.of(frame.bytes())))
-              .filter(MessageFrameCodec.Arrival.OfNote.class::isInstance)
-              .map(arrival -> ((MessageFrameCodec.Arrival.OfNote) arrival).nodeMessage())
+              .filter(MessageFrameCodec.Arrival.OfNodeMessage.class::isInstance)
+              .map(arrival -> ((MessageFrameCodec.Arrival.OfNodeMessage) arrival).nodeMessage())
               .filter(
                   nodeMessage ->
                       nodeMessage instanceof NodeMessage.Watch

@@ -224,7 +224,7 @@ class SharedAskTest {
         encoder.offer(encoder.write(link, envelope, far(true), target, ASKER, true, false)));
     byte[] bytes = session.taken().get(before).bytes();
     var arrival =
-        (MessageFrameCodec.Arrival.OfLetter) MessageFrameCodec.read(link, ByteInput.of(bytes));
+        (MessageFrameCodec.Arrival.OfEnvelope) MessageFrameCodec.read(link, ByteInput.of(bytes));
     return arrival.remoteEnvelope().askId().orElseThrow();
   }
 
@@ -242,12 +242,12 @@ class SharedAskTest {
     PendingReply.Outcome origin =
         new PendingReply.Outcome() {
           @Override
-          public void answered(Object value) {
+          public void onReply(Object value) {
             outcomes.add(value);
           }
 
           @Override
-          public void failed(dev.talma.remote.AskFailure failure) {
+          public void onFailure(dev.talma.remote.AskFailure failure) {
             outcomes.add(failure);
           }
         };

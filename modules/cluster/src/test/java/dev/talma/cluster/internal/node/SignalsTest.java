@@ -90,7 +90,8 @@ class SignalsTest {
   private RemoteEnvelope next(int index) {
     Await.until("a frame is sent", () -> session.taken().size() > index);
     byte[] bytes = session.taken().get(index).bytes();
-    return ((MessageFrameCodec.Arrival.OfLetter) MessageFrameCodec.read(link, ByteInput.of(bytes)))
+    return ((MessageFrameCodec.Arrival.OfEnvelope)
+            MessageFrameCodec.read(link, ByteInput.of(bytes)))
         .remoteEnvelope();
   }
 

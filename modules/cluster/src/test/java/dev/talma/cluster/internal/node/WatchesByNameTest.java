@@ -113,7 +113,7 @@ class WatchesByNameTest {
   }
 
   private static int watchedAt(Cluster node) {
-    return ((ClusterNode) node).parts().actors.watches().size();
+    return ((ClusterNode) node).wiring().router.watches().size();
   }
 
   private static CompletableFuture<Boolean> awaited(ActorRef<?> ref) {

@@ -25,15 +25,15 @@ class RejoinedNodeTest {
   void messagesOfPeerAreRefusedUntilPeerKnowsOfReturn() {
     List<PlacementAction> _ =
         placement.follow(Views.view(identity, 4, members, List.of("counter")));
-    List<PlacementAction> _ = placement.received(peer, new PlacementMessage.Follows(identity, 4));
+    List<PlacementAction> _ = placement.onMessage(peer, new PlacementMessage.Follows(identity, 4));
     assertFalse(placement.isOutdated(peer));
-    placement.removed();
+    placement.onRemoved();
     assertTrue(placement.isOutdated(peer));
     members.set(0, new AgreedMember(self, members.getFirst().address(), 1, Set.of(), 6, false));
     List<PlacementAction> _ =
         placement.follow(Views.view(identity, 6, members, List.of("counter")));
     assertTrue(placement.isOutdated(peer));
-    List<PlacementAction> _ = placement.received(peer, new PlacementMessage.Follows(identity, 6));
+    List<PlacementAction> _ = placement.onMessage(peer, new PlacementMessage.Follows(identity, 6));
     assertFalse(placement.isOutdated(peer));
   }
 
@@ -42,13 +42,13 @@ class RejoinedNodeTest {
   void messagesOfRemovedPeerAreRefusedUntilItKnowsOfItsReturn() {
     List<PlacementAction> _ =
         placement.follow(Views.view(identity, 5, members.subList(0, 1), List.of("counter")));
-    List<PlacementAction> _ = placement.received(peer, new PlacementMessage.Follows(identity, 4));
+    List<PlacementAction> _ = placement.onMessage(peer, new PlacementMessage.Follows(identity, 4));
     assertTrue(placement.isOutdated(peer));
     members.set(1, new AgreedMember(peer, members.getLast().address(), 1, Set.of(), 6, false));
     List<PlacementAction> _ =
         placement.follow(Views.view(identity, 6, members, List.of("counter")));
     assertTrue(placement.isOutdated(peer));
-    List<PlacementAction> _ = placement.received(peer, new PlacementMessage.Follows(identity, 6));
+    List<PlacementAction> _ = placement.onMessage(peer, new PlacementMessage.Follows(identity, 6));
     assertFalse(placement.isOutdated(peer));
   }
 }

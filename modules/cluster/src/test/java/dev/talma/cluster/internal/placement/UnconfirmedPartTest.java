@@ -33,8 +33,8 @@ class UnconfirmedPartTest {
   void sendFirstPart() {
     List<PlacementAction> _ =
         placement.follow(view(3, Map.of(0, new ShardMove(peer, Optional.of(self), 3))));
-    List<PlacementAction> _ = placement.received(peer, new PlacementMessage.Follows(identity, 3));
-    assertEquals(List.of(send(1)), placement.ready(transfer));
+    List<PlacementAction> _ = placement.onMessage(peer, new PlacementMessage.Follows(identity, 3));
+    assertEquals(List.of(send(1)), placement.onActorsReady(transfer));
   }
 
   private View view(long number, Map<Integer, ShardMove> moves) {
@@ -61,29 +61,29 @@ class UnconfirmedPartTest {
   }
 
   private List<PlacementAction> confirm(int part) {
-    return placement.received(peer, new PlacementMessage.Received(3, part));
+    return placement.onMessage(peer, new PlacementMessage.Received(3, part));
   }
 
   private void sendSecondPartEarly() {
-    assertEquals(List.of(), placement.ready(transfer));
-    assertEquals(List.of(send(2)), placement.stopWaitingFor(transfer, 1));
+    assertEquals(List.of(), placement.onActorsReady(transfer));
+    assertEquals(List.of(send(2)), placement.stopAwaitingAck(transfer, 1));
   }
 
   @Test
   @Tag("C-38")
   void nextPartWaitsForConfirmation() {
-    assertEquals(List.of(), placement.ready(transfer));
-    assertTrue(placement.waitsFor(transfer, 1));
+    assertEquals(List.of(), placement.onActorsReady(transfer));
+    assertTrue(placement.awaitsAck(transfer, 1));
     assertEquals(List.of(drop(1), release(1), send(2)), confirm(1));
-    assertFalse(placement.waitsFor(transfer, 1));
+    assertFalse(placement.awaitsAck(transfer, 1));
   }
 
   @Test
   @Tag("C-38")
   void allPartsAreSentWithoutConfirmationAndNoCopyIsDropped() {
     sendSecondPartEarly();
-    assertEquals(List.of(), placement.stopWaitingFor(transfer, 2));
-    assertEquals(List.of(send(3)), placement.ready(transfer));
+    assertEquals(List.of(), placement.stopAwaitingAck(transfer, 2));
+    assertEquals(List.of(send(3)), placement.onActorsReady(transfer));
   }
 
   @Test
@@ -100,8 +100,8 @@ class UnconfirmedPartTest {
   @Tag("C-38")
   void noPartOvertakesPartThatIsNotOnLinkYet() {
     sendSecondPartEarly();
-    assertEquals(List.of(), placement.ready(transfer));
-    assertEquals(List.of(), placement.stopWaitingFor(transfer, 1));
+    assertEquals(List.of(), placement.onActorsReady(transfer));
+    assertEquals(List.of(), placement.stopAwaitingAck(transfer, 1));
     assertEquals(List.of(drop(1), release(1)), confirm(1));
     assertEquals(List.of(drop(2), release(2), send(3)), confirm(2));
   }
@@ -111,7 +111,7 @@ class UnconfirmedPartTest {
   void cancelledStepDropsNoCopy() {
     sendSecondPartEarly();
     assertTrue(placement.follow(view(4, Map.of())).contains(new PlacementAction.Cancel(transfer)));
-    assertEquals(List.of(), placement.stopWaitingFor(transfer, 2));
+    assertEquals(List.of(), placement.stopAwaitingAck(transfer, 2));
     assertEquals(List.of(), confirm(2));
   }
 }

@@ -49,38 +49,39 @@ class UnconnectedClientTest {
   private List<PlacementAction> move() {
     List<PlacementAction> _ =
         placement.follow(view(3, Map.of(0, new ShardMove(peer, Optional.of(self), 3))));
-    List<PlacementAction> _ = placement.received(peer, new PlacementMessage.Follows(identity, 3));
-    return placement.ready(transfer);
+    List<PlacementAction> _ = placement.onMessage(peer, new PlacementMessage.Follows(identity, 3));
+    return placement.onActorsReady(transfer);
   }
 
   @Test
   @Tag("C-59")
   void waitingMoveContinuesWithoutClientThatHasNeverConnected() {
     assertEquals(List.of(), move());
-    assertEquals(send, placement.neverConnected(client));
+    assertEquals(send, placement.onNeverConnected(client));
   }
 
   @Test
   @Tag("C-59")
   void laterMoveDoesNotWaitForSuchClient() {
-    assertEquals(List.of(), placement.neverConnected(client));
+    assertEquals(List.of(), placement.onNeverConnected(client));
     assertEquals(send, move());
   }
 
   @Test
   @Tag("C-59")
   void moveWaitsForClientThatHasConnectedLate() {
-    assertEquals(List.of(), placement.neverConnected(client));
-    placement.connected(client);
+    assertEquals(List.of(), placement.onNeverConnected(client));
+    placement.onConnected(client);
     assertEquals(List.of(), move());
-    assertEquals(send, placement.received(client, new PlacementMessage.Follows(identity, 3)));
+    assertEquals(send, placement.onMessage(client, new PlacementMessage.Follows(identity, 3)));
   }
 
   @Test
   @Tag("C-59")
   void moveWaitsForClientThatHasLostItsLink() {
-    List<PlacementAction> _ = placement.received(client, new PlacementMessage.Follows(identity, 2));
+    List<PlacementAction> _ =
+        placement.onMessage(client, new PlacementMessage.Follows(identity, 2));
     assertEquals(List.of(), move());
-    assertEquals(List.of(), placement.neverConnected(client));
+    assertEquals(List.of(), placement.onNeverConnected(client));
   }
 }

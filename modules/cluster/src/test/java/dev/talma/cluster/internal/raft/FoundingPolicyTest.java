@@ -1,6 +1,6 @@
 package dev.talma.cluster.internal.raft;
 
-import static dev.talma.cluster.internal.agreement.Views.RULES;
+import static dev.talma.cluster.internal.agreement.Views.SETTINGS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests which nodes may create a cluster. The seeds are the nodes `a`, `b` and `c`.
 class FoundingPolicyTest {
-  private static final long LEASE = RULES.lease().toNanos();
+  private static final long LEASE = SETTINGS.lease().toNanos();
   private static final FoundingPolicy.Decision NO = new FoundingPolicy.Decision.No();
 
   private static FoundingStatus.Voter voter(String name, String run) {
@@ -57,7 +57,7 @@ class FoundingPolicyTest {
     Set<NodeId> reached =
         Stream.of(peers).filter(isSeed).map(node -> node.self().id()).collect(Collectors.toSet());
     return FoundingPolicy.decide(
-        self, List.of(peers), new FoundingNodes(3, isSeed.test(self), reached), RULES);
+        self, List.of(peers), new FoundingNodes(3, isSeed.test(self), reached), SETTINGS);
   }
 
   private static FoundingPolicy.Decision.Yes yes(FoundingStatus self, FoundingStatus... peers) {
@@ -75,10 +75,10 @@ class FoundingPolicyTest {
   @Test
   @Tag("C-2")
   void seedsWaitForLeasesOfMissingSeed() {
-    assertEquals(LEASE, yes(restarted("a"), restarted("b")).patience());
+    assertEquals(LEASE, yes(restarted("a"), restarted("b")).waitNanos());
     assertEquals(
-        RULES.listening().toNanos(),
-        yes(restarted("a"), restarted("b"), restarted("c")).patience());
+        SETTINGS.listening().toNanos(),
+        yes(restarted("a"), restarted("b"), restarted("c")).waitNanos());
   }
 
   @Test
@@ -132,14 +132,14 @@ class FoundingPolicyTest {
   @Test
   @Tag("C-39")
   void votersWithQuorumWaitForElectionInsteadOfEndingTheirActors() {
-    assertEquals(10 * LEASE, yes(stuck("a", 9, "abc"), stuck("b", 9, "abc")).patience());
+    assertEquals(10 * LEASE, yes(stuck("a", 9, "abc"), stuck("b", 9, "abc")).waitNanos());
   }
 
   @Test
   void twoOfFourVotersCanStillCommit() {
     List<FoundingStatus.Voter> four =
         Stream.of("a", "b", "c", "d").map(name -> voter(name, "1")).toList();
-    assertFalse(FoundingPolicy.blocks(four.subList(0, 2), four));
-    assertTrue(FoundingPolicy.blocks(four.subList(0, 3), four));
+    assertFalse(FoundingPolicy.blocksQuorum(four.subList(0, 2), four));
+    assertTrue(FoundingPolicy.blocksQuorum(four.subList(0, 3), four));
   }
 }

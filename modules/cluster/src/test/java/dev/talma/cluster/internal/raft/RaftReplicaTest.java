@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the Raft nodes of the voters `a` and `b`, whose third voter `c` is gone.
 class RaftReplicaTest {
-  private static final long STEP = Duration.ofMillis(50).toNanos();
+  private static final long INCREMENT = Duration.ofMillis(50).toNanos();
   private static final NodeId A = Views.id("a");
   private static final NodeId B = Views.id("b");
-  private static final ClusterIdentity ORIGIN = new ClusterIdentity(1, A);
-  private static final List<VoterId> SEATS =
+  private static final ClusterIdentity IDENTITY = new ClusterIdentity(1, A);
+  private static final List<VoterId> VOTER_IDS =
       Stream.of(A, B, Views.id("c")).map(VoterId::first).toList();
 
   private final Queue<AgreementMessage.Raft> network = new ArrayDeque<>();
@@ -36,21 +36,21 @@ class RaftReplicaTest {
   private long now;
 
   RaftReplicaTest() {
-    for (VoterId voterId : SEATS.subList(0, 2)) {
+    for (VoterId voterId : VOTER_IDS.subList(0, 2)) {
       Random random = new Random(replicas.size());
       replicas.put(
           voterId.node(),
           new RaftReplica(
-              voterId, ORIGIN, SEATS, Views.RULES, random, (_, it) -> network.add(it), 0));
+              voterId, IDENTITY, VOTER_IDS, Views.SETTINGS, random, (_, it) -> network.add(it), 0));
     }
   }
 
-  private void pass(int steps, boolean delivers) {
-    for (int i = 0; i < steps; i++) {
-      now += STEP;
+  private void pass(int increments, boolean delivers) {
+    for (int i = 0; i < increments; i++) {
+      now += INCREMENT;
       replicas.values().forEach(replica -> replica.run(now));
       while (!network.isEmpty()) {
-        RaftFormat.Packet packet = RaftFormat.read(ORIGIN, network.remove().bytes());
+        RaftFormat.Packet packet = RaftFormat.read(IDENTITY, network.remove().bytes());
         RaftReplica to = replicas.get(packet.to().node());
         if (delivers && to != null) {
           to.received(packet.message());
@@ -70,8 +70,8 @@ class RaftReplicaTest {
     RaftMessage lastWords =
         new DefaultRaftModelFactory()
             .createVoteRequestBuilder()
-            .setGroupId(ORIGIN)
-            .setSender(SEATS.getLast())
+            .setGroupId(IDENTITY)
+            .setSender(VOTER_IDS.getLast())
             .setTerm(9)
             .build();
     replicas.get(B).received(lastWords);
@@ -83,14 +83,20 @@ class RaftReplicaTest {
   @Test
   void voterThatHasMissedTheLogGetsSnapshot() {
     pass(10, true);
-    VoterId late = SEATS.getLast();
+    VoterId late = VOTER_IDS.getLast();
     for (int beat = 1; beat <= 200; beat++) {
       var _ = replicas.get(A).write(new TableCommand.Renew(A, beat, 0, Views.report()));
       pass(beat % 20 == 0 ? 1 : 0, true);
     }
     RaftReplica third =
         new RaftReplica(
-            late, ORIGIN, SEATS, Views.RULES, new Random(2), (_, it) -> network.add(it), now);
+            late,
+            IDENTITY,
+            VOTER_IDS,
+            Views.SETTINGS,
+            new Random(2),
+            (_, it) -> network.add(it),
+            now);
     replicas.put(late.node(), third);
     pass(40, true);
     assertEquals(200, third.table().rows().get(A).beat());

@@ -71,11 +71,11 @@ class VoterSelectionTest {
         Optional.empty(),
         VoterSelection.next(leader, voterIds, voterIds, wanted, Views.view(members), isHeard));
     assertEquals(
-        Optional.of(new VoterSelection.Step.Appoint(ids.get(3))),
+        Optional.of(new VoterSelection.VoterChange.Appoint(ids.get(3))),
         VoterSelection.next(leader, voterIds, voterIds, wanted, Views.view(members), _ -> true));
     members.remove(2);
     assertEquals(
-        Optional.of(new VoterSelection.Step.Remove(voterIds.get(2))),
+        Optional.of(new VoterSelection.VoterChange.Remove(voterIds.get(2))),
         VoterSelection.next(leader, voterIds, voterIds, wanted, Views.view(members), isHeard));
   }
 }

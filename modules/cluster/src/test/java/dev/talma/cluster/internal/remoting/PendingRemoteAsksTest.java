@@ -93,10 +93,10 @@ class PendingRemoteAsksTest {
         Optional.of(
             new PendingReply.Outcome() {
               @Override
-              public void answered(Object value) {}
+              public void onReply(Object value) {}
 
               @Override
-              public void failed(AskFailure failure) {}
+              public void onFailure(AskFailure failure) {}
             });
     long _ = register(pendingAsks, elsewhere);
     pendingAsks.close("closed");

@@ -35,12 +35,12 @@ final class ConservationTest {
     final Ears ears = new Ears();
 
     @Override
-    public void opened(Session session) {
-      ears.opened(session);
+    public void onOpened(Session session) {
+      ears.onOpened(session);
     }
 
     @Override
-    public void received(Session session, TrafficClass trafficClass, ByteBuf frame) {
+    public void onFrame(Session session, TrafficClass trafficClass, ByteBuf frame) {
       if (!received.add(frame.getInt(frame.readerIndex()))) {
         ears.faults.add("received twice");
       }
@@ -50,8 +50,8 @@ final class ConservationTest {
     }
 
     @Override
-    public void closed(Session session, String why) {
-      ears.closed(session, why);
+    public void onClosed(Session session, String why) {
+      ears.onClosed(session, why);
     }
   }
 

@@ -42,7 +42,7 @@ final class Ears implements SessionListener {
   }
 
   @Override
-  public void opened(Session session) {
+  public void onOpened(Session session) {
     if (state.put(session, "open") != null) {
       faults.add("opened twice: " + session);
     }
@@ -54,7 +54,7 @@ final class Ears implements SessionListener {
   }
 
   @Override
-  public void received(Session session, TrafficClass trafficClass, ByteBuf frame) {
+  public void onFrame(Session session, TrafficClass trafficClass, ByteBuf frame) {
     if (!"open".equals(state.get(session))) {
       faults.add("a frame while " + state.get(session) + ": " + session);
     }
@@ -69,17 +69,17 @@ final class Ears implements SessionListener {
   }
 
   @Override
-  public void closed(Session session, String why) {
+  public void onClosed(Session session, String why) {
     if (!"open".equals(state.put(session, "closed"))) {
       faults.add("closed while not open: " + session);
     }
     current.remove(session.peer(), session);
     heard.add(new Heard.Closed(session, why));
-    hasRoom(session);
+    onCapacityAvailable(session);
   }
 
   @Override
-  public synchronized void hasRoom(Session session) {
+  public synchronized void onCapacityAvailable(Session session) {
     notifyAll();
   }
 

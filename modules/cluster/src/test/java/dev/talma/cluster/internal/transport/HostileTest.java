@@ -354,19 +354,19 @@ final class HostileTest {
           final Ears ears = new Ears();
 
           @Override
-          public void opened(Session session) {
-            ears.opened(session);
+          public void onOpened(Session session) {
+            ears.onOpened(session);
           }
 
           @Override
-          public void received(
+          public void onFrame(
               Session session, TrafficClass trafficClass, io.netty.buffer.ByteBuf frame) {
             throw new IllegalStateException("broken");
           }
 
           @Override
-          public void closed(Session session, String why) {
-            ears.closed(session, why);
+          public void onClosed(Session session, String why) {
+            ears.onClosed(session, why);
           }
         };
     try (var b =

@@ -83,8 +83,8 @@ final class Nodes implements AutoCloseable {
 
   Node start(NodeId id, NetworkSettings settings) throws IOException {
     var ears = new Ears();
-    byte[] greeting = ("greetings from " + id.name()).getBytes(StandardCharsets.UTF_8);
-    var network = NettyNetwork.start(settings, id, _ -> greeting, ears);
+    byte[] handshakeData = ("greetings from " + id.name()).getBytes(StandardCharsets.UTF_8);
+    var network = NettyNetwork.start(settings, id, _ -> handshakeData, ears);
     started.push(network);
     return new Node(network, ears);
   }

@@ -66,7 +66,7 @@ final class RawPeer implements AutoCloseable {
     return new Got(type, in.readNBytes(length));
   }
 
-  private void sendOpening(byte type) throws IOException {
+  private void sendCompletion(byte type) throws IOException {
     HandshakeCompletion completion =
         new HandshakeCompletion(
             ChannelResumeState.NONE, Nodes.settings().limits().messages(), new byte[0]);
@@ -81,7 +81,7 @@ final class RawPeer implements AutoCloseable {
     Hello node = Hello.read(Unpooled.wrappedBuffer(read().payload()));
     boolean leads = name.compareTo(node.node().name()) < 0;
     if (leads) {
-      sendOpening(WireFormat.OPEN);
+      sendCompletion(WireFormat.OPEN);
     } else {
       sayHeard();
     }
@@ -90,7 +90,7 @@ final class RawPeer implements AutoCloseable {
       throw new IOException("no session, but " + answer.type());
     }
     if (!leads) {
-      sendOpening(WireFormat.OPENED);
+      sendCompletion(WireFormat.OPENED);
     }
     return this;
   }

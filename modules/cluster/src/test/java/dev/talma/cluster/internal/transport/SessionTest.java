@@ -86,8 +86,8 @@ final class SessionTest {
     assertEquals(a.id(), back.peer());
     assertEquals(b.network().address(), there.address());
     assertEquals(a.network().address(), back.address());
-    assertArrayEquals("greetings from b".getBytes(StandardCharsets.UTF_8), there.greeting());
-    assertArrayEquals("greetings from a".getBytes(StandardCharsets.UTF_8), back.greeting());
+    assertArrayEquals("greetings from b".getBytes(StandardCharsets.UTF_8), there.handshakeData());
+    assertArrayEquals("greetings from a".getBytes(StandardCharsets.UTF_8), back.handshakeData());
 
     assertEquals(Offer.ACCEPTED, there.offer(TrafficClass.MESSAGES, TestFrame.of("ping")));
     Heard.Received ping = b.ears().next(Heard.Received.class);

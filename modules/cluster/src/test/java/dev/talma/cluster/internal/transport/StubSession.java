@@ -8,7 +8,7 @@ public abstract class StubSession implements Session {
   }
 
   @Override
-  public byte[] greeting() {
+  public byte[] handshakeData() {
     return new byte[0];
   }
 
@@ -21,12 +21,12 @@ public abstract class StubSession implements Session {
   }
 
   @Override
-  public ChannelResumeState pipe() {
+  public ChannelResumeState resumeState() {
     return ChannelResumeState.NONE;
   }
 
   @Override
-  public ChannelResumeState peerPipe() {
+  public ChannelResumeState peerResumeState() {
     return ChannelResumeState.NONE;
   }
 }

@@ -85,13 +85,13 @@ final class ChangeTrackingMap<K, V> extends AbstractMap<K, V>
 
       @Override
       public Iterator<Map.Entry<K, V>> iterator() {
-        return ChangeTracking.iterator(inner.entrySet().iterator(), it -> reporting(it), listener);
+        return ChangeTracking.iterator(inner.entrySet().iterator(), it -> tracking(it), listener);
       }
     };
   }
 
   @SuppressWarnings("serial") // the entries of a LinkedHashMap cannot be serialized either
-  private Map.Entry<K, V> reporting(Map.Entry<K, V> entry) {
+  private Map.Entry<K, V> tracking(Map.Entry<K, V> entry) {
     return new SimpleEntry<>(entry) {
       @Override
       public V setValue(V value) {

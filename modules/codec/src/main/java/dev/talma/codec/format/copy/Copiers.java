@@ -5,10 +5,10 @@ import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.JdkValues;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates a [Copier] for each type.
 public final class Copiers {
-  private final Map<LocalTypeDescriptor, Copier> shapes = new HashMap<>();
+  private final Map<LocalTypeDescriptor, Copier> byDescriptor = new HashMap<>();
 
   /// {@return the copier for whole values of a type} These need no comparison if they are
   /// immutable.
@@ -45,27 +45,27 @@ public final class Copiers {
       case OptionalType(_, JavaType value) -> new ContainerCopiers.OfOptional(of(value));
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           new OfConverted(conversion, of(substitute), canChange(type, new HashSet<>()));
-      case ShapeType(LocalTypeDescriptor shape) -> {
-        Copier known = shapes.get(shape);
-        yield known != null ? known : create(shape, canChange(type, new HashSet<>()));
+      case NamedType(LocalTypeDescriptor descriptor) -> {
+        Copier known = byDescriptor.get(descriptor);
+        yield known != null ? known : create(descriptor, canChange(type, new HashSet<>()));
       }
     };
   }
 
   /// A copier is known before its parts, because a part may refer to it.
-  private Copier create(LocalTypeDescriptor shape, boolean canChange) {
-    if (shape instanceof LocalRecord record) {
+  private Copier create(LocalTypeDescriptor descriptor, boolean canChange) {
+    if (descriptor instanceof LocalRecord record) {
       var copier = new RecordCopier(record, canChange);
-      shapes.put(shape, copier);
+      byDescriptor.put(descriptor, copier);
       copier.link(this);
       return copier;
     }
-    if (shape instanceof LocalUnion union) {
+    if (descriptor instanceof LocalUnion union) {
       var copier = new OfUnion(new HashMap<>(), canChange);
-      shapes.put(shape, copier);
+      byDescriptor.put(descriptor, copier);
       union
           .members()
-          .forEach(it -> copier.members.put(TypeNormalizer.raw(it.type), of(new ShapeType(it))));
+          .forEach(it -> copier.members.put(TypeNormalizer.raw(it.type), of(new NamedType(it))));
       return copier;
     }
     return Copier.IMMUTABLE;
@@ -77,14 +77,14 @@ public final class Copiers {
       case OptionalType(_, JavaType value) -> canChange(value, seen);
       case ConvertedType(SubstituteConversion conversion, _) ->
           conversion.isJson || !isImmutable(conversion.type);
-      case ShapeType(LocalRecord record) ->
+      case NamedType(LocalRecord record) ->
           seen.add(record)
               && (record.hasVariables()
                   || record.components().stream().anyMatch(it -> canChange(it.type(), seen)));
-      case ShapeType(LocalUnion union) ->
+      case NamedType(LocalUnion union) ->
           seen.add(union)
-              && union.members().stream().anyMatch(it -> canChange(new ShapeType(it), seen));
-      case PlainType _, RefType _, ShapeType _ -> false;
+              && union.members().stream().anyMatch(it -> canChange(new NamedType(it), seen));
+      case PlainType _, RefType _, NamedType _ -> false;
     };
   }
 

@@ -76,12 +76,12 @@ public final class RoundTripDifferences {
           visitAll(element, Arrays.asList(all), place);
       case JavaType.OptionalType(_, JavaType held) ->
           visit(held, ValueWriterFactory.held(value), place);
-      case JavaType.ShapeType(LocalRecord record) -> visitRecord(record, value, place);
-      case JavaType.ShapeType(LocalUnion union) ->
+      case JavaType.NamedType(LocalRecord record) -> visitRecord(record, value, place);
+      case JavaType.NamedType(LocalUnion union) ->
           union.members().stream()
               .filter(member -> TypeNormalizer.raw(member.type).isInstance(value))
               .findFirst()
-              .ifPresent(member -> visit(new JavaType.ShapeType(member), value, place));
+              .ifPresent(member -> visit(new JavaType.NamedType(member), value, place));
       default -> {}
     }
   }

@@ -66,19 +66,19 @@ public final class ActorJsonCodec {
 
   private ActorJsonCodec(
       String actors, String noun, Optional<Type> stateType, Type protocol, References references) {
-    TypeGraphWalker walk = new TypeGraphWalker(UnaryOperator.identity(), false);
+    TypeGraphWalker walker = new TypeGraphWalker(UnaryOperator.identity(), false);
     this.actors = actors;
-    this.state = stateType.map(it -> type(walk, it, "the " + noun + actors));
+    this.state = stateType.map(it -> type(walker, it, "the " + noun + actors));
     this.recordsOfState =
-        walk.shapes().values().stream()
+        walker.descriptors().values().stream()
             .filter(LocalRecord.class::isInstance)
             .map(LocalRecord.class::cast)
             .toList();
-    this.messages = type(walk, protocol, "the protocol" + actors);
+    this.messages = type(walker, protocol, "the protocol" + actors);
     JsonConverters converters = new JsonConverters(references);
     this.states = state.map(it -> kind(converters, it, noun + actors));
     this.requests = kind(converters, messages, "message" + actors);
-    for (LocalTypeDescriptor each : walk.shapes().values()) {
+    for (LocalTypeDescriptor each : walker.descriptors().values()) {
       if (each instanceof LocalRecord record && record.type instanceof Class<?> request) {
         record
             .reply()
@@ -87,9 +87,9 @@ public final class ActorJsonCodec {
     }
   }
 
-  private static JavaType type(TypeGraphWalker walk, Type type, String what) {
+  private static JavaType type(TypeGraphWalker walker, Type type, String what) {
     try {
-      return walk.type(type, what);
+      return walker.type(type, what);
     } catch (IllegalArgumentException e) {
       throw UnsupportedTypeErrors.in(what, e);
     }
@@ -247,7 +247,7 @@ public final class ActorJsonCodec {
     /// @param listener gets the reports
     public Optional<Snapshot> snapshot(Object state, boolean isLoaded, Runnable listener) {
       return copier().canChange()
-          ? Optional.of(CopiedState.reporting(this, state, isLoaded, listener))
+          ? Optional.of(CopiedState.tracking(this, state, isLoaded, listener))
           : Optional.empty();
     }
 

@@ -26,9 +26,9 @@ public final class CodecCheck implements ClassCheck {
 
   @Override
   public List<String> check(Type type, String place, boolean isStored) {
-    TypeGraphWalker walk = new TypeGraphWalker(UnaryOperator.identity(), !isStored);
+    TypeGraphWalker walker = new TypeGraphWalker(UnaryOperator.identity(), !isStored);
     try {
-      JavaType found = walk.type(type, place);
+      JavaType found = walker.type(type, place);
       if (!isStored) {
         return List.of();
       }
@@ -36,8 +36,8 @@ public final class CodecCheck implements ClassCheck {
     } catch (IllegalArgumentException e) {
       throw UnsupportedTypeErrors.in(place, e);
     }
-    List<String> warnings = new ArrayList<>(walk.warnings);
-    for (LocalTypeDescriptor each : walk.shapes().values()) {
+    List<String> warnings = new ArrayList<>(walker.warnings);
+    for (LocalTypeDescriptor each : walker.descriptors().values()) {
       if (each instanceof LocalRecord record) {
         IgnoredFields.of(record).forEach(warnings::add);
       }

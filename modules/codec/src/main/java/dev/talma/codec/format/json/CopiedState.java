@@ -38,7 +38,7 @@ record CopiedState(
 
   /// A constructor may replace a change-tracking collection. So only a further pass over the state
   /// of the program shows whether all its parts report their changes.
-  static CopiedState reporting(
+  static CopiedState tracking(
       ActorJsonCodec.Kind kind, Object value, boolean isLoaded, Runnable listener) {
     CopiedState loaded =
         isLoaded

@@ -8,10 +8,10 @@ import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates a [JsonConverter] for each type.
 final class JsonConverters {
   private final References references;
-  private final Map<LocalTypeDescriptor, JsonConverter> shapes = new HashMap<>();
+  private final Map<LocalTypeDescriptor, JsonConverter> byDescriptor = new HashMap<>();
 
   /// @param references converts references to named actors into their type and name, and back
   JsonConverters(References references) {
@@ -82,8 +82,8 @@ final class JsonConverters {
           new JsonOptionalConverter(
               optional, of(optional.value(), where), optional.value() instanceof OptionalType);
       case RefType _ -> ofText(text(type), "a reference such as \"account:alice\"");
-      case ShapeType(LocalEnum constants) -> ofText(text(type), "a constant of " + constants.name);
-      case ShapeType(LocalTypeDescriptor shape) -> of(shape);
+      case NamedType(LocalEnum constants) -> ofText(text(type), "a constant of " + constants.name);
+      case NamedType(LocalTypeDescriptor descriptor) -> of(descriptor);
     };
   }
 
@@ -127,29 +127,30 @@ final class JsonConverters {
     }
   }
 
-  private JsonConverter of(LocalTypeDescriptor shape) {
-    JsonConverter known = shapes.get(shape);
+  private JsonConverter of(LocalTypeDescriptor descriptor) {
+    JsonConverter known = byDescriptor.get(descriptor);
     if (known != null) {
       return known;
     }
-    return switch (shape) {
+    return switch (descriptor) {
       case LocalRecord record -> record(record);
       case LocalUnion union -> {
         JsonSealedTypeConverter converter = new JsonSealedTypeConverter(union);
-        shapes.put(shape, converter);
+        byDescriptor.put(descriptor, converter);
         converter.link(this);
         yield converter;
       }
-      case LocalEnum _, LocalValue _ -> throw new IllegalStateException(shape + " has no shape");
+      case LocalEnum _, LocalValue _ ->
+          throw new IllegalStateException(descriptor + " has no shape");
     };
   }
 
   JsonRecordConverter record(LocalRecord record) {
-    if (shapes.get(record) instanceof JsonRecordConverter known) {
+    if (byDescriptor.get(record) instanceof JsonRecordConverter known) {
       return known;
     }
     JsonRecordConverter converter = new JsonRecordConverter(record);
-    shapes.put(record, converter); // before link(), because a field may refer to this record
+    byDescriptor.put(record, converter); // before link(), because a field may refer to this record
     converter.link(this);
     return converter;
   }
@@ -172,7 +173,7 @@ final class JsonConverters {
             kind == Scalar.STRING || kind == Scalar.CHAR, scalar::text, scalar::value);
       }
       case RefType _ -> new TextConverter(true, this::identify, this::refer);
-      case ShapeType(LocalEnum constants) ->
+      case NamedType(LocalEnum constants) ->
           new TextConverter(
               false, value -> nameOf(constants, value), text -> constant(constants, text));
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) -> {

@@ -11,10 +11,10 @@ import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
@@ -49,15 +49,15 @@ final class JsonExample {
           conversion.isJson
               ? new Fields(Map.of())
               : SqlStringFormats.example(conversion).orElseGet(() -> of(substitute));
-      case ShapeType(LocalRecord record) -> record(record, false);
-      case ShapeType(LocalEnum constants) -> constant(constants);
-      case ShapeType(LocalUnion union) ->
+      case NamedType(LocalRecord record) -> record(record, false);
+      case NamedType(LocalEnum constants) -> constant(constants);
+      case NamedType(LocalUnion union) ->
           union.members().stream()
               .filter(each -> !open.contains(each))
               .findFirst()
               .map(this::part)
               .orElse(Null.NULL);
-      case ShapeType(LocalValue value) -> of(value.javaType());
+      case NamedType(LocalValue value) -> of(value.javaType());
     };
   }
 

@@ -34,7 +34,7 @@ final class JsonRecordConverter implements JsonConverter {
 
   private final LocalRecord record;
   private final Set<String> names = new HashSet<>();
-  private final TypeDescriptor.OfRecord shape;
+  private final TypeDescriptor.OfRecord descriptor;
   private final List<Part> parts = new ArrayList<>();
   private final Map<LocalRecord.Creator, MethodHandle> handles = new HashMap<>();
 
@@ -65,7 +65,7 @@ final class JsonRecordConverter implements JsonConverter {
 
   JsonRecordConverter(LocalRecord record) {
     this.record = record;
-    this.shape = record.descriptor();
+    this.descriptor = record.descriptor();
   }
 
   void link(JsonConverters converters) {
@@ -164,7 +164,7 @@ final class JsonRecordConverter implements JsonConverter {
         && from.unknown != null
         && !from.unknown.history.accepts(record, constructor.places())) {
       throw new JsonMisfit(
-          record.name + " " + TypeCompatibility.guess(shape, constructor.places()));
+          record.name + " " + TypeCompatibility.guess(descriptor, constructor.places()));
     }
     @Nullable Object[] arguments = new @Nullable Object[constructor.places().size()];
     from.enter();
@@ -265,14 +265,14 @@ final class JsonRecordConverter implements JsonConverter {
     if (present.size() == parts.size()) {
       return record.constructors().getFirst();
     }
-    Optional<List<Integer>> places = TypeCompatibility.constructor(present, shape);
+    Optional<List<Integer>> places = TypeCompatibility.constructor(present, descriptor);
     return record.constructor(
         places.orElseThrow(
             () ->
                 new JsonMisfit(
                     record.name
                         + " needs the field "
-                        + TypeCompatibility.missing(present, shape)
+                        + TypeCompatibility.missing(present, descriptor)
                         + ", which the text does not have. "
                         + record.remedyForNewField())));
   }

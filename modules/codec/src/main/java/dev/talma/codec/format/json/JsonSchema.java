@@ -8,10 +8,10 @@ import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
@@ -83,7 +83,7 @@ final class JsonSchema {
     all.put(MESSAGES, type(messages));
     Map<String, JsonNode> types = new LinkedHashMap<>();
     for (LocalTypeDescriptor next = open.poll(); next != null; next = open.poll()) {
-      types.put(name(next), shape(next));
+      types.put(name(next), definitionOf(next));
     }
     all.put(TYPES, new Fields(types));
     return new Fields(all);
@@ -102,7 +102,7 @@ final class JsonSchema {
           field(ACTOR, new Text(TypeNormalizer.simple(TypeNormalizer.name(protocol))));
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           field(CONVERTED, new Items(List.of(new Text(conversion.name()), type(substitute))));
-      case ShapeType(LocalTypeDescriptor shape) -> new Text(name(shape));
+      case NamedType(LocalTypeDescriptor descriptor) -> new Text(name(descriptor));
     };
   }
 
@@ -110,8 +110,8 @@ final class JsonSchema {
     return new Fields(Map.of(name, value));
   }
 
-  private JsonNode shape(LocalTypeDescriptor shape) {
-    return switch (shape) {
+  private JsonNode definitionOf(LocalTypeDescriptor descriptor) {
+    return switch (descriptor) {
       case LocalRecord record -> {
         Map<String, JsonNode> fields = new LinkedHashMap<>();
         record.components().forEach(each -> fields.put(each.name(), type(each.type())));
@@ -142,16 +142,16 @@ final class JsonSchema {
 
   /// {@return the name of a type in the description} The name in the description is the simple name
   /// of the class. If another type already has the simple name, the full name of the class is used.
-  private String name(LocalTypeDescriptor shape) {
-    String known = names.get(shape);
+  private String name(LocalTypeDescriptor descriptor) {
+    String known = names.get(descriptor);
     if (known != null) {
       return known;
     }
-    String simple = TypeNormalizer.simple(shape.name);
-    String name = Scalar.of(simple) == null && taken.add(simple) ? simple : shape.name;
+    String simple = TypeNormalizer.simple(descriptor.name);
+    String name = Scalar.of(simple) == null && taken.add(simple) ? simple : descriptor.name;
     taken.add(name);
-    names.put(shape, name);
-    open.add(shape);
+    names.put(descriptor, name);
+    open.add(descriptor);
     return name;
   }
 }

@@ -31,7 +31,7 @@ record NodeSchema(String protocol, String state, TypeTable table) {
   static NodeSchema of(ActorType<?> type) {
     List<Type> roots = new ArrayList<>(List.of(type.protocol()));
     type.stateType().ifPresent(roots::add);
-    TypeTable table = WireSchema.of(roots).shapes(TypeTable.VERSION_WITH_NULLS);
+    TypeTable table = WireSchema.of(roots).typeTable(TypeTable.VERSION_WITH_NULLS);
     return new NodeSchema(
         WireSchema.nameOf(type.protocol()),
         type.state().filter(_ -> !type.isDurable()).map(WireSchema::nameOf).orElse("none"),
@@ -110,7 +110,7 @@ record NodeSchema(String protocol, String state, TypeTable table) {
       if (partner != null && compatibility.problem(i) != null) {
         return compatibility.misfit(i);
       }
-      if (writer.shape(i) instanceof TypeDescriptor.OfRecord ours
+      if (writer.descriptor(i) instanceof TypeDescriptor.OfRecord ours
           && partner instanceof TypeDescriptor.OfRecord theirs) {
         Optional<WireType> written = ours.reply();
         Optional<WireType> read = theirs.reply();

@@ -11,15 +11,15 @@ import tools.jackson.core.TokenStreamContext;
 /// Lists the records within a value while the value is written as JSON. An outer record comes
 /// before the records within it.
 final class RecordLocations {
-  private final List<Site> sites = new ArrayList<>();
-  private final List<Site> model;
-  private @Nullable Site open;
+  private final List<Location> locations = new ArrayList<>();
+  private final List<Location> model;
+  private @Nullable Location open;
 
   /// One occurrence of a record within a value.
-  static final class Site {
+  static final class Location {
     final LocalRecord record;
     final Object value;
-    final @Nullable Site outer;
+    final @Nullable Location outer;
 
     /// The names of the fields and the map keys that lead from `outer` to this record.
     final List<String> path;
@@ -35,42 +35,42 @@ final class RecordLocations {
     /// Whether the program has made this object, so that it has only inherited its unknown fields.
     boolean hasInherited;
 
-    private Site(
-        LocalRecord record, Object value, @Nullable Site outer, TokenStreamContext object) {
+    private Location(
+        LocalRecord record, Object value, @Nullable Location outer, TokenStreamContext object) {
       this.record = record;
       this.value = value;
       this.outer = outer;
       this.depth = object.getNestingDepth();
-      List<String> steps = new ArrayList<>();
+      List<String> segments = new ArrayList<>();
       boolean inArray = false;
       int top = outer == null ? 1 : outer.depth;
       for (var at = object.getParent(); at.getNestingDepth() >= top; at = at.getParent()) {
         if (at.inArray()) {
           inArray = true;
         } else {
-          steps.addFirst(at.currentName());
+          segments.addFirst(at.currentName());
         }
       }
-      this.path = List.copyOf(steps);
+      this.path = List.copyOf(segments);
       this.isElement = inArray;
     }
   }
 
   /// @param model the locations of an earlier write of the same value, whose unknown fields this
   ///   write adds; empty to add none
-  RecordLocations(List<Site> model) {
+  RecordLocations(List<Location> model) {
     this.model = model;
   }
 
-  List<Site> list() {
-    return sites;
+  List<Location> list() {
+    return locations;
   }
 
   /// Called when the JSON object of a record has begun. {@return the unknown fields to add}
   Map<String, JsonNode> enter(LocalRecord record, Object value, TokenStreamContext object) {
-    int index = sites.size();
-    open = new Site(record, value, open, object);
-    sites.add(open);
+    int index = locations.size();
+    open = new Location(record, value, open, object);
+    locations.add(open);
     if (model.isEmpty()) {
       return Map.of();
     }

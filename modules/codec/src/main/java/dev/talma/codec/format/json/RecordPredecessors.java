@@ -1,6 +1,6 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.json.RecordLocations.Site;
+import dev.talma.codec.format.json.RecordLocations.Location;
 import dev.talma.codec.format.types.LocalRecord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,118 +24,121 @@ import org.jspecify.annotations.Nullable;
 /// both happen to one class or in one place, the record may also have been changed. Then the fate
 /// of its unknown fields is ambiguous.
 final class RecordPredecessors {
-  private final List<Site> former;
-  private final List<Site> next;
-  private final IdentityHashMap<Object, List<Site>> byObject = new IdentityHashMap<>();
-  private final Map<Place, List<Site>> byPlace = new HashMap<>();
-  private final Map<Site, Site> predecessors = new HashMap<>();
-  private final Set<Site> succeeded = new HashSet<>();
+  private final List<Location> former;
+  private final List<Location> next;
+  private final IdentityHashMap<Object, List<Location>> byObject = new IdentityHashMap<>();
+  private final Map<Place, List<Location>> byPlace = new HashMap<>();
+  private final Map<Location, Location> predecessors = new HashMap<>();
+  private final Set<Location> succeeded = new HashSet<>();
 
   /// How many new records have taken their predecessor from a list of candidates.
-  private final IdentityHashMap<List<Site>, Integer> uses = new IdentityHashMap<>();
+  private final IdentityHashMap<List<Location>, Integer> uses = new IdentityHashMap<>();
 
   /// A field, a map key or a collection within a record of the former state.
-  private record Place(@Nullable Site outer, List<String> path) {}
+  private record Place(@Nullable Location outer, List<String> path) {}
 
   /// The former elements of a collection that equal one value.
   private record Element(Place place, Object value) {}
 
-  RecordPredecessors(List<Site> former, List<Site> next) {
+  RecordPredecessors(List<Location> former, List<Location> next) {
     this.former = former;
     this.next = next;
-    for (Site site : former) {
-      byObject.computeIfAbsent(site.value, _ -> new ArrayList<>()).add(site);
-      byPlace.computeIfAbsent(new Place(site.outer, site.path), _ -> new ArrayList<>()).add(site);
+    for (Location location : former) {
+      byObject.computeIfAbsent(location.value, _ -> new ArrayList<>()).add(location);
+      byPlace
+          .computeIfAbsent(new Place(location.outer, location.path), _ -> new ArrayList<>())
+          .add(location);
     }
   }
 
   /// Sets the unknown fields of the new records. {@return why that is ambiguous; null if it is not}
   @Nullable String handOver() {
     Set<Object> kept = Collections.newSetFromMap(new IdentityHashMap<>());
-    next.forEach(site -> kept.add(site.value));
-    Map<Element, List<Site>> rebuilt = new HashMap<>();
-    for (Site site : former) {
-      if (site.isElement && !kept.contains(site.value)) {
-        Element element = new Element(new Place(site.outer, site.path), site.value);
-        rebuilt.computeIfAbsent(element, _ -> new ArrayList<>()).add(site);
+    next.forEach(location -> kept.add(location.value));
+    Map<Element, List<Location>> rebuilt = new HashMap<>();
+    for (Location location : former) {
+      if (location.isElement && !kept.contains(location.value)) {
+        Element element = new Element(new Place(location.outer, location.path), location.value);
+        rebuilt.computeIfAbsent(element, _ -> new ArrayList<>()).add(location);
       }
     }
     Set<LocalRecord> newClasses = new HashSet<>();
     Set<Place> newPlaces = new HashSet<>();
-    for (Site site : next) {
-      Place place = place(site);
-      List<Site> here = place == null ? List.of() : byPlace.getOrDefault(place, List.of());
-      List<Site> candidates = byObject.get(site.value);
+    for (Location location : next) {
+      Place place = place(location);
+      List<Location> here = place == null ? List.of() : byPlace.getOrDefault(place, List.of());
+      List<Location> candidates = byObject.get(location.value);
       if (candidates != null) {
         if (candidates.size() > 1
-            && !site.isElement
+            && !location.isElement
             && here.size() == 1
-            && here.getFirst().value == site.value) {
+            && here.getFirst().value == location.value) {
           candidates = here;
         }
-      } else if (site.isElement) {
+      } else if (location.isElement) {
         candidates =
             place == null
                 ? List.of()
-                : rebuilt.getOrDefault(new Element(place, site.value), List.of());
+                : rebuilt.getOrDefault(new Element(place, location.value), List.of());
       } else {
-        candidates = here.stream().filter(it -> it.record == site.record).toList();
+        candidates = here.stream().filter(it -> it.record == location.record).toList();
         if (candidates.stream().anyMatch(it -> kept.contains(it.value) && !it.unknown.isEmpty())) {
           return ambiguity(candidates); // the former record lives on elsewhere
         }
       }
       if (candidates.isEmpty()) {
-        newClasses.add(site.record);
+        newClasses.add(location.record);
         if (place != null) {
           newPlaces.add(place);
         }
-      } else if (!inherit(site, candidates)) {
+      } else if (!inherit(location, candidates)) {
         return ambiguity(candidates);
-      } else if (site.outer != null && !site.value.equals(candidates.getFirst().value)) {
-        newClasses.add(site.record); // it may also stem from a record that seems to be deleted
+      } else if (location.outer != null && !location.value.equals(candidates.getFirst().value)) {
+        newClasses.add(location.record); // it may also stem from a record that seems to be deleted
       }
     }
-    for (Site site : former) {
-      if (!site.unknown.isEmpty()
-          && !succeeded.contains(site)
-          && (newClasses.contains(site.record)
-              || newPlaces.contains(new Place(site.outer, site.path)))) {
-        return ambiguity(site.record, site.unknown);
+    for (Location location : former) {
+      if (!location.unknown.isEmpty()
+          && !succeeded.contains(location)
+          && (newClasses.contains(location.record)
+              || newPlaces.contains(new Place(location.outer, location.path)))) {
+        return ambiguity(location.record, location.unknown);
       }
     }
     return null;
   }
 
   /// {@return the place in the former state that a new record has; null if its outer record is new}
-  private @Nullable Place place(Site site) {
-    Site outer = site.outer == null ? null : predecessors.get(site.outer);
-    return site.outer != null && outer == null ? null : new Place(outer, site.path);
+  private @Nullable Place place(Location location) {
+    Location outer = location.outer == null ? null : predecessors.get(location.outer);
+    return location.outer != null && outer == null ? null : new Place(outer, location.path);
   }
 
   /// Makes one of the candidates the predecessor. {@return false if the choice matters}
-  private boolean inherit(Site site, List<Site> candidates) {
+  private boolean inherit(Location location, List<Location> candidates) {
     int used = uses.merge(candidates, 1, Integer::sum) - 1;
     Map<String, JsonNode> unknown = candidates.getFirst().unknown;
     if (used == 0 && !candidates.stream().allMatch(each -> each.unknown.equals(unknown))) {
       return false;
     }
-    Site predecessor = candidates.get(Math.min(used, candidates.size() - 1));
+    Location predecessor = candidates.get(Math.min(used, candidates.size() - 1));
     boolean isCopy = used >= candidates.size();
-    boolean isSame = predecessor.value == site.value;
+    boolean isSame = predecessor.value == location.value;
     // An object of the program may be a constant, which a second place uses for its own reasons.
     if (isCopy && !predecessor.unknown.isEmpty() && (predecessor.hasInherited || !isSame)) {
       return false;
     }
-    site.unknown = predecessor.unknown;
-    site.hasInherited = predecessor.hasInherited || !isSame;
-    predecessors.put(site, predecessor);
+    location.unknown = predecessor.unknown;
+    location.hasInherited = predecessor.hasInherited || !isSame;
+    predecessors.put(location, predecessor);
     succeeded.add(predecessor);
     return true;
   }
 
-  private static String ambiguity(List<Site> candidates) {
-    Site site = candidates.stream().filter(it -> !it.unknown.isEmpty()).findFirst().orElseThrow();
-    return ambiguity(site.record, site.unknown);
+  private static String ambiguity(List<Location> candidates) {
+    Location location =
+        candidates.stream().filter(it -> !it.unknown.isEmpty()).findFirst().orElseThrow();
+    return ambiguity(location.record, location.unknown);
   }
 
   static String ambiguity(LocalRecord record, Map<String, JsonNode> unknown) {

@@ -9,10 +9,10 @@ import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
@@ -102,7 +102,7 @@ final class SchemaCompatibility {
   static Optional<String> removal(JsonNode schema, JavaType messages) {
     Map<String, JsonNode> all = fields(schema);
     Set<String> declared =
-        messages instanceof ShapeType(LocalTypeDescriptor protocol)
+        messages instanceof NamedType(LocalTypeDescriptor protocol)
             ? removedFrom(protocol)
             : Set.of();
     return new SchemaCompatibility(
@@ -110,15 +110,15 @@ final class SchemaCompatibility {
         .find(get(all, JsonSchema.MESSAGES), messages, "The type of the messages");
   }
 
-  private static Set<String> removedFrom(LocalTypeDescriptor shape) {
-    Removed declared = TypeNormalizer.raw(shape.type).getAnnotation(Removed.class);
+  private static Set<String> removedFrom(LocalTypeDescriptor descriptor) {
+    Removed declared = TypeNormalizer.raw(descriptor.type).getAnnotation(Removed.class);
     return declared == null ? Set.of() : Set.copyOf(List.of(declared.value()));
   }
 
   private Optional<String> find(JsonNode was, JavaType is, String what) {
     return switch (is) {
       case PlainType(Scalar kind, _) -> {
-        Scalar old = was instanceof Text(String name) && !isShape(was) ? Scalar.of(name) : null;
+        Scalar old = was instanceof Text(String name) && !isNamedType(was) ? Scalar.of(name) : null;
         yield old != null && old.widensTo(kind) ? Optional.empty() : differ(was, is, what);
       }
       case CollectionType(_, JavaType element) -> list(was, is, element, what);
@@ -157,9 +157,9 @@ final class SchemaCompatibility {
                           : differ(was, is, what))
               .orElseGet(
                   () -> conversion.isJson ? differ(was, is, what) : find(was, substitute, what));
-      case ShapeType(LocalTypeDescriptor shape) ->
-          was instanceof Text(String name) && isShape(was)
-              ? shape(name, fields(get(stored, name)), shape, what)
+      case NamedType(LocalTypeDescriptor descriptor) ->
+          was instanceof Text(String name) && isNamedType(was)
+              ? compareNamedType(name, fields(get(stored, name)), descriptor, what)
               : differ(was, is, what);
     };
   }
@@ -178,12 +178,12 @@ final class SchemaCompatibility {
         .orElseGet(() -> differ(was, is, what));
   }
 
-  private Optional<String> shape(
-      String name, Map<String, JsonNode> was, LocalTypeDescriptor shape, String what) {
-    if (!seen.add(new Pair(name, shape))) {
+  private Optional<String> compareNamedType(
+      String name, Map<String, JsonNode> was, LocalTypeDescriptor descriptor, String what) {
+    if (!seen.add(new Pair(name, descriptor))) {
       return Optional.empty();
     }
-    return switch (shape) {
+    return switch (descriptor) {
       case LocalRecord record when was.containsKey(JsonSchema.FIELDS) ->
           record(name, fields(get(was, JsonSchema.FIELDS)), record)
               .or(() -> nulls(name, was, record))
@@ -192,7 +192,7 @@ final class SchemaCompatibility {
           constants(name, texts(get(was, JsonSchema.CONSTANTS)), constants);
       case LocalUnion union when was.containsKey(JsonSchema.PARTS) ->
           parts(name, texts(get(was, JsonSchema.PARTS)), union);
-      default -> differ(new Text(name), new ShapeType(shape), what);
+      default -> differ(new Text(name), new NamedType(descriptor), what);
     };
   }
 
@@ -258,7 +258,7 @@ final class SchemaCompatibility {
               .findFirst();
       Optional<String> problem =
           part.isPresent()
-              ? shape(each, fields(get(stored, each)), part.get(), simple(each))
+              ? compareNamedType(each, fields(get(stored, each)), part.get(), simple(each))
               : gone(simple(each) + ", a part of " + simple(name) + ",", simple(each), union);
       if (problem.isPresent()) {
         return problem;
@@ -299,7 +299,7 @@ final class SchemaCompatibility {
 
   private String words(JsonNode was) {
     if (was instanceof Text(String name)) {
-      return isShape(was) ? simple(name) : name;
+      return isNamedType(was) ? simple(name) : name;
     }
     Map<String, JsonNode> type = fields(was);
     for (String each : List.of(JsonSchema.LIST, JsonSchema.OPTIONAL, JsonSchema.ACTOR)) {
@@ -336,7 +336,7 @@ final class SchemaCompatibility {
       case RefType(Class<?> protocol) ->
           words(JsonSchema.ACTOR, TypeNormalizer.simple(TypeNormalizer.name(protocol)));
       case ConvertedType(SubstituteConversion conversion, _) -> conversion.name();
-      case ShapeType(LocalTypeDescriptor shape) -> TypeNormalizer.simple(shape.name);
+      case NamedType(LocalTypeDescriptor descriptor) -> TypeNormalizer.simple(descriptor.name);
     };
   }
 
@@ -350,7 +350,7 @@ final class SchemaCompatibility {
 
   // --- the parts of a schema
 
-  private boolean isShape(JsonNode type) {
+  private boolean isNamedType(JsonNode type) {
     return type instanceof Text(String name) && stored.containsKey(name);
   }
 

@@ -192,12 +192,14 @@ public final class SchemaHistory {
   }
 
   private void checkConstructors(LocalRecord record, List<Version> stored) {
-    TypeDescriptor.OfRecord shape = record.descriptor();
+    TypeDescriptor.OfRecord descriptor = record.descriptor();
     for (Version each : stored) {
-      TypeCompatibility.constructor(each.fields, shape)
-          .filter(shape.guessed()::contains)
+      TypeCompatibility.constructor(each.fields, descriptor)
+          .filter(descriptor.guessed()::contains)
           .ifPresent(
-              it -> refuse(each.schema, simple(record) + " " + TypeCompatibility.guess(shape, it)));
+              it ->
+                  refuse(
+                      each.schema, simple(record) + " " + TypeCompatibility.guess(descriptor, it)));
     }
   }
 

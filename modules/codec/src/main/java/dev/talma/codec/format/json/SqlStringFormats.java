@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 /// of a [SqlValidationSchema].
 final class SqlStringFormats {
   static final JsonNode BYTES =
-      form("bytes", "a bytea or base 64, while the setting bytea_output is hex");
-  static final JsonNode REFERENCE = form("reference", "a type and a name, such as account:ada");
+      format("bytes", "a bytea or base 64, while the setting bytea_output is hex");
+  static final JsonNode REFERENCE = format("reference", "a type and a name, such as account:ada");
 
   /// A class of [JdkValues].
   private record Known(String as, String example) {}
@@ -54,13 +54,13 @@ final class SqlStringFormats {
           case PERIOD -> "an interval of years, months and days";
           default -> "a " + kind.text;
         };
-    return form(
+    return format(
         kind.name().toLowerCase(Locale.ROOT),
         wanted + ", such as " + JsonExample.scalar(kind).words());
   }
 
   static Optional<JsonNode> of(SubstituteConversion conversion) {
-    return known(conversion).map(it -> form(it.as, "a text such as " + it.example));
+    return known(conversion).map(it -> format(it.as, "a text such as " + it.example));
   }
 
   static Optional<JsonNode> example(SubstituteConversion conversion) {
@@ -73,7 +73,7 @@ final class SqlStringFormats {
         .filter(_ -> conversion.equals(JdkValues.of(conversion.type)));
   }
 
-  private static JsonNode form(String as, String wanted) {
+  private static JsonNode format(String as, String wanted) {
     Stream<String> among =
         switch (as) {
           case "zone_id" -> ZoneId.getAvailableZoneIds().stream();

@@ -9,10 +9,10 @@ import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
@@ -71,12 +71,12 @@ public final class SqlValidationSchema {
   /// @throws IllegalArgumentException if the type cannot be stored
   public static List<Message> parts(Type declared, Class<?> accepted) {
     JavaType type = walk(declared);
-    if (!(type instanceof ShapeType(LocalUnion union))) {
+    if (!(type instanceof NamedType(LocalUnion union))) {
       return List.of(whole(declared, type));
     }
     return union.members().stream()
         .filter(each -> accepted.isAssignableFrom(TypeNormalizer.raw(each.type)))
-        .map(each -> message(TypeNormalizer.simple(each.name), true, new ShapeType(each)))
+        .map(each -> message(TypeNormalizer.simple(each.name), true, new NamedType(each)))
         .toList();
   }
 
@@ -86,8 +86,8 @@ public final class SqlValidationSchema {
 
   private static Message whole(Type declared, JavaType type) {
     String name =
-        type instanceof ShapeType(LocalTypeDescriptor shape)
-            ? TypeNormalizer.simple(shape.name)
+        type instanceof NamedType(LocalTypeDescriptor descriptor)
+            ? TypeNormalizer.simple(descriptor.name)
             : TypeNormalizer.raw(declared).getSimpleName();
     return message(name, false, type);
   }
@@ -117,7 +117,7 @@ public final class SqlValidationSchema {
           conversion.isJson
               ? is("any")
               : SqlStringFormats.of(conversion).orElseGet(() -> of(substitute));
-      case ShapeType(LocalTypeDescriptor shape) -> named(shape);
+      case NamedType(LocalTypeDescriptor descriptor) -> named(descriptor);
     };
   }
 
@@ -156,16 +156,16 @@ public final class SqlValidationSchema {
   }
 
   /// A class may contain itself, so its description has a name.
-  private JsonNode named(LocalTypeDescriptor shape) {
-    String key = shape.type.getTypeName();
+  private JsonNode named(LocalTypeDescriptor descriptor) {
+    String key = descriptor.type.getTypeName();
     if (types.putIfAbsent(key, JsonNode.Null.NULL) == null) {
-      types.put(key, shape(shape));
+      types.put(key, definitionOf(descriptor));
     }
     return is("named", new Text(key));
   }
 
-  private JsonNode shape(LocalTypeDescriptor shape) {
-    return switch (shape) {
+  private JsonNode definitionOf(LocalTypeDescriptor descriptor) {
+    return switch (descriptor) {
       case LocalRecord record -> record(record);
       case LocalEnum constants -> is("constant", texts(constants.names()));
       case LocalUnion union -> {

@@ -1,6 +1,6 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.json.RecordLocations.Site;
+import dev.talma.codec.format.json.RecordLocations.Location;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.durable.Translator.StateWriter;
 import dev.talma.durable.Translator.WrittenState;
@@ -19,7 +19,7 @@ final class UnknownFields implements StateWriter {
   private final ActorJsonCodec.Kind kind;
 
   /// The records of the stored state.
-  private final List<Site> last;
+  private final List<Location> last;
 
   /// Why no state can be written; null if states can be written.
   private final @Nullable String problem;
@@ -46,7 +46,7 @@ final class UnknownFields implements StateWriter {
 
   private record Entry(LocalRecord record, Map<String, JsonNode> unknown) {}
 
-  private UnknownFields(ActorJsonCodec.Kind kind, List<Site> last, @Nullable String problem) {
+  private UnknownFields(ActorJsonCodec.Kind kind, List<Location> last, @Nullable String problem) {
     this.kind = kind;
     this.last = last;
     this.problem = problem;
@@ -57,16 +57,17 @@ final class UnknownFields implements StateWriter {
     if (found.entries.isEmpty()) {
       return plain(kind);
     }
-    List<Site> sites = sites(kind, state);
+    List<Location> locations = locations(kind, state);
     IdentityHashMap<Object, Entry> left = new IdentityHashMap<>(found.entries);
-    for (Site site : sites) {
-      Entry entry = found.entries.get(site.value);
+    for (Location location : locations) {
+      Entry entry = found.entries.get(location.value);
       if (entry != null) {
-        site.unknown = entry.unknown;
-        left.remove(site.value);
+        location.unknown = entry.unknown;
+        left.remove(location.value);
       }
     }
-    return new UnknownFields(kind, sites, left.isEmpty() ? null : giveToEqualRecords(left, sites));
+    return new UnknownFields(
+        kind, locations, left.isEmpty() ? null : giveToEqualRecords(left, locations));
   }
 
   private static StateWriter plain(ActorJsonCodec.Kind kind) {
@@ -76,11 +77,11 @@ final class UnknownFields implements StateWriter {
   /// Handles the records that a constructor, a converter or a set has replaced during the read.
   /// {@return why their unknown fields have no place; null if each has exactly one equal record}
   private static @Nullable String giveToEqualRecords(
-      IdentityHashMap<Object, Entry> replaced, List<Site> sites) {
-    Map<Object, List<Site>> byValue =
-        sites.stream().collect(Collectors.groupingBy(site -> site.value));
+      IdentityHashMap<Object, Entry> replaced, List<Location> locations) {
+    Map<Object, List<Location>> byValue =
+        locations.stream().collect(Collectors.groupingBy(location -> location.value));
     for (Map.Entry<Object, Entry> each : replaced.entrySet()) {
-      List<Site> equal = byValue.getOrDefault(each.getKey(), List.of());
+      List<Location> equal = byValue.getOrDefault(each.getKey(), List.of());
       if (equal.size() != 1 || !equal.getFirst().unknown.isEmpty()) {
         return RecordPredecessors.ambiguity(each.getValue().record, each.getValue().unknown);
       }
@@ -89,7 +90,7 @@ final class UnknownFields implements StateWriter {
     return null;
   }
 
-  private static List<Site> sites(ActorJsonCodec.Kind kind, Object state) {
+  private static List<Location> locations(ActorJsonCodec.Kind kind, Object state) {
     RecordLocations locations = new RecordLocations(List.of());
     String _ = kind.write(state, locations);
     return locations.list();
@@ -101,13 +102,13 @@ final class UnknownFields implements StateWriter {
     if (problem != null) {
       throw kind.refusal(problem);
     }
-    List<Site> next = sites(kind, state);
+    List<Location> next = locations(kind, state);
     String ambiguity = new RecordPredecessors(last, next).handOver();
     if (ambiguity != null) {
       throw kind.refusal(ambiguity);
     }
     String text = kind.write(state, new RecordLocations(next));
-    boolean isPlain = next.stream().allMatch(site -> site.unknown.isEmpty());
+    boolean isPlain = next.stream().allMatch(location -> location.unknown.isEmpty());
     return new WrittenState(text, isPlain ? plain(kind) : new UnknownFields(kind, next, null));
   }
 }

@@ -184,11 +184,11 @@ public sealed interface JavaType {
 
   /// A record, an enum or a sealed type.
   ///
-  /// @param shape the record, enum or sealed type
-  record ShapeType(LocalTypeDescriptor shape) implements JavaType {
+  /// @param descriptor the record, enum or sealed type
+  record NamedType(LocalTypeDescriptor descriptor) implements JavaType {
     @Override
     public WireType wire() {
-      return new WireType.Named(shape.number);
+      return new WireType.Named(descriptor.number);
     }
   }
 

@@ -14,9 +14,9 @@ public final class LocalUnion extends LocalTypeDescriptor {
     super(number, name, type);
   }
 
-  void link(List<LocalTypeDescriptor> shapes) {
-    inOrder = List.copyOf(shapes);
-    for (LocalTypeDescriptor each : shapes) {
+  void link(List<LocalTypeDescriptor> descriptors) {
+    inOrder = List.copyOf(descriptors);
+    for (LocalTypeDescriptor each : descriptors) {
       members.put(TypeNormalizer.raw(each.type), each);
     }
   }
@@ -25,8 +25,8 @@ public final class LocalUnion extends LocalTypeDescriptor {
     return inOrder;
   }
 
-  boolean holds(LocalTypeDescriptor shape) {
-    return inOrder.contains(shape);
+  boolean holds(LocalTypeDescriptor descriptor) {
+    return inOrder.contains(descriptor);
   }
 
   @Override

@@ -68,16 +68,17 @@ public final class TypeCompatibility {
   /// {@return why the reader does not understand a type of the writer; null if the reader
   /// understands the type}
   ///
-  /// @param shape the number of the type in the writer's table
-  public @Nullable String problem(int shape) {
-    return problems[shape];
+  /// @param typeNumber the number of the type in the writer's table
+  public @Nullable String problem(int typeNumber) {
+    return problems[typeNumber];
   }
 
   /// {@return for each constant of an enum of the writer, the reason why the reader does not know
   /// the constant; null for a known constant} The array is empty if the reader knows all constants.
-  public @Nullable String[] constantProblems(int shape) {
-    TypeDescriptor.OfEnum theirs = partner(shape) instanceof TypeDescriptor.OfEnum it ? it : null;
-    if (!(writer.shape(shape) instanceof TypeDescriptor.OfEnum ours) || theirs == null) {
+  public @Nullable String[] constantProblems(int typeNumber) {
+    TypeDescriptor.OfEnum theirs =
+        partner(typeNumber) instanceof TypeDescriptor.OfEnum it ? it : null;
+    if (!(writer.descriptor(typeNumber) instanceof TypeDescriptor.OfEnum ours) || theirs == null) {
       return new @Nullable String[0];
     }
     Set<String> known = new HashSet<>(theirs.constants());
@@ -102,22 +103,22 @@ public final class TypeCompatibility {
   }
 
   /// {@return the reader's type with the same name as a type of the writer; null if there is none}
-  public @Nullable TypeDescriptor partner(int shape) {
-    Integer number = reader.number(writer.shape(shape).name());
-    return number == null ? null : reader.shape(number);
+  public @Nullable TypeDescriptor partner(int typeNumber) {
+    Integer number = reader.number(writer.descriptor(typeNumber).name());
+    return number == null ? null : reader.descriptor(number);
   }
 
   /// {@return why the reader does not understand some values of a type; empty if the reader
   /// understands all values} The sentence names the innermost type that causes the problem. If only
   /// the writer knows a subtype of a sealed type, there is no problem: the subtype is new, and
   /// programs must not send it before all nodes know it.
-  public Optional<String> misfit(int shape) {
+  public Optional<String> misfit(int typeNumber) {
     Optional<String> found = Optional.empty();
-    Set<Integer> seen = new LinkedHashSet<>(List.of(shape));
+    Set<Integer> seen = new LinkedHashSet<>(List.of(typeNumber));
     Deque<Integer> open = new ArrayDeque<>(seen);
     while (!open.isEmpty()) {
       int number = open.remove();
-      if (number == shape || partner(number) != null) {
+      if (number == typeNumber || partner(number) != null) {
         String problem = problems[number];
         found = problem == null ? found : Optional.of(problem);
         parts(number).filter(seen::add).forEach(open::add);
@@ -130,7 +131,7 @@ public final class TypeCompatibility {
   /// fields. Leaves out the types of fields that the reader does not have, because the reader skips
   /// such fields.
   private Stream<Integer> parts(int number) {
-    return switch (writer.shape(number)) {
+    return switch (writer.descriptor(number)) {
       case TypeDescriptor.OfRecord ours
           when partner(number) instanceof TypeDescriptor.OfRecord theirs -> {
         Set<String> read = names(theirs);
@@ -156,7 +157,7 @@ public final class TypeCompatibility {
   }
 
   private @Nullable String find(int number) {
-    TypeDescriptor ours = writer.shape(number);
+    TypeDescriptor ours = writer.descriptor(number);
     TypeDescriptor theirs = partner(number);
     if (theirs == null) {
       return ours.name()
@@ -263,18 +264,18 @@ public final class TypeCompatibility {
   }
 
   /// {@return why the reader cannot read null in a field of a record; null if it can}
-  @Nullable String nullProblem(int shape, String field) {
+  @Nullable String nullProblem(int typeNumber, String field) {
     String why;
     if (!hasNulls()) {
       why = " runs an older release of Talma, which reads no null. Upgrade that node";
-    } else if (partner(shape) instanceof TypeDescriptor.OfRecord theirs
+    } else if (partner(typeNumber) instanceof TypeDescriptor.OfRecord theirs
         && theirs.fields().stream().anyMatch(it -> it.name().equals(field) && !it.nullable())) {
       why = " declares the field with a primitive type, or as not nullable. Change that type";
     } else {
       return null;
     }
     return "There is a null in field %s of %s, and %s%s, or give the field a value"
-        .formatted(field, writer.shape(shape).name(), readerName, why);
+        .formatted(field, writer.descriptor(typeNumber).name(), readerName, why);
   }
 
   private String differ(String what, WireType ours, WireType theirs) {
@@ -355,17 +356,17 @@ public final class TypeCompatibility {
       case Reference(String protocol) ->
           theirs instanceof Reference(String other) && protocol.equals(other);
       case Named(int number) ->
-          theirs instanceof Named(int other) && readable(number, writer.shape(number), other);
+          theirs instanceof Named(int other) && readable(number, writer.descriptor(number), other);
     };
   }
 
   private boolean readable(int number, TypeDescriptor ours, int other) {
-    TypeDescriptor theirs = reader.shape(other);
+    TypeDescriptor theirs = reader.descriptor(other);
     if (ours instanceof TypeDescriptor.OfUnion(_, List<Integer> members)) {
       // A sealed type is readable if the writer and the reader have at least one subtype in common.
       // When the writer writes a value, it checks the actual subtype.
       return theirs instanceof TypeDescriptor.OfUnion union
-          && members.stream().anyMatch(member -> holds(union, writer.shape(member)));
+          && members.stream().anyMatch(member -> holds(union, writer.descriptor(member)));
     }
     return problems[number] == null
         && (theirs.name().equals(ours.name())
@@ -378,7 +379,7 @@ public final class TypeCompatibility {
             union,
             it ->
                 it.members().stream()
-                    .map(each -> reader.shape(each).name())
+                    .map(each -> reader.descriptor(each).name())
                     .collect(Collectors.toSet()))
         .contains(member.name());
   }

@@ -9,10 +9,10 @@ import dev.talma.codec.format.types.JavaType.CollectionKind;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 public final class TypeGraphWalker {
   private static final int TYPE_DEPTH = 12;
 
-  private final Map<Type, LocalTypeDescriptor> shapes = new LinkedHashMap<>();
+  private final Map<Type, LocalTypeDescriptor> descriptors = new LinkedHashMap<>();
   private final Map<String, Type> names = new HashMap<>();
   private final Deque<Runnable> unfinished = new ArrayDeque<>();
 
@@ -104,15 +104,15 @@ public final class TypeGraphWalker {
         });
   }
 
-  public Map<Type, LocalTypeDescriptor> shapes() {
-    return shapes;
+  public Map<Type, LocalTypeDescriptor> descriptors() {
+    return descriptors;
   }
 
   /// Adds a registered type or the protocol of an actor reference.
   private void enter(Type type, String where) {
     JavaType found = resolve(type, where);
-    if (!(found instanceof ShapeType) && !shapes.containsKey(type)) {
-      add(new LocalValue(shapes.size(), wireName(type), type, found));
+    if (!(found instanceof NamedType) && !descriptors.containsKey(type)) {
+      add(new LocalValue(descriptors.size(), wireName(type), type, found));
     }
   }
 
@@ -168,7 +168,7 @@ public final class TypeGraphWalker {
       return new RefType(Object.class);
     }
     if (type.isEnum()) {
-      return shape(type, () -> new LocalEnum(shapes.size(), wireName(type), type));
+      return namedType(type, () -> new LocalEnum(descriptors.size(), wireName(type), type));
     }
     boolean holder = CollectionKind.of(type) != null || MapType.is(type) || type == Optional.class;
     if (holder || (isOurs(type) && type.getTypeParameters().length > 0)) {
@@ -266,17 +266,17 @@ public final class TypeGraphWalker {
   private JavaType ofOurs(Type type, Class<?> raw) {
     String name = wireName(type);
     return !isSealed(raw)
-        ? shape(
+        ? namedType(
             type,
             () -> {
-              LocalRecord record = new LocalRecord(shapes.size(), name, type);
+              LocalRecord record = new LocalRecord(descriptors.size(), name, type);
               later(() -> finish(record, raw));
               return record;
             })
-        : shape(
+        : namedType(
             type,
             () -> {
-              LocalUnion union = new LocalUnion(shapes.size(), name, type);
+              LocalUnion union = new LocalUnion(descriptors.size(), name, type);
               later(() -> finish(union, raw));
               return union;
             });
@@ -286,35 +286,35 @@ public final class TypeGraphWalker {
     return wireNames.apply(TypeNormalizer.name(type));
   }
 
-  private JavaType shape(Type type, Supplier<LocalTypeDescriptor> made) {
-    LocalTypeDescriptor known = shapes.get(type);
-    return new ShapeType(known != null ? known : add(made.get()));
+  private JavaType namedType(Type type, Supplier<LocalTypeDescriptor> made) {
+    LocalTypeDescriptor known = descriptors.get(type);
+    return new NamedType(known != null ? known : add(made.get()));
   }
 
-  private LocalTypeDescriptor add(LocalTypeDescriptor shape) {
-    Type other = names.putIfAbsent(shape.name, shape.type);
+  private LocalTypeDescriptor add(LocalTypeDescriptor descriptor) {
+    Type other = names.putIfAbsent(descriptor.name, descriptor.type);
     if (other != null) {
       throw new IllegalArgumentException(
           "There are two classes "
-              + shape.name
+              + descriptor.name
               + ", "
               + (TypeNormalizer.raw(other)
                       .getName()
-                      .equals(TypeNormalizer.raw(shape.type).getName())
+                      .equals(TypeNormalizer.raw(descriptor.type).getName())
                   ? "of two class loaders"
                   : "which are "
                       + TypeNormalizer.raw(other).getName()
                       + " and "
-                      + TypeNormalizer.raw(shape.type).getName())
+                      + TypeNormalizer.raw(descriptor.type).getName())
               + ", and a name must stand for one class only. Leave one of them out");
     }
-    shapes.put(shape.type, shape);
-    return shape;
+    descriptors.put(descriptor.type, descriptor);
+    return descriptor;
   }
 
   private void finish(LocalRecord record, Class<?> raw) {
     List<String> outer = path.isEmpty() ? List.of(raw.getSimpleName()) : path;
-    Deconstructor deconstructor = parts(record, raw);
+    Deconstructor deconstructor = deconstructorOf(record, raw);
     List<LocalRecord.Component> components =
         deconstructor.components(
             (type, name) -> {
@@ -328,7 +328,7 @@ public final class TypeGraphWalker {
     record.link(components, deconstructor, reply);
   }
 
-  private Deconstructor parts(LocalRecord record, Class<?> raw) {
+  private Deconstructor deconstructorOf(LocalRecord record, Class<?> raw) {
     if (!isRecord(raw)) {
       return new WrapperDeconstructor(byJackson(record.type, "a value"));
     }
@@ -358,8 +358,8 @@ public final class TypeGraphWalker {
             each.isEnum() || each.isRecord()
                 ? resolve(member, each.getName())
                 : ofOurs(member, each);
-        if (part instanceof ShapeType(LocalTypeDescriptor shape)) {
-          found.add(shape);
+        if (part instanceof NamedType(LocalTypeDescriptor descriptor)) {
+          found.add(descriptor);
         }
       } else if (isSealed(each) && Modifier.isAbstract(each.getModifiers())) {
         members(union, member, each, found);

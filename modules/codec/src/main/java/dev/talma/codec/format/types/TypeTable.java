@@ -77,7 +77,7 @@ public final class TypeTable {
     return descriptors.size();
   }
 
-  public TypeDescriptor shape(int number) {
+  public TypeDescriptor descriptor(int number) {
     return descriptors.get(number);
   }
 

@@ -51,7 +51,7 @@ final class UnknownFieldSkipper {
   }
 
   private void skip(int number, ReadContext from) {
-    switch (theirs.shape(number)) {
+    switch (theirs.descriptor(number)) {
       case TypeDescriptor.OfRecord record -> {
         from.enter();
         for (TypeDescriptor.Field each : record.fields()) {
@@ -69,8 +69,8 @@ final class UnknownFieldSkipper {
         int member = from.in.varint();
         if (member < 0
             || member >= theirs.size()
-            || theirs.shape(member) instanceof TypeDescriptor.OfUnion
-            || theirs.shape(member) instanceof TypeDescriptor.OfValue) {
+            || theirs.descriptor(member) instanceof TypeDescriptor.OfUnion
+            || theirs.descriptor(member) instanceof TypeDescriptor.OfValue) {
           throw new MalformedException("Shape " + member + " is no part of a sealed type");
         }
         skip(member, from);

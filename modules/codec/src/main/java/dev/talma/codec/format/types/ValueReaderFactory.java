@@ -5,10 +5,10 @@ import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import dev.talma.codec.format.types.WireType.Mapping;
 import dev.talma.codec.format.types.WireType.Maybe;
 import dev.talma.codec.format.types.WireType.Named;
@@ -31,7 +31,7 @@ public final class ValueReaderFactory {
   private final TypeCompatibility compatibility;
   private final Map<String, LocalTypeDescriptor> ours;
   private final UnknownFieldSkipper skipper;
-  private final ValueReader[] shapes;
+  private final ValueReader[] byNumber;
 
   /// The readers for values that `PeerCodec.write(Object, ByteOutput, RefCodec)` has written. The index of a
   /// reader is the number of its type. If `write` cannot write a type, the reader for this type
@@ -49,37 +49,37 @@ public final class ValueReaderFactory {
     this.theirs = theirs;
     this.compatibility = compatibility;
     this.skipper = new UnknownFieldSkipper(theirs);
-    this.shapes = new ValueReader[theirs.size()];
+    this.byNumber = new ValueReader[theirs.size()];
     // This loop creates the readers of records, enums and sealed types. The next loop creates the
     // readers of the fields, because types can refer to each other.
-    for (int i = 0; i < shapes.length; i++) {
-      shapes[i] = shape(i, peer);
+    for (int i = 0; i < byNumber.length; i++) {
+      byNumber[i] = createReader(i, peer);
     }
-    for (int i = 0; i < shapes.length; i++) {
-      if (shapes[i] instanceof RecordReader record) {
+    for (int i = 0; i < byNumber.length; i++) {
+      if (byNumber[i] instanceof RecordReader record) {
         record.link(this);
-      } else if (theirs.shape(i) instanceof TypeDescriptor.OfValue(String name, WireType type)
+      } else if (theirs.descriptor(i) instanceof TypeDescriptor.OfValue(String name, WireType type)
           && compatibility.problem(i) == null
           && ours.get(name) instanceof LocalValue value) {
-        shapes[i] = of(type, value.javaType());
+        byNumber[i] = of(type, value.javaType());
       }
     }
-    this.byClass = new ValueReader[shapes.length];
-    for (int i = 0; i < shapes.length; i++) {
-      LocalTypeDescriptor local = ours.get(theirs.shape(i).name());
+    this.byClass = new ValueReader[byNumber.length];
+    for (int i = 0; i < byNumber.length; i++) {
+      LocalTypeDescriptor local = ours.get(theirs.descriptor(i).name());
       byClass[i] =
           local == null || local.isByClass()
-              ? shapes[i]
+              ? byNumber[i]
               : refusal("A value of " + local.name + " is not allowed here");
     }
   }
 
   /// {@return the reader for the type with this number in the peer's table}
-  public ValueReader shape(int number) {
-    if (number < 0 || number >= shapes.length) {
+  public ValueReader byNumber(int number) {
+    if (number < 0 || number >= byNumber.length) {
       throw new MalformedException("The table of the peer has no type " + number);
     }
-    return shapes[number];
+    return byNumber[number];
   }
 
   /// {@return the reader for a value that `PeerCodec.write(Object, ByteOutput, RefCodec)` has written}
@@ -87,7 +87,7 @@ public final class ValueReaderFactory {
   /// @param number the number of the value's type in the peer's table
   public ValueReader byClass(int number) {
     if (number < 0 || number >= byClass.length) {
-      return shape(number); // throws an exception: there is no such type
+      return byNumber(number); // throws an exception: there is no such type
     }
     return byClass[number];
   }
@@ -96,12 +96,12 @@ public final class ValueReaderFactory {
     return skipper;
   }
 
-  private ValueReader shape(int number, String peer) {
+  private ValueReader createReader(int number, String peer) {
     String problem = compatibility.problem(number);
     if (problem != null) {
       return refusal(problem);
     }
-    TypeDescriptor descriptor = theirs.shape(number);
+    TypeDescriptor descriptor = theirs.descriptor(number);
     LocalTypeDescriptor local = ours.get(descriptor.name());
     return switch (descriptor) {
       case TypeDescriptor.OfRecord it when local instanceof LocalRecord record -> {
@@ -155,15 +155,15 @@ public final class ValueReaderFactory {
   private ValueReader made(LocalUnion union) {
     boolean[] members = new boolean[theirs.size()];
     for (int i = 0; i < members.length; i++) {
-      LocalTypeDescriptor local = ours.get(theirs.shape(i).name());
+      LocalTypeDescriptor local = ours.get(theirs.descriptor(i).name());
       members[i] = local != null && union.holds(local);
     }
     return from -> {
       int number = from.in.varint();
-      ValueReader reader = shape(number);
+      ValueReader reader = byNumber(number);
       if (!members[number] && compatibility.problem(number) == null) {
         throw new MalformedException(
-            theirs.shape(number).name() + " is no part of " + union.name + " on this node");
+            theirs.descriptor(number).name() + " is no part of " + union.name + " on this node");
       }
       return reader.read(from);
     };
@@ -196,21 +196,21 @@ public final class ValueReaderFactory {
       case OptionalType optional when type instanceof Maybe(WireType their) ->
           optional(optional, of(their, optional.value()));
       case RefType(Class<?> protocol) when type instanceof Reference -> ref(protocol);
-      case ShapeType(LocalTypeDescriptor shape) when type instanceof Named(int number) ->
-          named(number, shape);
+      case NamedType(LocalTypeDescriptor descriptor) when type instanceof Named(int number) ->
+          named(number, descriptor);
       default -> throw new IllegalStateException(type + " cannot be read as " + java);
     };
   }
 
-  private ValueReader named(int number, LocalTypeDescriptor shape) {
-    if (shape instanceof LocalUnion union) {
+  private ValueReader named(int number, LocalTypeDescriptor descriptor) {
+    if (descriptor instanceof LocalUnion union) {
       // The two nodes may declare the field differently: the peer as a record, and this node as a
       // sealed type that permits this record.
-      return theirs.shape(number) instanceof TypeDescriptor.OfUnion
+      return theirs.descriptor(number) instanceof TypeDescriptor.OfUnion
           ? union(union)
-          : from -> shapes[number].read(from);
+          : from -> byNumber[number].read(from);
     }
-    return shapes[number];
+    return byNumber[number];
   }
 
   private static ValueReader plain(Scalar their, Scalar kind) {

@@ -5,10 +5,10 @@ import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
-import dev.talma.codec.format.types.JavaType.ShapeType;
 import java.lang.reflect.Array;
 import java.util.Collection;
 import java.util.Comparator;
@@ -44,7 +44,7 @@ public final class ValueWriterFactory {
         ValueWriter writer = of(substitute, where);
         yield (value, to) -> writer.write(conversion.toSubstitute(value), to);
       }
-      case ShapeType(LocalTypeDescriptor shape) -> shape;
+      case NamedType(LocalTypeDescriptor descriptor) -> descriptor;
     };
   }
 

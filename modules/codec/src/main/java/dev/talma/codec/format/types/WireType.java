@@ -61,7 +61,7 @@ public sealed interface WireType {
       case Maybe(WireType value) -> "Optional of " + value.text(table);
       case Reference(String protocol) -> "ActorRef of " + protocol;
       case Converted(String name, WireType substitute) -> name + " as " + substitute.text(table);
-      case Named(int number) -> table.shape(number).name();
+      case Named(int number) -> table.descriptor(number).name();
     };
   }
 }

@@ -51,15 +51,15 @@ public final class WriteContext {
   }
 
   /// Throws an [UnwritableException] if the peer does not understand values of this type.
-  public void check(LocalTypeDescriptor shape) {
-    String problem = problems[shape.number];
+  public void check(LocalTypeDescriptor descriptor) {
+    String problem = problems[descriptor.number];
     if (problem != null) {
       throw new UnwritableException(problem);
     }
   }
 
-  void checkConstant(LocalTypeDescriptor shape, int ordinal) {
-    @Nullable String[] each = constants[shape.number];
+  void checkConstant(LocalTypeDescriptor descriptor, int ordinal) {
+    @Nullable String[] each = constants[descriptor.number];
     String problem = each.length == 0 ? null : each[ordinal];
     if (problem != null) {
       throw new UnwritableException(problem);

@@ -44,7 +44,7 @@ public final class PeerCodec {
   PeerCodec(WireSchema schema, TypeTable theirs, String name) {
     this.schema = schema;
     this.theirs = theirs;
-    TypeTable ours = schema.shapes(theirs.version);
+    TypeTable ours = schema.typeTable(theirs.version);
     this.outgoing = new TypeCompatibility(ours, theirs, "this node", name);
     this.incoming = new TypeCompatibility(theirs, ours, name, "this node");
     this.readers = new ValueReaderFactory(schema.byName(), theirs, incoming, name);
@@ -54,7 +54,7 @@ public final class PeerCodec {
     for (int i = 0; i < problems.length; i++) {
       problems[i] = outgoing.problem(i);
       constants[i] = outgoing.constantProblems(i);
-      if (problems[i] == null && ours.shape(i) instanceof TypeDescriptor.OfRecord request) {
+      if (problems[i] == null && ours.descriptor(i) instanceof TypeDescriptor.OfRecord request) {
         problems[i] = reply(i, request, name);
       }
     }
@@ -78,13 +78,13 @@ public final class PeerCodec {
       return "The reply to "
           + request.name()
           + " is of type "
-          + ours.text(schema.shapes(theirs.version))
+          + ours.text(schema.typeTable(theirs.version))
           + " on this node and "
           + their.get().text(theirs)
           + " on "
           + name
-          + (their.get() instanceof Named(int shape) && incoming.problem(shape) != null
-              ? ": " + incoming.problem(shape)
+          + (their.get() instanceof Named(int typeNumber) && incoming.problem(typeNumber) != null
+              ? ": " + incoming.problem(typeNumber)
               : "");
     }
     LocalRecord record = (LocalRecord) Objects.requireNonNull(schema.byName().get(request.name()));
@@ -100,7 +100,7 @@ public final class PeerCodec {
   /// @param message the class of the message
   /// @throws UnwritableException if this node has not registered the class
   public Optional<String> problem(Class<?> message) {
-    return Optional.ofNullable(problems[schema.shape((Type) message).number]);
+    return Optional.ofNullable(problems[schema.descriptorOf((Type) message).number]);
   }
 
   /// {@return a sentence that says why the peer cannot read some values of a class; empty if the
@@ -111,7 +111,7 @@ public final class PeerCodec {
   /// @param type a registered type of this node
   /// @throws UnwritableException if this node has not registered the type
   public Optional<String> misfitThere(Type type) {
-    return outgoing.misfit(schema.shape(type).number);
+    return outgoing.misfit(schema.descriptorOf(type).number);
   }
 
   /// {@return a sentence that says why this node cannot read some of the values that the peer
@@ -121,7 +121,8 @@ public final class PeerCodec {
   /// @param type a registered type of this node
   /// @throws UnwritableException if this node has not registered the type
   public Optional<String> misfitHere(Type type) {
-    return Optional.ofNullable(theirs.number(schema.shape(type).name)).flatMap(incoming::misfit);
+    return Optional.ofNullable(theirs.number(schema.descriptorOf(type).name))
+        .flatMap(incoming::misfit);
   }
 
   /// Writes the number of the value's type, then the value. The schema of this node must contain
@@ -134,8 +135,8 @@ public final class PeerCodec {
   /// @throws UnwritableException if the value cannot be sent, or if the peer would not understand
   ///   it
   public void write(Object value, ByteOutput out, RefCodec refs) {
-    LocalTypeDescriptor shape = schema.shape(value);
-    write(shape, shape, value, true, out, refs);
+    LocalTypeDescriptor descriptor = schema.descriptorOf(value);
+    write(descriptor, descriptor, value, true, out, refs);
   }
 
   /// Writes the number of a registered type, then a value of that type. Use this method if the
@@ -147,8 +148,8 @@ public final class PeerCodec {
   /// @param refs writes the references in the value
   /// @throws UnwritableException as for [#write(Object, ByteOutput, RefCodec)]
   public void write(Object value, Type root, ByteOutput out, RefCodec refs) {
-    LocalTypeDescriptor shape = schema.shape(root);
-    write(shape, shape, value, true, out, refs);
+    LocalTypeDescriptor descriptor = schema.descriptorOf(root);
+    write(descriptor, descriptor, value, true, out, refs);
   }
 
   /// Writes the reply to a request. The request declares the type of its reply, so the bytes do not
@@ -165,7 +166,7 @@ public final class PeerCodec {
   }
 
   private void write(
-      LocalTypeDescriptor shape,
+      LocalTypeDescriptor descriptor,
       ValueWriter writer,
       Object value,
       boolean numbered,
@@ -176,8 +177,8 @@ public final class PeerCodec {
     try {
       WriteContext to = new WriteContext(out, refs, problems, constants, outgoing);
       if (numbered) {
-        to.check(shape);
-        out.varint(shape.number);
+        to.check(descriptor);
+        out.varint(descriptor.number);
       }
       writer.write(value, to);
       out.checkLimit();
@@ -185,7 +186,8 @@ public final class PeerCodec {
     } catch (UnwritableException e) {
       throw e;
     } catch (RuntimeException | Error e) {
-      throw new UnwritableException("A value of " + shape.name + " could not be written: " + e, e);
+      throw new UnwritableException(
+          "A value of " + descriptor.name + " could not be written: " + e, e);
     } finally {
       if (!done) {
         out.truncate(start);
@@ -219,7 +221,7 @@ public final class PeerCodec {
   /// @throws MalformedException as for [#read(ByteInput, RefCodec)]
   public Object readAny(ByteInput in, RefCodec refs) {
     try {
-      return readers.shape(in.varint()).read(new ReadContext(in, refs));
+      return readers.byNumber(in.varint()).read(new ReadContext(in, refs));
     } catch (MalformedException e) {
       throw e;
     } catch (RuntimeException | Error e) {
@@ -236,14 +238,14 @@ public final class PeerCodec {
   /// @param refs reads the references in the value
   /// @throws MalformedException as for [#read(ByteInput, RefCodec)], or if the value has another type
   public Object read(ByteInput in, Type root, RefCodec refs) {
-    LocalTypeDescriptor shape = schema.shape(root);
+    LocalTypeDescriptor descriptor = schema.descriptorOf(root);
     try {
       int number = in.varint();
-      ValueReader reader = readers.shape(number);
-      String name = theirs.shape(number).name();
-      if (!name.equals(shape.name)) {
+      ValueReader reader = readers.byNumber(number);
+      String name = theirs.descriptor(number).name();
+      if (!name.equals(descriptor.name)) {
         throw new MalformedException(
-            "A " + shape.name + " was expected, but the value is a " + name);
+            "A " + descriptor.name + " was expected, but the value is a " + name);
       }
       return reader.read(new ReadContext(in, refs));
     } catch (MalformedException e) {

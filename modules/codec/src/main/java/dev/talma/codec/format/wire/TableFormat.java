@@ -164,7 +164,7 @@ public final class TableFormat {
     TableFormat format = new TableFormat(version);
     List<TypeDescriptor> descriptors = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      descriptors.add(format.shape(in, count));
+      descriptors.add(format.readDescriptor(in, count));
     }
     if (in.remaining() > 0) {
       throw new MalformedException("A table of types has bytes after its end");
@@ -172,7 +172,7 @@ public final class TableFormat {
     return new TypeTable(descriptors, version);
   }
 
-  private TypeDescriptor shape(ByteInput in, int count) {
+  private TypeDescriptor readDescriptor(ByteInput in, int count) {
     int kind = in.u8();
     String name = in.text();
     return switch (kind) {

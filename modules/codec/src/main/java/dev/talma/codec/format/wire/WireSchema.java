@@ -35,14 +35,14 @@ public final class WireSchema {
   private final Map<Type, LocalTypeDescriptor> byType;
   private final Map<Class<?>, LocalTypeDescriptor> byClass = new HashMap<>();
   private final Map<String, LocalTypeDescriptor> byName = new HashMap<>();
-  private final LocalTypeDescriptor[] shapes;
+  private final LocalTypeDescriptor[] descriptors;
   private final TypeTable table;
   private final TypeTable tableWithoutNulls;
 
-  private WireSchema(TypeGraphWalker walk) {
-    this.byType = Map.copyOf(walk.shapes());
-    this.shapes = walk.shapes().values().toArray(new LocalTypeDescriptor[0]);
-    for (LocalTypeDescriptor each : shapes) {
+  private WireSchema(TypeGraphWalker walker) {
+    this.byType = Map.copyOf(walker.descriptors());
+    this.descriptors = walker.descriptors().values().toArray(new LocalTypeDescriptor[0]);
+    for (LocalTypeDescriptor each : descriptors) {
       byName.put(each.name, each);
       if (each.isByClass() && each.type instanceof Class<?> type) {
         byClass.put(type, each);
@@ -50,7 +50,7 @@ public final class WireSchema {
     }
     this.table =
         new TypeTable(
-            walk.shapes().values().stream().map(LocalTypeDescriptor::descriptor).toList(),
+            walker.descriptors().values().stream().map(LocalTypeDescriptor::descriptor).toList(),
             TypeTable.VERSION_WITH_NULLS);
     byte[] _ = table(TypeTable.VERSION_WITH_NULLS); // refuses a table that is too large
     this.tableWithoutNulls =
@@ -79,25 +79,25 @@ public final class WireSchema {
   /// @return the schema
   /// @throws IllegalArgumentException as for [#of(Collection)]
   public static WireSchema ofRoots(List<Root> roots) {
-    TypeGraphWalker walk = new TypeGraphWalker(UnaryOperator.identity(), true);
-    ALWAYS.forEach(walk::root);
+    TypeGraphWalker walker = new TypeGraphWalker(UnaryOperator.identity(), true);
+    ALWAYS.forEach(walker::root);
     for (Root each : roots) {
       try {
-        walk.root(each.type, each.what);
+        walker.root(each.type, each.what);
       } catch (IllegalArgumentException e) {
         throw UnsupportedTypeErrors.in(each.what, e);
       }
     }
-    return new WireSchema(walk);
+    return new WireSchema(walker);
   }
 
   /// As [#of(Collection)], with other names for the types. Tests use this method to simulate two
   /// versions of a class.
   public static WireSchema of(Collection<? extends Type> roots, UnaryOperator<String> wireNames) {
-    TypeGraphWalker walk = new TypeGraphWalker(wireNames, true);
-    ALWAYS.forEach(walk::root);
-    roots.forEach(walk::root);
-    return new WireSchema(walk);
+    TypeGraphWalker walker = new TypeGraphWalker(wireNames, true);
+    ALWAYS.forEach(walker::root);
+    roots.forEach(walker::root);
+    return new WireSchema(walker);
   }
 
   /// {@return the name by which other nodes know a class: the old name if it has the annotation
@@ -170,7 +170,7 @@ public final class WireSchema {
   }
 
   /// {@return the table as a peer with this version of the protocol gets it}
-  public TypeTable shapes(int version) {
+  public TypeTable typeTable(int version) {
     return version >= TypeTable.VERSION_WITH_NULLS ? table : tableWithoutNulls;
   }
 
@@ -178,14 +178,14 @@ public final class WireSchema {
     return byName;
   }
 
-  LocalTypeDescriptor shape(Object value) {
+  LocalTypeDescriptor descriptorOf(Object value) {
     Class<?> type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
-    LocalTypeDescriptor shape = byClass.get(type);
-    if (shape != null) {
-      return shape;
+    LocalTypeDescriptor descriptor = byClass.get(type);
+    if (descriptor != null) {
+      return descriptor;
     }
     for (LocalTypeDescriptor each :
-        shapes) { // a converter also takes subclasses, such as those of JsonNode
+        descriptors) { // a converter also takes subclasses, such as those of JsonNode
       if (each instanceof LocalValue root
           && root.isByClass()
           && root.javaType() instanceof JavaType.ConvertedType(SubstituteConversion conversion, _)
@@ -196,13 +196,13 @@ public final class WireSchema {
     throw unknown(type.getName());
   }
 
-  LocalTypeDescriptor shape(Type type) {
+  LocalTypeDescriptor descriptorOf(Type type) {
     Type normal = TypeNormalizer.normal(type, Map.of());
-    LocalTypeDescriptor shape = byType.get(normal);
-    if (shape == null) {
+    LocalTypeDescriptor descriptor = byType.get(normal);
+    if (descriptor == null) {
       throw unknown(TypeNormalizer.name(normal));
     }
-    return shape;
+    return descriptor;
   }
 
   LocalRecord request(Class<?> type) {

@@ -111,7 +111,7 @@ public final class ActorData {
   }
 
   /// Called before the first message of a run.
-  public void started() {
+  public void onStarted() {
     if (rows != null) {
       rows.started();
     }
@@ -127,7 +127,7 @@ public final class ActorData {
   /// {@return the calls of the program for its reminders}
   ///
   /// @param isStarting whether the actor has not begun to take messages
-  public ReminderOperations reminderCalls(boolean isStarting) {
+  public ReminderOperations reminderOperations(boolean isStarting) {
     return new ReminderOperations(actor, reminders, state, isStarting);
   }
 
@@ -140,7 +140,7 @@ public final class ActorData {
   /// parameters.
   ///
   /// @return whether the unit has anything to store or to send
-  public boolean endStep(
+  public boolean endUnitOfWork(
       UnitOfWork unit, @Nullable Object present, List<DurableWork> inHand, boolean isComplete) {
     if (rows != null) {
       rows.putChangesInPlace(present);
@@ -155,7 +155,7 @@ public final class ActorData {
             inHand.isEmpty() ? finished : finishedAnd(inHand),
             reminders.hasChanged());
     for (UnitOfWorkParticipant part : parts) {
-      part.endStep(end);
+      part.endUnitOfWork(end);
     }
     state.secure(unit, actor.time());
     if (!unit.hasChange() && unit.outputs.isEmpty()) {
@@ -175,12 +175,12 @@ public final class ActorData {
   ///
   /// @param isBlameless whether the attempts do not count
   public UnitOfWork abort(Throwable thrown, boolean isBlameless) {
-    List<DurableWork> own = finishedAnd(actor.host().inHand());
-    parts.forEach(UnitOfWorkParticipant::discardStep);
+    List<DurableWork> own = finishedAnd(actor.host().inProgress());
+    parts.forEach(UnitOfWorkParticipant::discardUnitOfWork);
     state.spoil();
     UnitOfWork attempts = new UnitOfWork();
     own.forEach(work -> incoming.fail(work, thrown, isBlameless, attempts));
-    reminders.endStep(attempts);
+    reminders.endUnitOfWork(attempts);
     attempts.wake = reminders.wake();
     return attempts;
   }
@@ -188,7 +188,7 @@ public final class ActorData {
   /// Takes back what the current unit of work has done to the state, the rows, the journal and the
   /// events.
   public void discardChanges() {
-    parts.subList(0, parts.indexOf(requests)).forEach(UnitOfWorkParticipant::discardStep);
+    parts.subList(0, parts.indexOf(requests)).forEach(UnitOfWorkParticipant::discardUnitOfWork);
   }
 
   /// Called when the actor ends or loads again.

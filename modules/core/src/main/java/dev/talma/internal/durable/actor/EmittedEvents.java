@@ -51,16 +51,16 @@ public final class EmittedEvents implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void endStep(End end) {
+  public void endUnitOfWork(End end) {
     if (deletes || !emitted.isEmpty()) {
       end.unit().events = new EventChange(deletes ? last : 0, List.copyOf(emitted));
       last += emitted.size();
-      discardStep();
+      discardUnitOfWork();
     }
   }
 
   @Override
-  public void discardStep() {
+  public void discardUnitOfWork() {
     emitted.clear();
     deletes = false;
   }

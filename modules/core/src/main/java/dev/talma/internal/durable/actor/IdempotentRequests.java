@@ -36,7 +36,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
   private static final int PURGE_AT = 16;
 
   private final LoadedActorInfo actor;
-  private final Consumer<UnitOfWork> internalSteps;
+  private final Consumer<UnitOfWork> internalUnits;
   private final ForwardedRequestFormat forwards;
   private final DurabilityLogging log;
   private final HandledIds handled;
@@ -57,12 +57,12 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
 
   public IdempotentRequests(
       LoadedActorInfo actor,
-      Consumer<UnitOfWork> internalSteps,
+      Consumer<UnitOfWork> internalUnits,
       ForwardedRequestFormat forwards,
       DurabilityLogging log,
       HandledIds handled) {
     this.actor = actor;
-    this.internalSteps = internalSteps;
+    this.internalUnits = internalUnits;
     this.forwards = forwards;
     this.log = log;
     this.handled = handled;
@@ -80,7 +80,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
     if (found.isPresent()) {
       Object outcome = outcome(request, found.get());
       if (!(outcome instanceof AskFailure.HandledBefore) || !resumeForward(request, found.get())) {
-        internalSteps.accept(UnitOfWork.of(new DurableWork.Answer(request.asker, outcome)));
+        internalUnits.accept(UnitOfWork.of(new DurableWork.Answer(request.asker, outcome)));
       }
       return false;
     }
@@ -109,7 +109,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
     if (!forwards.isRepeatable(forward.get())) { // from now on, the target may have got it
       UnitOfWork internal = new UnitOfWork();
       record(request, "", Optional.empty(), internal);
-      internalSteps.accept(internal);
+      internalUnits.accept(internal);
     }
     return true;
   }
@@ -120,7 +120,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
     if (first != null && !first.isForwarded) {
       return true;
     }
-    for (DurableWork work : actor.host().inHand()) {
+    for (DurableWork work : actor.host().inProgress()) {
       if (work instanceof DurableWork.Request other
           && !other.isClosed
           && other.id().equals(request.id())) {
@@ -182,7 +182,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
   /// or of an earlier run.
   public void reply(DurableWork.Request request, Object value) {
     boolean isOwn =
-        actor.host().inHand().contains(request)
+        actor.host().inProgress().contains(request)
             || postponed.contains(request)
             || pending.get(request.id()) == request;
     if (isOwn && !request.isClosed) {
@@ -198,7 +198,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void endStep(End end) {
+  public void endUnitOfWork(End end) {
     UnitOfWork unit = end.unit();
     List<DurableWork> own = end.own();
     boolean changes = end.hasEffects();
@@ -316,7 +316,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
 
   /// Called when a unit of work has crashed. The asks that it has replied to fail.
   @Override
-  public void discardStep() {
+  public void discardUnitOfWork() {
     replies.keySet().forEach(this::forget);
     replies.clear();
     postponed.forEach(this::forget);

@@ -85,7 +85,7 @@ public final class IncomingWork implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void endStep(End end) {
+  public void endUnitOfWork(End end) {
     for (DurableWork work : end.own()) {
       record(work, finished.contains(work), end.hasEffects(), end.unit());
     }
@@ -93,7 +93,7 @@ public final class IncomingWork implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void discardStep() {
+  public void discardUnitOfWork() {
     finished.clear();
   }
 

@@ -50,7 +50,7 @@ public final class ReminderProblems {
   private record Key(Kind kind, String subject) {}
 
   private static final class Evidence {
-    final Set<WallClockTimer> alarms = new HashSet<>();
+    final Set<WallClockTimer> clockTimers = new HashSet<>();
 
     /// The problem lasts at least until this value of `nanoTime()`.
     long until;
@@ -66,24 +66,28 @@ public final class ReminderProblems {
 
   /// Called when a wall-clock timer begins to wait for its reminder, or finds that it has to wait
   /// longer.
-  void look(ActorId actor, WallClockTimer alarm) {
-    ReminderEntry entry = alarm.work.entry;
+  void look(ActorId actor, WallClockTimer clockTimer) {
+    ReminderEntry entry = clockTimer.work.entry;
     Instant now = host.time().now();
     if (entry.message() instanceof UnreadableReminder unreadable) {
       report(
-          Kind.UNREADABLE_REMINDERS, actor, alarm, String.valueOf(unreadable.cause().getMessage()));
+          Kind.UNREADABLE_REMINDERS,
+          actor,
+          clockTimer,
+          String.valueOf(unreadable.cause().getMessage()));
     } else if (entry.skipsTimeAfter(now.plus(TOLERANCE))) {
       report(
           Kind.WRONG_CLOCK,
           actor,
-          alarm,
+          clockTimer,
           "The repeating reminder \"%s\" of %s pauses until %s, and it is %s now. A clock was ahead when the reminder last came or was set, or this clock is behind"
               .formatted(entry.timer().key(), actor, entry.timer().due(), now));
     }
   }
 
-  private synchronized void report(Kind kind, ActorId actor, WallClockTimer alarm, String detail) {
-    report(new Key(kind, actor.type()), detail).alarms.add(alarm);
+  private synchronized void report(
+      Kind kind, ActorId actor, WallClockTimer clockTimer, String detail) {
+    report(new Key(kind, actor.type()), detail).clockTimers.add(clockTimer);
   }
 
   @GuardedBy("this")
@@ -94,14 +98,14 @@ public final class ReminderProblems {
   }
 
   /// Called with the wall-clock timers of an actor that ends.
-  void ended(Collection<WallClockTimer> alarms) {
+  void ended(Collection<WallClockTimer> clockTimers) {
     if (!hasProblems) {
       return;
     }
     synchronized (this) {
       for (Evidence evidence : open.values()) {
-        for (WallClockTimer alarm : alarms) {
-          if (evidence.alarms.remove(alarm)) {
+        for (WallClockTimer clockTimer : clockTimers) {
+          if (evidence.clockTimers.remove(clockTimer)) {
             prolong(evidence);
           }
         }
@@ -127,8 +131,8 @@ public final class ReminderProblems {
     checked = now;
     for (var each : Map.copyOf(open).entrySet()) {
       Evidence evidence = each.getValue();
-      evidence.alarms.removeIf(WallClockTimer::isOver);
-      if (evidence.alarms.isEmpty() && host.time().nanoTime() - evidence.until >= 0) {
+      evidence.clockTimers.removeIf(WallClockTimer::isOver);
+      if (evidence.clockTimers.isEmpty() && host.time().nanoTime() - evidence.until >= 0) {
         open.remove(each.getKey());
         host.problems().clear(each.getKey().kind, each.getKey().subject);
       }

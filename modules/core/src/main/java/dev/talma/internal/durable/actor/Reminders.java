@@ -51,7 +51,7 @@ public final class Reminders implements UnitOfWorkParticipant {
   private Map<String, Optional<ReminderEntry>> before = Collections.emptyMap();
 
   /// For each slot, the message that is wanted, and the wall-clock timer that delivers it.
-  private Map<String, WallClockTimer> alarms = Collections.emptyMap();
+  private Map<String, WallClockTimer> clockTimers = Collections.emptyMap();
 
   /// The reminders that have stored a part of their effects, and are not finished.
   private Map<DueReminder, StoredFailure> begun = Collections.emptyMap();
@@ -146,8 +146,8 @@ public final class Reminders implements UnitOfWorkParticipant {
 
   /// Whether the reminder was neither replaced nor cancelled, and belongs to this object.
   boolean isWanted(DueReminder work) {
-    WallClockTimer alarm = alarms.get(work.entry.slot());
-    return alarm != null && alarm.work == work && present(work) != null;
+    WallClockTimer clockTimer = clockTimers.get(work.entry.slot());
+    return clockTimer != null && clockTimer.work == work && present(work) != null;
   }
 
   /// {@return the entry of a due reminder; null if the reminder was replaced or cancelled} The
@@ -219,7 +219,7 @@ public final class Reminders implements UnitOfWorkParticipant {
         retries.afterFailure(entry, RetryDecision.Cause.PROGRAM, why, unit).orElse(null);
     before.remove(entry.slot());
     replace(entry.slot(), next);
-    endStep(entry.slot(), entry, next, unit);
+    endUnitOfWork(entry.slot(), entry, next, unit);
     unit.wake = wake();
   }
 
@@ -244,17 +244,17 @@ public final class Reminders implements UnitOfWorkParticipant {
   ///
   /// @param id see [DurableWork#id()]
   public boolean ring(String id) {
-    Optional<WallClockTimer> alarm =
-        alarms.values().stream()
+    Optional<WallClockTimer> clockTimer =
+        clockTimers.values().stream()
             .filter(it -> it.work.attempts() > 0 && it.work.id().equals(id))
             .findAny();
-    alarm.ifPresent(WallClockTimer::ring);
-    return alarm.isPresent();
+    clockTimer.ifPresent(WallClockTimer::ring);
+    return clockTimer.isPresent();
   }
 
   /// Delivers the due reminders that were [postponed][#postpone] until a time.
   public void ringPostponed(Instant until) {
-    alarms.values().stream()
+    clockTimers.values().stream()
         .filter(it -> it.work.entry.failure().isPresent() && it.work.entry.time().equals(until))
         .forEach(WallClockTimer::ring);
   }
@@ -265,7 +265,7 @@ public final class Reminders implements UnitOfWorkParticipant {
     var entry = new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), message);
     if (!entries.containsKey(entry.slot())) {
       replace(entry.slot(), entry);
-      endStep(entry.slot(), null, entry, unit);
+      endUnitOfWork(entry.slot(), null, entry, unit);
     }
     unit.wake = wake();
   }
@@ -296,17 +296,18 @@ public final class Reminders implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void endStep(End end) {
-    endStep(end.unit());
+  public void endUnitOfWork(End end) {
+    endUnitOfWork(end.unit());
   }
 
   /// Adds the changes to a unit of work that ends, and sets their wall-clock timers.
-  void endStep(UnitOfWork unit) {
-    before.forEach((slot, former) -> endStep(slot, former.orElse(null), entries.get(slot), unit));
+  void endUnitOfWork(UnitOfWork unit) {
+    before.forEach(
+        (slot, former) -> endUnitOfWork(slot, former.orElse(null), entries.get(slot), unit));
     before.clear();
   }
 
-  private void endStep(
+  private void endUnitOfWork(
       String slot, @Nullable ReminderEntry former, @Nullable ReminderEntry entry, UnitOfWork unit) {
     if (timerOf(former) != timerOf(entry)) {
       ReminderEntry either = Objects.requireNonNull(entry == null ? former : entry);
@@ -321,9 +322,9 @@ public final class Reminders implements UnitOfWorkParticipant {
     } else if (former == null || entry == null || former.failure().equals(entry.failure())) {
       return;
     }
-    WallClockTimer alarm = alarms.remove(slot);
-    if (alarm != null) {
-      alarm.cancel();
+    WallClockTimer clockTimer = clockTimers.remove(slot);
+    if (clockTimer != null) {
+      clockTimer.cancel();
     }
     if (entry != null) {
       arm(entry, false);
@@ -331,20 +332,20 @@ public final class Reminders implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void discardStep() {
+  public void discardUnitOfWork() {
     before.forEach((slot, former) -> replace(slot, former.orElse(null)));
     before.clear();
   }
 
   private void arm(ReminderEntry entry, boolean isFirst) {
-    var alarm = new WallClockTimer(new DueReminder(entry), actor, problems);
-    alarms = LazyCollections.writable(alarms);
-    alarms.put(entry.slot(), alarm);
+    var clockTimer = new WallClockTimer(new DueReminder(entry), actor, problems);
+    clockTimers = LazyCollections.writable(clockTimers);
+    clockTimers.put(entry.slot(), clockTimer);
     if (isFirst) {
-      alarm.cancel();
-      actor.host().deliverFirst(alarm.work);
+      clockTimer.cancel();
+      actor.host().deliverFirst(clockTimer.work);
     } else {
-      alarm.check();
+      clockTimer.check();
     }
   }
 
@@ -353,7 +354,7 @@ public final class Reminders implements UnitOfWorkParticipant {
     Instant soon = time.now().plus(WakeUpTimes.AFTER_CRASH);
     byTime.stream()
         .takeWhile(entry -> !entry.time().isAfter(soon))
-        .flatMap(entry -> Stream.ofNullable(alarms.get(entry.slot())))
+        .flatMap(entry -> Stream.ofNullable(clockTimers.get(entry.slot())))
         .forEach(WallClockTimer::followClock);
   }
 
@@ -370,8 +371,8 @@ public final class Reminders implements UnitOfWorkParticipant {
 
   /// Called when the actor ends or loads again. The reminders stay in the store.
   void end() {
-    problems.ended(alarms.values());
-    alarms.values().forEach(WallClockTimer::cancel);
-    alarms.clear();
+    problems.ended(clockTimers.values());
+    clockTimers.values().forEach(WallClockTimer::cancel);
+    clockTimers.clear();
   }
 }

@@ -67,13 +67,13 @@ public final class StoredJournal implements Journal, UnitOfWorkParticipant {
     }
   }
 
-  private long sizeBeforeStep() {
+  private long sizeBeforeUnit() {
     return clears ? 0 : head.size();
   }
 
   @Override
   public long size() {
-    return sizeBeforeStep() + appended.size();
+    return sizeBeforeUnit() + appended.size();
   }
 
   @Override
@@ -84,8 +84,8 @@ public final class StoredJournal implements Journal, UnitOfWorkParticipant {
               .formatted(PlainText.of(id.toString()), after, limit));
     }
     List<JournalEntry> stored = List.of();
-    if (after < sizeBeforeStep()) {
-      stored = reader.ownEntries(after, (int) Math.min(limit, sizeBeforeStep() - after));
+    if (after < sizeBeforeUnit()) {
+      stored = reader.ownEntries(after, (int) Math.min(limit, sizeBeforeUnit() - after));
     }
     return Stream.concat(
             stored.stream().filter(entry -> entry.number() <= head.size()), // not a later owner's
@@ -123,7 +123,7 @@ public final class StoredJournal implements Journal, UnitOfWorkParticipant {
   }
 
   @Override
-  public void endStep(End end) {
+  public void endUnitOfWork(End end) {
 
     boolean changes =
         clears
@@ -136,12 +136,12 @@ public final class StoredJournal implements Journal, UnitOfWorkParticipant {
       end.unit().inputKeys = keys;
       end.unit().ended = ended.orElse(null);
       head = new JournalHead(size(), label, hasWork);
-      discardStep();
+      discardUnitOfWork();
     }
   }
 
   @Override
-  public void discardStep() {
+  public void discardUnitOfWork() {
     appended.clear();
     clears = false;
     keys = Map.of();

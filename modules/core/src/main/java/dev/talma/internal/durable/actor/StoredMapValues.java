@@ -35,7 +35,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
   private final boolean hasChangeTracking;
   private final Consumer<Object> onPut;
   private Translator translator;
-  private final RowDirtyChecker held = new RowDirtyChecker();
+  private final RowDirtyChecker dirtyChecker = new RowDirtyChecker();
 
   /// The mutable values that the current unit of work has written.
   private Set<TrackedRowValue> written = new HashSet<>();
@@ -55,7 +55,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
   @Override
   public Optional<V> get(String key) {
     RowKeys.check(key, 1, this);
-    TrackedRowValue known = held.latest(key);
+    TrackedRowValue known = dirtyChecker.latest(key);
     return known != null && isCurrent(known) && !hasOlderChange(known.row.origin)
         ? Optional.of(cast(known.value))
         : texts.get(rows.name(), key).map(json -> read(key, json));
@@ -66,12 +66,12 @@ final class StoredMapValues<V> implements StoredMap<V> {
     RowKeys.check(key, 1, this);
     Objects.requireNonNull(value, () -> "A value of " + this + " is null. Call remove instead");
     texts.requireState();
-    TrackedRowValue known = held.latest(key);
+    TrackedRowValue known = dirtyChecker.latest(key);
     boolean isKnown = known != null && (known.value == value || isCurrent(known));
-    TrackedRowValue into = known != null && isKnown ? known : held.create(key);
+    TrackedRowValue into = known != null && isKnown ? known : dirtyChecker.create(key);
     into.isKept &= into.value == value;
     if (isKnown && !isCurrent(into)) {
-      held.keep(into);
+      dirtyChecker.keep(into);
     }
     write(into, value, into.writer, true);
     into.isPutImplied = false;
@@ -84,13 +84,13 @@ final class StoredMapValues<V> implements StoredMap<V> {
 
   /// Whether the row of a value was neither replaced nor removed.
   boolean hasRow(TrackedRowValue value) {
-    return held.isLive(value);
+    return dirtyChecker.isLive(value);
   }
 
   @Override
   public void remove(String key) {
     RowKeys.check(key, 1, this);
-    held.forget(key);
+    dirtyChecker.forget(key);
     texts.remove(rows.name(), key);
   }
 
@@ -121,20 +121,22 @@ final class StoredMapValues<V> implements StoredMap<V> {
   }
 
   private V read(String key, String json) {
-    if (held.isFull()) {
+    if (dirtyChecker.isFull()) {
       throw new IllegalStateException(
           "One message has read more mutable values of %s than Talma can watch in this heap. Read fewer in one message, or make %s immutable, as with List.copyOf"
               .formatted(this, rows.values()));
     }
-    TrackedRowValue known = held.latest(key);
+    TrackedRowValue known = dirtyChecker.latest(key);
     if (known != null
         && (hasOlderChange(known)
             || hasOlderChange(known.row.reported)
             || hasOlderChange(known.row.origin))) {
       texts.putChangesForRead();
-      known = held.latest(key);
+      known = dirtyChecker.latest(key);
     }
-    return known != null && isCurrent(known) ? cast(known.value) : read(held.create(key), json);
+    return known != null && isCurrent(known)
+        ? cast(known.value)
+        : read(dirtyChecker.create(key), json);
   }
 
   private boolean hasOlderChange(@Nullable TrackedRowValue value) {
@@ -196,7 +198,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
     }
     texts.put(rows.name(), key, written.text());
     if (replaces) {
-      held.forget(key);
+      dirtyChecker.forget(key);
       into.row = new TrackedRowValue.Row();
     }
     into.row.version++;
@@ -227,12 +229,12 @@ final class StoredMapValues<V> implements StoredMap<V> {
     into.writer = writer;
     into.message = texts.message();
 
-    held.hold(into, json);
+    dirtyChecker.hold(into, json);
   }
 
   /// {@return whether the change of an earlier message's value has to be stored}
   boolean findChanges() {
-    changed = held.changed();
+    changed = dirtyChecker.changed();
     if (!hasChangeTracking && !changed.isEmpty()) {
       changed.stream().filter(it -> !isCurrent(it)).forEach(it -> texts.late.report(this, it));
       changed = changed.stream().filter(this::isCurrent).toList();
@@ -242,7 +244,9 @@ final class StoredMapValues<V> implements StoredMap<V> {
 
   /// {@return the values that the current unit of work has changed or written}
   Stream<TrackedRowValue> touched() {
-    return Stream.concat(changed.stream(), written.stream()).distinct().filter(held::isLive);
+    return Stream.concat(changed.stream(), written.stream())
+        .distinct()
+        .filter(dirtyChecker::isLive);
   }
 
   /// Puts the values that [#findChanges()] has found.
@@ -266,7 +270,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
             "it had put, and has removed elements. To change the row, put the value again. To use a buffer again, put a copy");
       }
       if (!isCurrent(each)) {
-        held.keep(each);
+        dirtyChecker.keep(each);
         each.isPutImplied = true;
       }
       try {
@@ -285,27 +289,27 @@ final class StoredMapValues<V> implements StoredMap<V> {
 
   /// Called before the first message. What an actor reads at its start, it reads to keep.
   void started() {
-    held.keepAll();
+    dirtyChecker.keepAll();
   }
 
   /// Called between two messages.
   void endMessage() {
     if (!hasChangeTracking) {
-      for (TrackedRowValue each : held.releaseAll()) {
+      for (TrackedRowValue each : dirtyChecker.releaseAll()) {
         if (each.needsComparing()) {
           texts.late.sample(this, each);
         }
       }
-    } else if (!held.shrink()) {
+    } else if (!dirtyChecker.shrink()) {
       texts.log.rowNotWatched(texts.id, rows);
     }
   }
 
   /// The changes of a discarded unit of work stay in its values, so a further change of these is
   /// rejected.
-  void discardStep() {
+  void discardUnitOfWork() {
     written.addAll(changed);
-    written.addAll(held.changed());
+    written.addAll(dirtyChecker.changed());
     for (TrackedRowValue each : written) {
       each.version = -1;
       try {
@@ -317,10 +321,10 @@ final class StoredMapValues<V> implements StoredMap<V> {
         each.snapshot = null;
       }
     }
-    endStep();
+    endUnitOfWork();
   }
 
-  void endStep() {
+  void endUnitOfWork() {
     changed = List.of();
     if (!written.isEmpty()) {
       written.forEach(it -> it.isPutImplied = false);
@@ -330,7 +334,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
 
   /// Makes all values mere copies.
   void release() {
-    held.forgetAll();
+    dirtyChecker.forgetAll();
   }
 
   @SuppressWarnings("unchecked") // the translator is that of the declared type

@@ -229,7 +229,7 @@ public final class StoredRows implements UnitOfWorkParticipant {
     putChanges(nextState);
     if (hasPutForRead) {
       hasPutForRead = false;
-      AliasedValueCheck parts = sharedParts(nextState);
+      AliasedValueCheck parts = aliasCheck(nextState);
       maps.values().stream()
           .flatMap(StoredMapValues::touched)
           .filter(it -> it.isPutImplied)
@@ -249,14 +249,14 @@ public final class StoredRows implements UnitOfWorkParticipant {
     for (StoredMapValues<?> map : maps.values()) {
       hasOlder |= map.findChanges();
     }
-    Predicate<TrackedRowValue> isShared = hasOlder ? sharedParts(nextState)::isShared : _ -> false;
+    Predicate<TrackedRowValue> isShared = hasOlder ? aliasCheck(nextState)::isShared : _ -> false;
     maps.values().forEach(map -> map.putChanges(isShared));
     if (!present.isEmpty()) {
       state.storeWithRows();
     }
   }
 
-  private AliasedValueCheck sharedParts(@Nullable Object nextState) {
+  private AliasedValueCheck aliasCheck(@Nullable Object nextState) {
     try {
       var parts = new AliasedValueCheck(state.changeableParts(nextState), message);
       maps.values().stream().flatMap(StoredMapValues::touched).forEach(parts::add);
@@ -281,8 +281,8 @@ public final class StoredRows implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void endStep(End end) {
-    maps.values().forEach(StoredMapValues::endStep);
+  public void endUnitOfWork(End end) {
+    maps.values().forEach(StoredMapValues::endUnitOfWork);
     if (!present.isEmpty()) {
       if (hasPut && type.stateExpiry().isPresent()) {
         state.storeBeforeOutput(); // the state may have expired, or may be a constant one
@@ -295,11 +295,11 @@ public final class StoredRows implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void discardStep() {
+  public void discardUnitOfWork() {
     present = new RowChanges();
     hasPut = false;
     emptied.clear();
-    maps.values().forEach(StoredMapValues::discardStep);
+    maps.values().forEach(StoredMapValues::discardUnitOfWork);
 
     message++;
   }

@@ -259,7 +259,7 @@ public final class StoredState implements UnitOfWorkParticipant {
   ///
   /// @throws IllegalArgumentException if the state has the wrong class; nothing has changed then
   @Override
-  public void endStep(End end) {
+  public void endUnitOfWork(End end) {
     UnitOfWork unit = end.unit();
     Object present = end.present();
     boolean isComplete = end.isComplete();
@@ -284,7 +284,7 @@ public final class StoredState implements UnitOfWorkParticipant {
       isDeleted = deletes;
       unit.state = deletes ? UnitOfWork.DELETED : copy();
     }
-    discardStep();
+    discardUnitOfWork();
   }
 
   /// Adds the unchanged state to a unit of work, if the unit can show a state that the store lacks,
@@ -341,7 +341,7 @@ public final class StoredState implements UnitOfWorkParticipant {
   }
 
   @Override
-  public void discardStep() {
+  public void discardUnitOfWork() {
     hasRows = false;
     saved = null;
     deletes = false;

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /// the current unit ends or is discarded.
 interface UnitOfWorkParticipant {
   /// Moves the changes into a unit of work that ends.
-  void endStep(End end);
+  void endUnitOfWork(End end);
 
   /// Rolls the changes back, because the unit of work has crashed.
-  void discardStep();
+  void discardUnitOfWork();
 
   /// A unit of work that ends.
   ///

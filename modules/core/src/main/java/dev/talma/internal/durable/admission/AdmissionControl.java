@@ -30,7 +30,7 @@ public final class AdmissionControl {
   private static final long LATE_SECONDS = 10;
 
   public final BackgroundWorkClock clock;
-  public final CrossProcessQueueStatus shared = new CrossProcessQueueStatus(this);
+  public final CrossProcessQueueStatus queueStatus = new CrossProcessQueueStatus(this);
   final SystemHost host;
   final StoreWriter writer;
   final Ticker ticker;

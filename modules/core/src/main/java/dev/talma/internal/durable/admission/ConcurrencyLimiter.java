@@ -1,8 +1,8 @@
 package dev.talma.internal.durable.admission;
 
+import dev.talma.admission.WorkGate.AdmissionPermit;
 import dev.talma.admission.WorkGate.Demand;
 import dev.talma.admission.WorkGate.Item;
-import dev.talma.admission.WorkGate.Turn;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +46,7 @@ final class ConcurrencyLimiter {
   private int ticks;
 
   /// When an item has last received the last permit that `withMaxRunning` allows, after a wait.
-  private Instant lastSlotAfterWait = Instant.MIN;
+  private Instant lastPermitAfterWait = Instant.MIN;
 
   /// The items of one kind. They are measured apart, because a small item says nothing about one of
   /// another kind.
@@ -54,7 +54,7 @@ final class ConcurrencyLimiter {
   /// @param aside the places that wait for the limit of this kind, and so have left the queue
   private record Line(RunningItemCount count, SequencedSet<Place> aside) {
     boolean isUnused() {
-      return count.turns == 0 && aside.isEmpty();
+      return count.permits == 0 && aside.isEmpty();
     }
   }
 
@@ -78,11 +78,11 @@ final class ConcurrencyLimiter {
   /// {@return how many items the heap lets run} If one kind waits for its own limit, no more than run now.
   synchronized int heapLimit() {
     boolean isKindFull = lines.values().stream().anyMatch(line -> !line.aside.isEmpty());
-    return isKindFull ? Math.min(all.turns, limit(all)) : limit(all);
+    return isKindFull ? Math.min(all.permits, limit(all)) : limit(all);
   }
 
   /// See [dev.talma.admission.WorkGate#enter].
-  Optional<Turn> await(Item item, @Nullable SuspectAttempt suspectAttempt) {
+  Optional<AdmissionPermit> await(Item item, @Nullable SuspectAttempt suspectAttempt) {
     var place = new Place(item, suspectAttempt);
     boolean mayRun = false;
     try {
@@ -116,28 +116,28 @@ final class ConcurrencyLimiter {
     return count.limit(gate.admission.reading());
   }
 
-  synchronized Instant lastSlotAfterWait() {
-    return lastSlotAfterWait;
+  synchronized Instant lastPermitAfterWait() {
+    return lastPermitAfterWait;
   }
 
   synchronized boolean isBelowSetting() {
-    return all.turns < gate.maxRunning(false);
+    return all.permits < gate.maxRunning(false);
   }
 
   private boolean hasRoom(Place place) {
     return isBelowSetting()
         && (place.isAlone()
-            || (!gate.crashes.isolation.holdsBack(System.nanoTime()) && all.turns < limit(all)));
+            || (!gate.crashes.isolation.holdsBack(System.nanoTime()) && all.permits < limit(all)));
   }
 
   private boolean hasRoom(Line line) {
-    return line.count.turns < limit(line.count);
+    return line.count.permits < limit(line.count);
   }
 
   /// Callers have some further permits, so that long items cannot keep them all waiting.
   private boolean hasRoomForCaller(Line line) {
     return Stream.of(all, line.count)
-        .allMatch(it -> it.turns - it.turns / 8 - HeapCapacity.FEW < limit(it));
+        .allMatch(it -> it.permits - it.permits / 8 - HeapCapacity.FEW < limit(it));
   }
 
   private Line lineOf(Place place) {
@@ -152,7 +152,7 @@ final class ConcurrencyLimiter {
       if (next.isAlone() || hasRoom(line)) {
         next.decide(true);
         if (!isBelowSetting()) {
-          lastSlotAfterWait = gate.admission.host.time().now();
+          lastPermitAfterWait = gate.admission.host.time().now();
         }
         recall(line);
       } else {
@@ -195,7 +195,7 @@ final class ConcurrencyLimiter {
   }
 
   /// An item from its arrival until it releases its permit.
-  private final class Place implements Turn {
+  private final class Place implements AdmissionPermit {
     private final Item item;
     private final String kind;
     private final @Nullable SuspectAttempt suspectAttempt;
@@ -204,7 +204,7 @@ final class ConcurrencyLimiter {
 
     // The lock of the limiter guards these fields.
     private long position;
-    private boolean hasTurn;
+    private boolean hasPermit;
     private boolean isInCode;
 
     Place(Item item, @Nullable SuspectAttempt suspectAttempt) {
@@ -253,13 +253,13 @@ final class ConcurrencyLimiter {
       }
     }
 
-    private void count(int turns, int begun) {
-      all.add(turns, begun);
-      lineOf(this).count.add(turns, begun);
+    private void count(int permits, int begun) {
+      all.add(permits, begun);
+      lineOf(this).count.add(permits, begun);
     }
 
     private boolean enterCode() {
-      isInCode = hasTurn;
+      isInCode = hasPermit;
       count(0, isInCode ? 1 : 0);
       return isInCode;
     }
@@ -267,7 +267,7 @@ final class ConcurrencyLimiter {
     void decide(boolean runsNow) {
       if (runsNow) {
         count(1, 0);
-        hasTurn = true;
+        hasPermit = true;
       }
       addWaiting(-1);
       isDecided = true;
@@ -324,8 +324,8 @@ final class ConcurrencyLimiter {
         if (!isDecided && (queue.remove(this) || lineOf(this).aside.remove(this))) {
           decide(false); // an error has ended its wait
         }
-        if (hasTurn) {
-          hasTurn = false;
+        if (hasPermit) {
+          hasPermit = false;
           count(-1, isInCode ? -1 : 0);
           Line line = lineOf(this);
           recall(line);

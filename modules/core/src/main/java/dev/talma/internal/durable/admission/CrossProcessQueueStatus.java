@@ -58,6 +58,6 @@ public final class CrossProcessQueueStatus {
   }
 
   private Optional<CrashMarks> marks() {
-    return admission.writer.adapter.store().crashMarks();
+    return admission.writer.capabilities.store().crashMarks();
   }
 }

@@ -99,7 +99,7 @@ final class PoisonMessageDetector {
     isolation.renew();
     dead.clear();
     deaths.clear();
-    boolean isShared = admission.writer.adapter.store().isShared();
+    boolean isShared = admission.writer.capabilities.store().isShared();
     marks.forEach(
         (key, value) -> {
           if (marked.containsKey(key) || unwritten.containsKey(key) || key.equals(process)) {
@@ -141,7 +141,7 @@ final class PoisonMessageDetector {
 
   /// Whether an item needs a [SuspectAttempt].
   boolean concerns(Item item) {
-    if (item.past() == Past.NEW || admission.writer.adapter.store().crashMarks().isEmpty()) {
+    if (item.past() == Past.NEW || admission.writer.capabilities.store().crashMarks().isEmpty()) {
       return false;
     }
     synchronized (this) {
@@ -226,7 +226,7 @@ final class PoisonMessageDetector {
   /// The mark may have come from a living process, which has taken it back since.
   synchronized CompletableFuture<?> readAgainIfMarked(Item item) {
     if (!deaths.isEmpty()
-        && admission.writer.adapter.store().isShared()
+        && admission.writer.capabilities.store().isShared()
         && deaths.getOrDefault(keyOf(item.name(), item.id()), 0L) >= IN_GROUP
         && read.isDone()) {
       read = call(store -> lower(store.read(type)));

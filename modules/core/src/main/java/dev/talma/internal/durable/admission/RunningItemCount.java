@@ -10,7 +10,7 @@ final class RunningItemCount {
   private static final long SETTLE_NANOS = 250_000_000;
 
   /// How many items have a permit.
-  int turns;
+  int permits;
 
   /// How many of these have woken, and so have begun their code.
   final AtomicInteger inCode = new AtomicInteger();
@@ -32,8 +32,8 @@ final class RunningItemCount {
   private long base;
   private long garbage;
 
-  void add(int moreTurns, int begun) {
-    turns += moreTurns;
+  void add(int morePermits, int begun) {
+    permits += morePermits;
     latest = Math.min(latest, inCode.addAndGet(begun));
   }
 
@@ -53,8 +53,8 @@ final class RunningItemCount {
       garbage = 0;
     }
     long alive = reading.collected().used();
-    base = Math.clamp(base, alive - turns * HeapCapacity.UNKNOWN_BYTES, alive);
-    garbage = turns == 0 && reading.now().types() == 1 ? reading.now().used() - alive : garbage;
+    base = Math.clamp(base, alive - permits * HeapCapacity.UNKNOWN_BYTES, alive);
+    garbage = permits == 0 && reading.now().types() == 1 ? reading.now().used() - alive : garbage;
     return Math.max(
         reading.now().less(garbage).running(measured, base),
         reading.collected().running(atCollection, base));

@@ -129,7 +129,7 @@ public final class TypeAdmission implements WorkGate {
   }
 
   @Override
-  public Optional<Turn> enter(Item item) {
+  public Optional<AdmissionPermit> enter(Item item) {
     deliveries.close(item.name());
     return limiter.await(item, crashes.concerns(item) ? new SuspectAttempt(this, item) : null);
   }
@@ -163,7 +163,7 @@ public final class TypeAdmission implements WorkGate {
   /// Whether the queue behind `withMaxRunning` has moved at or after a time. Work that holds all
   /// permits and hangs does not move it.
   boolean hasQueueMovedSince(Instant time) {
-    return !limiter.lastSlotAfterWait().isBefore(time);
+    return !limiter.lastPermitAfterWait().isBefore(time);
   }
 
   /// Whether the type has `withMaxRunning` for its reminders and stored messages.

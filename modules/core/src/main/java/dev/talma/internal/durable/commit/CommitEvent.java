@@ -13,10 +13,10 @@ public sealed interface CommitEvent {
   /// A unit of work has ended.
   ///
   /// @param mayWait whether the unit may wait a moment, to share the commit of a later unit
-  record StepEnded(UnitOfWork unit, boolean mayWait) implements CommitEvent {}
+  record UnitOfWorkEnded(UnitOfWork unit, boolean mayWait) implements CommitEvent {}
 
   /// A unit of work has crashed. Its outputs are never sent.
-  record StepCrashed(List<OutputAwaitingCommit> outputs) implements CommitEvent {}
+  record UnitOfWorkCrashed(List<OutputAwaitingCommit> outputs) implements CommitEvent {}
 
   /// The actor waits for a condition. This replaces its earlier wait.
   record Awaited(CommitCondition condition, Runnable waiter) implements CommitEvent {}

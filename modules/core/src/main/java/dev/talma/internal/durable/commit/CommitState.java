@@ -63,7 +63,8 @@ public final class CommitState {
   public List<CommitCommand> on(CommitEvent event) {
     List<CommitCommand> commands = new ArrayList<>(0);
     switch (event) {
-      case CommitEvent.StepEnded(UnitOfWork unit, boolean mayWait) -> add(unit, mayWait, commands);
+      case CommitEvent.UnitOfWorkEnded(UnitOfWork unit, boolean mayWait) ->
+          add(unit, mayWait, commands);
       case CommitEvent.SenderFree() -> takeAnswer(commands);
       case CommitEvent.Answer given -> {
         answer = given;
@@ -95,11 +96,12 @@ public final class CommitState {
         phase = cause == null ? Phase.OPEN : Phase.FAILED;
       }
       case CommitEvent.Blamed(UnitOfWork attempts, Throwable why) -> {
-        dropSteps(Phase.REFUSING, why, commands);
+        dropUnits(Phase.REFUSING, why, commands);
         batcher.add(attempts);
         flush(commands);
       }
-      case CommitEvent.StepCrashed(List<OutputAwaitingCommit> outputs) -> dropped.addAll(outputs);
+      case CommitEvent.UnitOfWorkCrashed(List<OutputAwaitingCommit> outputs) ->
+          dropped.addAll(outputs);
       case CommitEvent.RunEnded(ExitReason reason) -> discardDropped(reason, commands);
       case CommitEvent.Killed() -> {}
     }
@@ -168,11 +170,11 @@ public final class CommitState {
   }
 
   private void end(Phase last, @Nullable Throwable why, List<CommitCommand> commands) {
-    dropSteps(last, why, commands);
+    dropUnits(last, why, commands);
     commands.add(new CommitCommand.EndRun());
   }
 
-  private void dropSteps(Phase next, @Nullable Throwable why, List<CommitCommand> commands) {
+  private void dropUnits(Phase next, @Nullable Throwable why, List<CommitCommand> commands) {
     phase = next;
     cause = why;
     batcher.clear().forEach(unit -> drop(unit, commands));

@@ -36,7 +36,7 @@ public final class Outboxes {
     this.log = log;
     this.failedWork = failedWork;
     this.budget =
-        writer.adapter.readsPages()
+        writer.capabilities.readsPages()
             ? OutboxChannels.Budget.standard()
             : OutboxChannels.Budget.unlimited();
   }

@@ -87,7 +87,7 @@ public final class OutputBuffer {
 
   /// Ends a unit of work that has only a reply of the runtime. Such a reply shows nothing of the
   /// state, so an actor that has deleted its state does not store a new one for it.
-  public void endInternalStep() {
+  public void endInternalUnit() {
     committer.addInternal(take());
   }
 
@@ -162,7 +162,7 @@ public final class OutputBuffer {
         log.notTranslated(receiver, cause);
         return Optional.empty();
       }
-      actor.inHand().forEach(DurableWork::disturb); // the receiver cannot start
+      actor.inProgress().forEach(DurableWork::markDisturbed); // the receiver cannot start
       throw cause instanceof RuntimeException known ? known : failed;
     }
     try {
@@ -185,7 +185,7 @@ public final class OutputBuffer {
   public void retry(StoredFailure again, UnitOfWork with) {
     var message =
         new StoredMessage(again.number(), again.receiver(), again.origin(), again.message());
-    var entry = new OutboxEntry.Stored(message, actor.courier(again.receiver()), null);
+    var entry = new OutboxEntry.Stored(message, actor.transportTo(again.receiver()), null);
     entry.failure = again;
     store(entry, with);
   }
@@ -211,7 +211,7 @@ public final class OutputBuffer {
       Comparator<StoredMessage> startsFirst = Comparator.comparing(it -> !outbox.overtakes(it));
       for (StoredMessage each : page.stream().sorted(startsFirst).toList()) {
         var message = new StoredMessage(MessageIdGenerator.next(false), id, now, each.message());
-        store(new OutboxEntry.Stored(message, actor.courier(id), null), internal);
+        store(new OutboxEntry.Stored(message, actor.transportTo(id), null), internal);
       }
       internal.outputs.add(() -> gate.inbox.finish(id.name()));
       committer.addInternal(internal);

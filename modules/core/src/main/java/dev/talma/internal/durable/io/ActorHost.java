@@ -31,7 +31,7 @@ public interface ActorHost {
   boolean isHandling();
 
   /// {@return the work that the actor is handling}
-  List<DurableWork> inHand();
+  List<DurableWork> inProgress();
 
   /// {@return work from the front of the mailbox}
   List<DurableWork> waiting(int most);
@@ -46,5 +46,5 @@ public interface ActorHost {
   void await(CommitCondition condition);
 
   /// {@return a transport for a message that was loaded from the store} Any thread may call this.
-  StoredMessageTransport courier(ActorId to);
+  StoredMessageTransport transportTo(ActorId to);
 }

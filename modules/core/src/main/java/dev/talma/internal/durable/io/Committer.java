@@ -215,11 +215,11 @@ public final class Committer {
   public void await(CommitCondition condition, Runnable callback) {
     report(new CommitEvent.Awaited(condition, callback));
     if (actor.isKilled()) { // the kill may have come before the wait
-      killed();
+      onKilled();
     }
   }
 
-  public void killed() {
+  public void onKilled() {
     report(new CommitEvent.Killed());
   }
 
@@ -260,19 +260,19 @@ public final class Committer {
     if (unit.rows != null) {
       rows().ended(unit.rows);
     }
-    boolean mayWait = unit.onlyConfirms() && writer.isCrowded();
-    boolean _ = run(new CommitEvent.StepEnded(unit, mayWait), true);
+    boolean mayWait = unit.onlyConfirms() && writer.isCongested();
+    boolean _ = run(new CommitEvent.UnitOfWorkEnded(unit, mayWait), true);
   }
 
   /// Adds an internal unit of work. The calling thread runs no code of the program.
   public void addInternal(UnitOfWork unit) {
-    report(new CommitEvent.StepEnded(unit, false));
+    report(new CommitEvent.UnitOfWorkEnded(unit, false));
   }
 
   /// Adds the confirmation of a message. It has no commit of its own, if a unit of work follows
   /// soon.
   public void addConfirmation(UnitOfWork unit) {
-    report(new CommitEvent.StepEnded(unit, true));
+    report(new CommitEvent.UnitOfWorkEnded(unit, true));
   }
 
   /// Lets a shared store confirm that the actor still owns its state, before
@@ -286,7 +286,7 @@ public final class Committer {
 
   /// Called when a unit of work has crashed. Its outputs are never sent.
   public void drop(List<OutputAwaitingCommit> outputs) {
-    report(new CommitEvent.StepCrashed(outputs));
+    report(new CommitEvent.UnitOfWorkCrashed(outputs));
   }
 
   /// Fails the asks whose replies were dropped.
@@ -424,7 +424,7 @@ public final class Committer {
     }
     var timing =
         new LastCommittedState.Timing(
-            host.time().now(), owner.hasUnconfirmed(), writer.adapter.lease());
+            host.time().now(), owner.hasUnconfirmed(), writer.capabilities.lease());
     LastCommittedState.Commit commit;
     try {
       commit = before.commit(batch, owned, type, Objects.requireNonNull(translator), timing);

@@ -22,8 +22,8 @@ final class JournalBatchReader {
   private final Optional<DirectReads> direct;
   private final StoreOutageRetry outage;
 
-  JournalBatchReader(StoreCapabilities adapter, StoreOutageRetry outage) {
-    this.direct = adapter.directReads().filter(DirectReads::readsJournalsTogether);
+  JournalBatchReader(StoreCapabilities capabilities, StoreOutageRetry outage) {
+    this.direct = capabilities.directReads().filter(DirectReads::readsJournalsTogether);
     this.outage = outage;
   }
 

@@ -32,8 +32,8 @@ public final class RowReader {
     this.writer = writer;
   }
 
-  synchronized void ended(RowChanges step) {
-    unstored.append(step);
+  synchronized void ended(RowChanges changes) {
+    unstored.append(changes);
   }
 
   synchronized void stored(RowChanges batch) {

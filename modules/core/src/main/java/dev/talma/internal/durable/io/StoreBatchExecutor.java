@@ -57,11 +57,14 @@ final class StoreBatchExecutor {
   private final Map<String, Map<String, Translator>> rowTranslators = new ConcurrentHashMap<>();
 
   StoreBatchExecutor(
-      StoreCapabilities adapter, SystemHost host, DurabilityLogging log, StoreOutageRetry outage) {
-    this.store = adapter.store();
-    this.readsPages = adapter.readsPages();
-    this.direct = adapter.directReads().orElse(null);
-    this.journalReader = new JournalBatchReader(adapter, outage);
+      StoreCapabilities capabilities,
+      SystemHost host,
+      DurabilityLogging log,
+      StoreOutageRetry outage) {
+    this.store = capabilities.store();
+    this.readsPages = capabilities.readsPages();
+    this.direct = capabilities.directReads().orElse(null);
+    this.journalReader = new JournalBatchReader(capabilities, outage);
     this.host = host;
     this.log = log;
     this.outage = outage;
@@ -261,7 +264,7 @@ final class StoreBatchExecutor {
     DirectReads reads = direct;
     Whole whole =
         reads == null
-            ? loadInSteps(loads, actors)
+            ? loadInPhases(loads, actors)
             : outage.insistUnlessBlocked(
                 () -> reads.loadWhole(actors, host.time().now(), FIRST_PAGE, eventCodecs.keySet()));
     List<Loaded> loaded = whole.loaded();
@@ -286,7 +289,7 @@ final class StoreBatchExecutor {
     }
   }
 
-  private Whole loadInSteps(List<StoreTask.Load> loads, List<ActorId> actors) {
+  private Whole loadInPhases(List<StoreTask.Load> loads, List<ActorId> actors) {
     List<Loaded> loaded =
         outage.insistUnlessBlocked(() -> store.load(actors, host.time().now(), FIRST_PAGE));
     List<ActorId> changed =

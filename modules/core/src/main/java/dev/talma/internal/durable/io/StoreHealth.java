@@ -38,10 +38,10 @@ public final class StoreHealth {
   @GuardedBy("this")
   private int slowPeriods;
 
-  StoreHealth(StoreCapabilities adapter, SystemHost host) {
-    this.store = adapter.store();
+  StoreHealth(StoreCapabilities capabilities, SystemHost host) {
+    this.store = capabilities.store();
     this.host = host;
-    adapter
+    capabilities
         .database()
         .ifPresent(
             it ->

@@ -127,7 +127,7 @@ final class StoreOutageRetry {
             health.fails(failure);
           } else {
             failed = true;
-            laneFails(failure);
+            onWriterFailure(failure);
           }
           if (isClosing) {
             failed = false; // the outage lasts
@@ -139,19 +139,19 @@ final class StoreOutageRetry {
       }
     } finally {
       if (failed) {
-        laneWorksAgain();
+        onWriterRecovery();
       }
     }
   }
 
-  private synchronized void laneFails(StoreException failure) {
+  private synchronized void onWriterFailure(StoreException failure) {
     if (failing++ == 0) {
       count++;
     }
     health.fails(failure);
   }
 
-  private synchronized void laneWorksAgain() {
+  private synchronized void onWriterRecovery() {
     if (--failing == 0) {
       health.worksAgain();
     }

@@ -54,14 +54,14 @@ public final class StoreWriter {
   /// A call that takes longer is logged, unless it was logged as an outage.
   private static final long VERY_SLOW = Duration.ofSeconds(10).toNanos();
 
-  /// With more actors in the queue, the store is [congested][#isCrowded()].
-  private static final int CROWD = 100;
+  /// With more actors in the queue, the store is [congested][#isCongested()].
+  private static final int CONGESTION_THRESHOLD = 100;
 
   /// With more characters, a change costs as much as dozens of small ones.
   private static final int LARGE_STATE = 64_000;
 
   public final StoreHealth storeHealth;
-  public final StoreCapabilities adapter;
+  public final StoreCapabilities capabilities;
 
   /// The background work of libraries in the program's databases. It ends before the store closes.
   public final DatabaseCalls otherCalls = new DatabaseCalls();
@@ -70,9 +70,9 @@ public final class StoreWriter {
   private final SystemHost host;
   private final DurabilityLogging log;
   private final StoreOutageRetry outage;
-  private final StoreBatchExecutor calls;
+  private final StoreBatchExecutor batchExecutor;
   private final StoreQueue queue;
-  private final List<Lane> lanes = new ArrayList<>();
+  private final List<WriterThread> writerThreads = new ArrayList<>();
 
   /// How many writer threads have been started.
   private volatile int started;
@@ -83,22 +83,22 @@ public final class StoreWriter {
   private final AtomicInteger open;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  public StoreWriter(StoreCapabilities adapter, SystemHost host, DurabilityLogging log) {
-    this.adapter = adapter;
-    this.store = adapter.store();
+  public StoreWriter(StoreCapabilities capabilities, SystemHost host, DurabilityLogging log) {
+    this.capabilities = capabilities;
+    this.store = capabilities.store();
     this.host = host;
     this.log = log;
     this.queue =
         new StoreQueue(
             host::areCoresBusy,
-            adapter.database().map(StoreDatabase::maxGroups).orElse(Integer.MAX_VALUE));
-    this.storeHealth = new StoreHealth(adapter, host);
+            capabilities.database().map(StoreDatabase::maxGroups).orElse(Integer.MAX_VALUE));
+    this.storeHealth = new StoreHealth(capabilities, host);
     this.outage = new StoreOutageRetry(storeHealth, log);
-    this.calls = new StoreBatchExecutor(adapter, host, log, outage);
+    this.batchExecutor = new StoreBatchExecutor(capabilities, host, log, outage);
     for (int i = 0; i < store.lanes(); i++) {
-      lanes.add(new Lane());
+      writerThreads.add(new WriterThread());
     }
-    open = new AtomicInteger(lanes.size());
+    open = new AtomicInteger(writerThreads.size());
   }
 
   /// The stored data of an actor, and the translator that reads them.
@@ -144,8 +144,8 @@ public final class StoreWriter {
   /// empty while it does not}
   public OptionalLong health() {
     long now = System.nanoTime();
-    for (Lane lane : lanes) {
-      if (lane.isCalling && now - lane.callBegan > SLOW) {
+    for (WriterThread writerThread : writerThreads) {
+      if (writerThread.isCalling && now - writerThread.callBegan > SLOW) {
         return OptionalLong.empty();
       }
     }
@@ -159,8 +159,8 @@ public final class StoreWriter {
   }
 
   /// Whether so many actors use the store now that it pays to write each of them less often.
-  boolean isCrowded() {
-    return queue.actors() > CROWD;
+  boolean isCongested() {
+    return queue.actors() > CONGESTION_THRESHOLD;
   }
 
   /// Whether more actors wait for the store than one call takes.
@@ -186,7 +186,7 @@ public final class StoreWriter {
 
   /// Fails a load with an [ActorStoppingException], if it has not begun and the store is congested.
   void withdrawLoad(ActorId actor) {
-    StoreTask load = isCrowded() ? queue.removeLoad(actor) : null;
+    StoreTask load = isCongested() ? queue.removeLoad(actor) : null;
     if (load != null) {
       load.result()
           .completeExceptionally(new ActorStoppingException(actor + " is no longer needed"));
@@ -217,7 +217,7 @@ public final class StoreWriter {
 
   /// {@return a page of a journal, from a call for several actors; empty if it needs a call of its own}
   CompletableFuture<Optional<List<JournalEntry>>> sharedPage(DirectReads.Page page) {
-    return calls.journalReader.mayShare(page.limit())
+    return batchExecutor.journalReader.mayShare(page.limit())
         ? add(page.actor(), new StoreTask.ReadJournal(page, new CompletableFuture<>())).result()
         : CompletableFuture.completedFuture(Optional.empty());
   }
@@ -228,7 +228,7 @@ public final class StoreWriter {
 
   /// {@return the translators of a type's rows, by name} Call this only after a load of the type.
   public Map<String, Translator> rowTranslators(ActorType<?> type) {
-    return calls.rowTranslators(type);
+    return batchExecutor.rowTranslators(type);
   }
 
   /// Calls the store, and repeats the call during an outage.
@@ -265,7 +265,9 @@ public final class StoreWriter {
 
   /// {@return the translator of a type}
   public CompletableFuture<Translator> translator(ActorType<?> type) {
-    return calls.knownTranslator(type).orElseGet(() -> alone(null, () -> calls.translator(type)));
+    return batchExecutor
+        .knownTranslator(type)
+        .orElseGet(() -> alone(null, () -> batchExecutor.translator(type)));
   }
 
   private <T> CompletableFuture<T> alone(@Nullable ActorId after, Supplier<T> call) {
@@ -281,10 +283,10 @@ public final class StoreWriter {
   }
 
   private void startThreads() {
-    if (started < lanes.size()) {
+    if (started < writerThreads.size()) {
       synchronized (this) {
-        for (int i = started; i < lanes.size(); i++) {
-          host.sharedThread("talma-store-" + i, lanes.get(i)).start();
+        for (int i = started; i < writerThreads.size(); i++) {
+          host.sharedThread("talma-store-" + i, writerThreads.get(i)).start();
           started = i + 1;
         }
       }
@@ -342,7 +344,7 @@ public final class StoreWriter {
   }
 
   /// A thread that serves groups of tasks.
-  private final class Lane implements Runnable {
+  private final class WriterThread implements Runnable {
     private volatile boolean isCalling;
     private volatile long callBegan;
 
@@ -364,7 +366,7 @@ public final class StoreWriter {
       isCalling = true;
       List<StoreTask.Shared> blocked = List.of();
       try {
-        blocked = calls.serve(group.tasks);
+        blocked = batchExecutor.serve(group.tasks);
       } catch (Throwable failure) { // the thread must continue for the other actors
         log.storeTaskFailed(store, failure);
         StoreBatchExecutor.fail(group.tasks, failure);

@@ -34,7 +34,7 @@ public interface SystemHost {
   /// Runs a task as soon as the system knows a type. The task must not wait.
   void whenKnown(String type, Runnable task);
 
-  /// Starts an actor whose wake-up time has come, and lets it call `DurableActor.woken()`. May
+  /// Starts an actor whose wake-up time has come, and lets it call `DurableActor.onWakeUp()`. May
   /// block, and may call code of the program.
   ///
   /// @return false if the actor cannot start

@@ -61,7 +61,7 @@ final class IndexBackfill {
   IndexBackfill(ActorType<?> type, StoreWriter writer, SystemHost host, DurabilityLogging log) {
     this.type = type;
     this.isOverInputs = type.indexes().isEmpty();
-    this.indexes = isOverInputs ? writer.adapter.inputIndexes(type) : type.indexes();
+    this.indexes = isOverInputs ? writer.capabilities.inputIndexes(type) : type.indexes();
     this.writer = writer;
     this.host = host;
     this.log = log;

@@ -145,10 +145,10 @@ public final class MaintenanceScheduler {
   /// run, at once and then regularly.
   public void add(ActorType<?> type) {
     monitor.add(type.name());
-    if (!type.sqlCalls().isEmpty() && writer.adapter.sqlCatalog().isPresent()) {
+    if (!type.sqlCalls().isEmpty() && writer.capabilities.sqlCatalog().isPresent()) {
       inbox.expectSql();
     }
-    var search = new DueActorPoller(type, writer, host, log, admission.gate(type.name()));
+    var poller = new DueActorPoller(type, writer, host, log, admission.gate(type.name()));
     if (type.companion()
         .isPresent()) { // not behind the due actors, whose backlog may last for hours
       var known = new AtomicInteger(-1);
@@ -161,11 +161,11 @@ public final class MaintenanceScheduler {
                 host.searchWithCompanion(type, known.getAndSet(count) != count);
               }));
     }
-    if (!type.indexes().isEmpty() || !writer.adapter.inputIndexes(type).isEmpty()) {
-      var filler = new IndexBackfill(type, writer, host, log);
-      fillers.putIfAbsent(type.name(), new Job("talma-index", () -> filler.run(crashes.get())));
+    if (!type.indexes().isEmpty() || !writer.capabilities.inputIndexes(type).isEmpty()) {
+      var backfill = new IndexBackfill(type, writer, host, log);
+      fillers.putIfAbsent(type.name(), new Job("talma-index", () -> backfill.run(crashes.get())));
     }
-    if (searches.putIfAbsent(type.name(), new Job("talma-reminders", () -> run(search))) == null) {
+    if (searches.putIfAbsent(type.name(), new Job("talma-reminders", () -> run(poller))) == null) {
       requestAll();
     }
   }
@@ -181,7 +181,7 @@ public final class MaintenanceScheduler {
     searches.values().forEach(Job::request);
     companions.values().forEach(Job::request);
     fillers.values().forEach(Job::request);
-    if (writer.adapter.hasInbox() && !searches.isEmpty()) {
+    if (writer.capabilities.hasInbox() && !searches.isEmpty()) {
       poll.request();
     }
   }
@@ -201,9 +201,9 @@ public final class MaintenanceScheduler {
     host.checkMemory();
   }
 
-  private void run(DueActorPoller search) {
+  private void run(DueActorPoller poller) {
     Instant begin = host.time().now();
-    boolean hasMore = search.run(crashes.get());
+    boolean hasMore = poller.run(crashes.get());
     if (hasMore && requestAfter(SOON) && !host.time().now().isBefore(begin.plus(SOON))) {
       requestJobs();
     }

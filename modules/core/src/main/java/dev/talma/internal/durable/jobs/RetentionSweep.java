@@ -34,7 +34,7 @@ final class RetentionSweep {
   /// @throws java.util.concurrent.CompletionException if the store fails
   void run() {
     Instant now = host.time().now();
-    Optional<EndedActors> ended = writer.adapter.store().ended();
+    Optional<EndedActors> ended = writer.capabilities.store().ended();
     Optional<Duration> retention = host.retention(type);
     if (ended.isEmpty()
         || retention.isEmpty()

@@ -86,15 +86,15 @@ final class StoreCleanup {
       return;
     }
     next = now.plus(PAUSE);
-    while (step(host.time().now()) && !host.isClosing()) {
+    while (cleanOnce(host.time().now()) && !host.isClosing()) {
       // more is left
     }
     hasFailed = false;
   }
 
   /// {@return whether there is more to delete}
-  private boolean step(Instant now) {
-    if (writer.adapter.lease().isPresent()) {
+  private boolean cleanOnce(Instant now) {
+    if (writer.capabilities.lease().isPresent()) {
       if (!renewLeases(now)) {
         return false;
       }

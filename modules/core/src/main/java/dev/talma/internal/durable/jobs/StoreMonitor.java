@@ -124,7 +124,7 @@ final class StoreMonitor {
       Optional<Findings> found =
           call(
               admin -> {
-                admission.shared.followReleases();
+                admission.queueStatus.followReleases();
                 return new Findings(backlog(admin, own, now.minus(OVERDUE)), admin.requested());
               });
       writer.storeHealth.answered();
@@ -139,7 +139,7 @@ final class StoreMonitor {
             .forEach(this::take);
       }
       followJobs(own);
-      StoreDatabase database = writer.adapter.database().orElse(null);
+      StoreDatabase database = writer.capabilities.database().orElse(null);
       if (database != null) {
         writer
             .attempt(_ -> database.oldSnapshot(now))
@@ -187,7 +187,9 @@ final class StoreMonitor {
 
   /// Whether overdue reminders wait in a queue that the program has asked for, and that moves.
   private boolean isPlanned(String type, Instant now) {
-    return writer.attempt(_ -> admission.shared.hasMovedSince(type, now.minus(OVERDUE))).join();
+    return writer
+        .attempt(_ -> admission.queueStatus.hasMovedSince(type, now.minus(OVERDUE)))
+        .join();
   }
 
   /// A type that is not durable can get stored messages, and so can have waiting retries.

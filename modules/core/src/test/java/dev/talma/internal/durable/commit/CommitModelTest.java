@@ -75,7 +75,7 @@ class CommitModelTest {
     state.on(new CommitEvent.Loaded(null));
     UnitOfWork unit = new UnitOfWork();
     unit.count = CommitState.MOST_WAITING;
-    state.on(new CommitEvent.StepEnded(unit, false));
+    state.on(new CommitEvent.UnitOfWorkEnded(unit, false));
     Runnable waiter = () -> {};
     assertEquals(List.of(), state.on(new CommitEvent.Awaited(CommitCondition.ROOM, waiter)));
     state.on(new CommitEvent.Stored());
@@ -156,7 +156,7 @@ class CommitModelTest {
         if (!oneIn(haste)) {
           advance();
         } else if (oneIn(5)) {
-          report(new CommitEvent.StepEnded(step(true), oneIn(2)), thread());
+          report(new CommitEvent.UnitOfWorkEnded(newUnit(true), oneIn(2)), thread());
         } else if (!isWaiting && actor.isEmpty()) {
           act();
         }
@@ -198,12 +198,12 @@ class CommitModelTest {
           await(CommitCondition.ANSWERED);
         }
         case 3 -> {
-          UnitOfWork crashed = step(false);
+          UnitOfWork crashed = newUnit(false);
           effects.getLast().isCrashed = true;
-          report(new CommitEvent.StepCrashed(crashed.outputs), actor);
+          report(new CommitEvent.UnitOfWorkCrashed(crashed.outputs), actor);
           report(new CommitEvent.RunEnded(ExitReason.normal()), actor);
         }
-        default -> report(new CommitEvent.StepEnded(step(false), oneIn(4)), actor);
+        default -> report(new CommitEvent.UnitOfWorkEnded(newUnit(false), oneIn(4)), actor);
       }
     }
 
@@ -221,7 +221,7 @@ class CommitModelTest {
       report(new CommitEvent.Awaited(condition, waiter), actor);
     }
 
-    private UnitOfWork step(boolean isInternal) {
+    private UnitOfWork newUnit(boolean isInternal) {
       var effect = new Effect();
       effect.number = effects.size();
       effect.isInternal = isInternal;
@@ -266,7 +266,7 @@ class CommitModelTest {
         case CommitCommand.Blame(UnitOfWork refused, Throwable why) -> {
           assertTrue(
               of(refused.outputs).stream().allMatch(it -> it.isUnstorable), "good work is blamed");
-          UnitOfWork attempts = step(true);
+          UnitOfWork attempts = newUnit(true);
           effects.getLast().isBlame = true;
           report(new CommitEvent.Blamed(attempts, why), thread);
         }

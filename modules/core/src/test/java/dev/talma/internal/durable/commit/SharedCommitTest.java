@@ -18,14 +18,14 @@ class SharedCommitTest {
     deletion.confirmed.add(7L);
     assertEquals(
         List.of(new CommitCommand.StartTimer()),
-        state.on(new CommitEvent.StepEnded(deletion, true)));
+        state.on(new CommitEvent.UnitOfWorkEnded(deletion, true)));
   }
 
   @Test
   void deletionSharesTheCommitOfTheNextUnitOfWork() {
     var next = new UnitOfWork();
     next.state = "paid";
-    UnitOfWork batch = writtenAfter(new CommitEvent.StepEnded(next, false));
+    UnitOfWork batch = writtenAfter(new CommitEvent.UnitOfWorkEnded(next, false));
 
     assertEquals(List.of(7L), batch.confirmed);
     assertEquals("paid", batch.state);

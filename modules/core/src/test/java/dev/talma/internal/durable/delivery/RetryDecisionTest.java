@@ -43,14 +43,14 @@ class RetryDecisionTest {
       Retries retries = new Retries(1 + random.nextInt(6), Backoff.standard());
       int exceptions = 0;
       RetryDecision fate = new RetryDecision.Again(Duration.ZERO, 0);
-      for (int step = 0; fate instanceof RetryDecision.Again(_, int attempts); step++) {
+      for (int round = 0; fate instanceof RetryDecision.Again(_, int attempts); round++) {
         int dice = random.nextInt(100);
         RetryDecision.Cause cause =
             dice == 0
                 ? RetryDecision.Cause.PARTLY_DONE
                 : dice < 10 ? RetryDecision.Cause.PROGRAM : RetryDecision.Cause.RUNTIME;
         exceptions += cause == RetryDecision.Cause.PROGRAM ? 1 : 0;
-        fate = RetryDecision.of(cause, attempts, step, retries, random);
+        fate = RetryDecision.of(cause, attempts, round, retries, random);
         if (cause == RetryDecision.Cause.PARTLY_DONE) {
           assertEquals(new RetryDecision.Parked(Status.PARTLY_DONE, exceptions), fate);
         } else if (exceptions == retries.attempts()) {

@@ -61,9 +61,10 @@ final class ProjectionDriver implements ProjectionTarget.Run {
 
   private void drive(ProjectionRounds rounds, Mailbox<ProjectionCommand> mailbox) {
     Thread.Builder builder = Thread.ofVirtual().name("talma-" + feed.actorType());
-    var watch = new ProjectionLagReporter(feed, system);
+    var lagReporter = new ProjectionLagReporter(feed, system);
     List<Thread> threads =
-        List.of(builder.start(() -> apply(rounds)), builder.start(() -> watch(watch, rounds)));
+        List.of(
+            builder.start(() -> apply(rounds)), builder.start(() -> watch(lagReporter, rounds)));
     try {
       for (ProjectionCommand command : mailbox) {
         handle(command, rounds.failure());
@@ -72,7 +73,7 @@ final class ProjectionDriver implements ProjectionTarget.Run {
       stop.countDown();
       hurries.release();
       threads.forEach(this::awaitEnd);
-      watch.end();
+      lagReporter.end();
     }
   }
 
@@ -130,12 +131,12 @@ final class ProjectionDriver implements ProjectionTarget.Run {
     return isKilled;
   }
 
-  private void watch(ProjectionLagReporter watch, ProjectionRounds rounds) {
+  private void watch(ProjectionLagReporter lagReporter, ProjectionRounds rounds) {
     try {
       while (!stop.await(1, TimeUnit.SECONDS) && !isStopped()) {
         try {
           if (rounds.position() >= 0) {
-            watch.look(rounds.position(), () -> rounds.failure().isPresent());
+            lagReporter.look(rounds.position(), () -> rounds.failure().isPresent());
           }
         } catch (StoreException _) {
           // the system reports the outage of its store

@@ -112,7 +112,7 @@ public record ProjectionRewindCheck(EventFeed<?> feed, ActorSystem system) {
     return EventFeed.store(system).history(feed.type().name(), from, to);
   }
 
-  public ProjectionPosition bookmark(long position) {
+  public ProjectionPosition positionAt(long position) {
     return ProjectionPosition.in(read(position, position), position);
   }
 

@@ -96,7 +96,7 @@ final class ProjectionRounds {
           return BETWEEN_CHECKS;
         }
       }
-      idleRounds = step() ? 0 : Math.min(idleRounds + 1, 10);
+      idleRounds = processPage() ? 0 : Math.min(idleRounds + 1, 10);
       failure = Optional.empty();
       failures = 0;
       return pause();
@@ -110,11 +110,11 @@ final class ProjectionRounds {
   private Optional<ProjectionRewindCheck.Conflict> check() throws Exception {
     isChecked = false;
     ProjectionRewindCheck history = feed.history(system);
-    at = target.bookmark(system);
+    at = target.projectionPosition(system);
     long start = beginsNow && at.position() == 0 ? history.start() : 0;
     if (start > 0) {
-      boolean _ = target.move(system, 0, history.bookmark(start));
-      at = target.bookmark(system);
+      boolean _ = target.move(system, 0, history.positionAt(start));
+      at = target.projectionPosition(system);
     }
     Optional<ProjectionRewindCheck.Conflict> conflict = history.conflict(at);
     if (conflict.isEmpty()) {
@@ -136,7 +136,7 @@ final class ProjectionRounds {
   }
 
   /// {@return whether there were events}
-  private boolean step() throws Exception {
+  private boolean processPage() throws Exception {
     long from = at.position();
     if (from >= head) {
       head = feed.head(system);

@@ -20,7 +20,7 @@ public interface ProjectionTarget {
   /// Refuses the start of a system in which this target can never work.
   default void checkAtStart() {}
 
-  ProjectionPosition bookmark(ActorSystem system) throws Exception;
+  ProjectionPosition projectionPosition(ActorSystem system) throws Exception;
 
   /// Applies a [page][EventFeed#page] of events, or its first events if the time is over.
   ///

@@ -13,7 +13,7 @@ public record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
     implements ProjectionTarget {
 
   @Override
-  public ProjectionPosition bookmark(ActorSystem system) {
+  public ProjectionPosition projectionPosition(ActorSystem system) {
     return ProjectionPosition.unstamped(
         reference(system).ask(new ProjectionCommand.ShowPosition()));
   }

@@ -87,7 +87,7 @@ public final class SqlTarget<E> implements ProjectionTarget {
 
   /// The position lets the retention delete events, so it has to survive a failover.
   @Override
-  public ProjectionPosition bookmark(ActorSystem system) throws Exception {
+  public ProjectionPosition projectionPosition(ActorSystem system) throws Exception {
     String key = key(system);
     var hasStandby = new AtomicBoolean();
     Map<String, Long> rows =

@@ -40,7 +40,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
   private final Sessions reads;
   private final Sessions writes;
   private final BooleanSupplier hasTables;
-  private final VacuumBlockerDetector snapshots;
+  private final VacuumBlockerDetector vacuumBlockers;
   private final Runnable closing;
   private final InputIndexes inputIndexes;
 
@@ -48,13 +48,13 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
       Sessions reads,
       Sessions writes,
       BooleanSupplier hasTables,
-      VacuumBlockerDetector snapshots,
+      VacuumBlockerDetector vacuumBlockers,
       Optional<IndexStore> filling,
       Runnable closing) {
     this.reads = reads;
     this.writes = writes;
     this.hasTables = hasTables;
-    this.snapshots = snapshots;
+    this.vacuumBlockers = vacuumBlockers;
     this.closing = closing;
     this.inputIndexes = new WorkflowsByKeyQuery(reads, hasTables, filling);
   }
@@ -63,9 +63,10 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
   static StoreAdmin ofStore(
       Sessions sessions,
       BooleanSupplier hasTables,
-      VacuumBlockerDetector snapshots,
+      VacuumBlockerDetector vacuumBlockers,
       IndexStore filling) {
-    return new JdbcAdmin(sessions, sessions, hasTables, snapshots, Optional.of(filling), () -> {});
+    return new JdbcAdmin(
+        sessions, sessions, hasTables, vacuumBlockers, Optional.of(filling), () -> {});
   }
 
   /// {@return the admin for a tool} It never creates or migrates tables.
@@ -115,7 +116,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
 
   @Override
   public List<Group> groups(int most) {
-    return reads.inTurnOfLists(
+    return reads.withListPermit(
         () -> read("count actors", List.of(), session -> AdminRows.groups(session, most)));
   }
 
@@ -198,7 +199,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
     return read(
         "count parked and late work",
         new Backlog(Map.of(), Map.of(), Map.of()),
-        session -> AdminRows.backlog(session, snapshots, types, overdue));
+        session -> AdminRows.backlog(session, vacuumBlockers, types, overdue));
   }
 
   @Override

@@ -90,23 +90,23 @@ final class TransactionSplitter {
 
   /// If the database refuses a row, this method tries each half of the group alone.
   private void write(List<ChangeRows.Entry> group, long size, Map<ActorId, Outcome> outcomes) {
-    boolean isStepByStep =
+    boolean usesSeparateStatements =
         !dialect.writesGroupsAtOnce()
             || (checksBatches && group.stream().anyMatch(EventWrites::adds));
     try {
       outcomes.putAll(
           sessions.run(
               "store changes",
-              isStepByStep ? Mode.WRITE : Mode.WRITE_EACH,
+              usesSeparateStatements ? Mode.WRITE : Mode.WRITE_EACH,
               size > MOST ? Patience.LONG : Patience.of(group.size()),
-              session -> ChangeRows.write(session, group, isStepByStep)));
+              session -> ChangeRows.write(session, group, usesSeparateStatements)));
     } catch (CommitShapes.PausedException _) {
       write(group, size, outcomes);
     } catch (Sessions.FailedException e) {
       if (e.trouble != SqlDialect.Trouble.REFUSED) {
         throw e;
       }
-      if (!isStepByStep
+      if (!usesSeparateStatements
           && SequenceRepair.isBehind(e)
           && group.stream().anyMatch(EventWrites::adds)) {
         checksBatches = true;

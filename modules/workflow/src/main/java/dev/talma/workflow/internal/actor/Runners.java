@@ -120,10 +120,10 @@ final class Runners {
 
   /// {@return the reports that wait; empty if there is none}
   Optional<MachineEvent> reports() {
-    SortedMap<Integer, RunUpdate> news = new TreeMap<>();
-    slots.forEach((slot, each) -> each.run.takeReport().ifPresent(it -> news.put(slot, it)));
-    news.keySet().forEach(uncommitted::taken);
-    return news.isEmpty() ? Optional.empty() : Optional.of(new MachineEvent.Reported(news));
+    SortedMap<Integer, RunUpdate> updates = new TreeMap<>();
+    slots.forEach((slot, each) -> each.run.takeReport().ifPresent(it -> updates.put(slot, it)));
+    updates.keySet().forEach(uncommitted::taken);
+    return updates.isEmpty() ? Optional.empty() : Optional.of(new MachineEvent.Reported(updates));
   }
 
   /// {@return the end of a runner; empty if its slot has forgotten it}
@@ -149,19 +149,19 @@ final class Runners {
   /// Lets each running step finish, and no further one begin. A step that is handed off has no time
   /// limit but its own.
   MachineEvent leave() {
-    SortedMap<Integer, RunUpdate> news = new TreeMap<>();
+    SortedMap<Integer, RunUpdate> updates = new TreeMap<>();
     boolean handsOff = !slots.isEmpty() && !self.codecs().storage().isClosing();
     slots.forEach(
         (slot, each) -> {
           RunUpdate last = each.run.takeLast();
-          news.put(slot, last);
+          updates.put(slot, last);
           if (!handsOff || last.step().isEmpty()) {
             each.run.stop(ctx.system().settings().timeSource(), self.type().stopTimeout());
           }
           each.run.dismiss();
         });
     return new MachineEvent.Leaving(
-        news, handsOff ? Optional.of(UUID.randomUUID().toString()) : Optional.empty());
+        updates, handsOff ? Optional.of(UUID.randomUUID().toString()) : Optional.empty());
   }
 
   // --- actions

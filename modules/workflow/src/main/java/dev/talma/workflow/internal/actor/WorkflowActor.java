@@ -64,7 +64,7 @@ public final class WorkflowActor {
   private final Context<Command> ctx;
   private final WorkflowRef<?, ?> self;
   private final WorkflowCompanion companion;
-  private final WorkflowStorage stored;
+  private final WorkflowStorage storage;
   private final Runners runners;
   private final DrainingNodeWatcher drainingNodes = new DrainingNodeWatcher();
   private final SqlInputValidator<?> sqlInputValidator;
@@ -78,10 +78,10 @@ public final class WorkflowActor {
     this.ctx = ctx;
     this.self = self;
     this.companion = (WorkflowCompanion) self.codecs().storage().companion(self.type().name());
-    this.stored = new WorkflowStorage(ctx, self, log);
-    log.identify(self, stored::input);
+    this.storage = new WorkflowStorage(ctx, self, log);
+    log.identify(self, storage::input);
     this.runners = new Runners(ctx, self, companion, log, events::add);
-    this.machine = stored.machine();
+    this.machine = storage.machine();
     boolean isOverdue =
         ctx.reminder(ReminderKind.WAKE.key())
             .filter(it -> it.due().isBefore(ctx.now()))
@@ -285,13 +285,13 @@ public final class WorkflowActor {
   private void run(MachineAction action) {
     switch (action) {
       case MachineAction.Save save -> {
-        stored.run(save);
+        storage.run(save);
         companion.failing.saved(self, save.state());
         if (!save.state().isOpen()) {
           companion.runs.rejectedOutcomes.forget(self.name());
         }
       }
-      case MachineAction.OnStore change -> stored.run(change);
+      case MachineAction.OnStore change -> storage.run(change);
       case MachineAction.OnRun order -> runners.run(order);
       case MachineAction.Notice notice -> log(notice);
       case MachineAction.Reply<?> reply -> reply(reply);

@@ -39,17 +39,17 @@ public sealed interface MachineEvent {
 
   /// Runs have left reports.
   ///
-  /// @param news the updates of these runs, by their slots
-  record Reported(SortedMap<Integer, RunUpdate> news) implements MachineEvent {}
+  /// @param updates the updates of these runs, by their slots
+  record Reported(SortedMap<Integer, RunUpdate> updates) implements MachineEvent {}
 
   /// A runner has ended without a report: its step has a result, or it was stopped or killed.
-  record RunEnded(int slot, RunUpdate news) implements MachineEvent {}
+  record RunEnded(int slot, RunUpdate update) implements MachineEvent {}
 
   /// The actor ends in order. This is always the last event.
   ///
-  /// @param news the last update of each run, by their slots
+  /// @param updates the last update of each run, by their slots
   /// @param handoff a new name for the steps that finish on this node; empty if the system closes
-  record Leaving(SortedMap<Integer, RunUpdate> news, Optional<String> handoff)
+  record Leaving(SortedMap<Integer, RunUpdate> updates, Optional<String> handoff)
       implements MachineEvent {}
 
   // --- the answers to actions
@@ -58,7 +58,7 @@ public sealed interface MachineEvent {
   record Room(boolean isGranted) implements MachineEvent {}
 
   /// See [MachineAction.CutOff].
-  record CutOff(RunUpdate news, Command request, WorkflowStatus before) implements MachineEvent {}
+  record CutOff(RunUpdate update, Command request, WorkflowStatus before) implements MachineEvent {}
 
   /// See [MachineAction.ReserveFork].
   ///

@@ -251,19 +251,19 @@ final class ParallelScheduler {
   // --- the end of an attempt
 
   /// Called with the report of a run, or at its end.
-  void ended(int slot, RunUpdate news) {
-    inSlot(slot).ifPresent(step -> ended(step, news));
+  void ended(int slot, RunUpdate update) {
+    inSlot(slot).ifPresent(step -> ended(step, update));
   }
 
   private Optional<ParallelStep> inSlot(int slot) {
     return open.values().stream().filter(it -> it.number == slot && it.hasRun).findFirst();
   }
 
-  private void ended(ParallelStep step, RunUpdate news) {
-    news.report().ifPresent(report -> pause(step, report));
+  private void ended(ParallelStep step, RunUpdate update) {
+    update.report().ifPresent(report -> pause(step, report));
     forgetRun(step);
-    step.next = news.next();
-    end(step, news.entries());
+    step.next = update.next();
+    end(step, update.entries());
   }
 
   private void pause(ParallelStep step, RunReport report) {
@@ -395,16 +395,16 @@ final class ParallelScheduler {
     }
     readJournal();
     for (ParallelStep each : all()) {
-      RunUpdate news = leaving.news().get(each.number);
-      if (news != null) {
-        if (news.entries().isEmpty()) {
+      RunUpdate update = leaving.updates().get(each.number);
+      if (update != null) {
+        if (update.entries().isEmpty()) {
           each.finishing = StepHandoffDecider.begin(state, leaving, each.number);
           each.finishing.ifPresent(
               _ ->
                   each.executionState =
                       new ExecutionState.Finishing(each.pending.toCall().toString()));
         }
-        ended(each, news);
+        ended(each, update);
       }
     }
     save();

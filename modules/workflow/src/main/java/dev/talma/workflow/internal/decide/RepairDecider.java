@@ -100,7 +100,7 @@ record RepairDecider(
 
   /// Goes on with a request for which the run of the function has ended.
   void cutOff(MachineEvent.CutOff ended) {
-    reports.store(ended.news());
+    reports.store(ended.update());
     if (ended.request() instanceof Command.Abandon abandon) {
       abandon(abandon, ended.before());
     } else {

@@ -54,11 +54,11 @@ final class RunReportDecider {
     this.lifecycle = lifecycle;
   }
 
-  void reported(RunUpdate news) {
+  void reported(RunUpdate update) {
     CurrentRunState run = function.run().orElseThrow();
-    RunReport report = news.report().orElseThrow();
-    store(news, withNextStep(news));
-    parallel.add(news.codes());
+    RunReport report = update.report().orElseThrow();
+    store(update, withNextStep(update));
+    parallel.add(update.codes());
     if (!(report instanceof RunReport.Stepped)) {
       state.changeExtras(Extras::withoutWait);
     }
@@ -78,7 +78,7 @@ final class RunReportDecider {
         state.changeExtras(it -> it.withPermit(Optional.of(permit)));
         state.emit(run.go(state.cancels()));
       }
-      case RunReport.Waiting waiting -> await(run, waiting, news.isCutOff());
+      case RunReport.Waiting waiting -> await(run, waiting, update.isCutOff());
       case RunReport.Queued(Permit.Queue queue, ExecutionState.AwaitingPermit pause) -> {
         state.changeExtras(it -> it.withTicket(Optional.of(queue)));
         rest(run, pause);
@@ -183,28 +183,28 @@ final class RunReportDecider {
   // --- entries
 
   /// Stores the update of a run, apart from its report.
-  void store(RunUpdate news) {
-    store(news, news.entries());
+  void store(RunUpdate update) {
+    store(update, update.entries());
   }
 
-  private void store(RunUpdate news, List<Entry> entries) {
-    function.reached(news.next());
-    publish(news.published());
+  private void store(RunUpdate update, List<Entry> entries) {
+    function.reached(update.next());
+    publish(update.published());
     append(entries);
-    if (!news.tied().isEmpty()) {
-      state.change(it -> it.withTiedUndos(news.tied()));
+    if (!update.tied().isEmpty()) {
+      state.change(it -> it.withTiedUndos(update.tied()));
     }
-    if (news.begun().isPresent()) { // the commit of a start has no name of its step
-      state.changeFrontier(it -> it.reached(news.begun()));
+    if (update.begun().isPresent()) { // the commit of a start has no name of its step
+      state.changeFrontier(it -> it.reached(update.begun()));
     }
   }
 
   /// {@return the entries of a run, of which the last names the step that begins after the commit}
-  private List<Entry> withNextStep(RunUpdate news) {
-    List<Entry> entries = new ArrayList<>(news.entries());
+  private List<Entry> withNextStep(RunUpdate update) {
+    List<Entry> entries = new ArrayList<>(update.entries());
     if (state.rules.isNewStore()
         && !entries.isEmpty()
-        && news.report().orElse(null) instanceof RunReport.Stepped(Optional<Call> step)) {
+        && update.report().orElse(null) instanceof RunReport.Stepped(Optional<Call> step)) {
       step.ifPresent(it -> entries.add(entries.removeLast().before(it)));
     }
     return entries;
@@ -249,10 +249,10 @@ final class RunReportDecider {
   // --- runs that end without a report
 
   /// Called when the runner was stopped or killed.
-  void runEnded(RunUpdate news) {
+  void runEnded(RunUpdate update) {
     boolean wasWaiting = function.run().orElseThrow().isWaiting;
     function.forgetRun();
-    store(news);
+    store(update);
     if (!wasWaiting && state.isDraining()) {
       function.recordStop();
     } else if (!wasWaiting) {
@@ -264,15 +264,15 @@ final class RunReportDecider {
   /// workflow to its next actor.
   void leave(MachineEvent.Leaving leaving) {
     state.leave();
-    RunUpdate news = leaving.news().get(MachineEvent.FUNCTION);
-    if (news != null) {
+    RunUpdate update = leaving.updates().get(MachineEvent.FUNCTION);
+    if (update != null) {
       Optional<Frontier.Finishing> finishing =
           StepHandoffDecider.begin(state, leaving, MachineEvent.FUNCTION);
       function.forgetRun();
-      store(news);
+      store(update);
       function.recordStop();
       if (finishing.isPresent()) {
-        function.pause(new ExecutionState.Finishing(news.step().orElseThrow().toString()));
+        function.pause(new ExecutionState.Finishing(update.step().orElseThrow().toString()));
         function.awaitFinishing(finishing.get());
       }
     }

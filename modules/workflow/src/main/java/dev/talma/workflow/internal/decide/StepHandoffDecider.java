@@ -25,7 +25,7 @@ public final class StepHandoffDecider {
   static Optional<Frontier.Finishing> begin(
       WorkflowState state, MachineEvent.Leaving leaving, int slot) {
     boolean isInStep =
-        Optional.ofNullable(leaving.news().get(slot)).flatMap(RunUpdate::step).isPresent();
+        Optional.ofNullable(leaving.updates().get(slot)).flatMap(RunUpdate::step).isPresent();
     Optional<String> id = leaving.handoff().filter(_ -> isInStep).map(it -> it + "-" + slot);
     id.ifPresent(it -> state.emit(new MachineAction.HandOff(slot, it)));
     // The next node may have a release without heartbeats, which waits only for this time.

@@ -84,11 +84,11 @@ public final class WorkflowMachine {
         function.mayRetry(key);
         parallel.mayRetry(key);
       }
-      case MachineEvent.Reported(SortedMap<Integer, RunUpdate> news) ->
-          news.forEach(this::reported);
-      case MachineEvent.RunEnded(int slot, RunUpdate news) when slot == MachineEvent.FUNCTION ->
-          reports.runEnded(news);
-      case MachineEvent.RunEnded(int slot, RunUpdate news) -> parallel.ended(slot, news);
+      case MachineEvent.Reported(SortedMap<Integer, RunUpdate> updates) ->
+          updates.forEach(this::reported);
+      case MachineEvent.RunEnded(int slot, RunUpdate update) when slot == MachineEvent.FUNCTION ->
+          reports.runEnded(update);
+      case MachineEvent.RunEnded(int slot, RunUpdate update) -> parallel.ended(slot, update);
       case MachineEvent.Leaving leaving -> reports.leave(leaving);
       case MachineEvent.Room(boolean isGranted) -> function.room(isGranted);
       case MachineEvent.CutOff ended -> repairs.cutOff(ended);
@@ -112,7 +112,7 @@ public final class WorkflowMachine {
   }
 
   /// {@return what an operator can do} This needs no event, so a tool can ask it of a stored workflow.
-  public AvailableOperatorActions options() {
+  public AvailableOperatorActions availableActions() {
     boolean rests =
         state.status().phase() != WorkflowStatus.Phase.RUNNING
             || state.executionState() instanceof ExecutionState.Queued;
@@ -150,11 +150,11 @@ public final class WorkflowMachine {
     return Optional.ofNullable(state.extras().checkpoints().get(key));
   }
 
-  private void reported(int slot, RunUpdate news) {
+  private void reported(int slot, RunUpdate update) {
     if (slot == MachineEvent.FUNCTION) {
-      reports.reported(news);
+      reports.reported(update);
     } else {
-      parallel.ended(slot, news);
+      parallel.ended(slot, update);
     }
   }
 

@@ -76,7 +76,7 @@ final class RollbackQuestions implements FrozenRules.RollbackChecks {
     for (RegisteredUndo undo : all) {
       Call call = new Call(Kind.UNDO, undo.name());
       if (isQuestionOfRelease5(undo)) {
-        if (!calls.replay.takes(call, () -> false)) {
+        if (!calls.replay.shouldMakeCall(call, () -> false)) {
           continue;
         }
         undeclared.removeIf(it -> it.place() == undo.place());
@@ -114,7 +114,8 @@ final class RollbackQuestions implements FrozenRules.RollbackChecks {
     RegisteredUndo question = UndoChecks.questionAbout(missed);
     Replay replay = calls.replay;
     boolean hasMissedStart = missed.values().stream().anyMatch(Kind.START::begins);
-    if (!hasMissedStart && replay.takes(Call.UNDO_OF_EARLIER_RUN, this::hasChildPastPivot)) {
+    if (!hasMissedStart
+        && replay.shouldMakeCall(Call.UNDO_OF_EARLIER_RUN, this::hasChildPastPivot)) {
       // An operator may abandon the workflow at that child, so a second payment comes first.
       addRejections(all);
       all.addFirst(question);
@@ -168,7 +169,7 @@ final class RollbackQuestions implements FrozenRules.RollbackChecks {
                     "Its child \"%s\" has passed a point of no return, so the earlier undos do not run. To keep their steps, abandon the workflow. To run them nevertheless, skip this undo. With WorkflowType.strict(), the program declares what each child means, and Talma need not ask"
                         .formatted(PlainText.of(it.workflow())))
             .or(() -> adviceForRestartedChild(place));
-    if (calls.replay.takes(Call.UNDO_OF_CHILDREN, advice::isPresent)) {
+    if (calls.replay.shouldMakeCall(Call.UNDO_OF_CHILDREN, advice::isPresent)) {
       ask(Call.UNDO_OF_CHILDREN, advice.orElse("Check its children, and skip this undo"));
       hasAskedAboutChild = true;
       hasAskedAboutPivot = children.protecting(place).isPresent();
@@ -194,7 +195,7 @@ final class RollbackQuestions implements FrozenRules.RollbackChecks {
         undeclared.stream().filter(it -> it.place() > pivot).toList(),
         undos.sincePivot().anyMatch(it -> it.call().kind() == Kind.ADD_UNDO),
         rollback);
-    if (calls.replay.takes(Call.UNDO_OF_REST, last::isNeeded)) {
+    if (calls.replay.shouldMakeCall(Call.UNDO_OF_REST, last::isNeeded)) {
       ask(Call.UNDO_OF_REST, last.advice());
     }
   }

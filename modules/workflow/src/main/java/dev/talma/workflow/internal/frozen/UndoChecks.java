@@ -95,7 +95,7 @@ final class UndoChecks implements FrozenRules.Checks {
   private void askAboutMissedSteps() {
     Map<String, String> missed = missedSteps();
     missed.keySet().removeIf(key -> lineage.basis(key).isEmpty());
-    if (calls.replay.takes(Call.UNDO_OF_EARLIER_RUN, () -> !missed.isEmpty())) {
+    if (calls.replay.shouldMakeCall(Call.UNDO_OF_EARLIER_RUN, () -> !missed.isEmpty())) {
       Undone _ = undos.perform(questionAbout(missed));
       settled.addAll(missed.keySet());
     }

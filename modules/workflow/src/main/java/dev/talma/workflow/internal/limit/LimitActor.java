@@ -60,7 +60,7 @@ public final class LimitActor {
   /// three commits and a replay. This is real time, as the time of a commit is.
   private static final Duration SHORT_WAIT = Duration.ofMillis(200);
 
-  private static final int SHORT_BACKLOG = 1_000;
+  private static final int SHORT_WAIT_QUEUE = 1_000;
 
   private record Asker(LimitCommand.Acquire request, ReplyTo<Optional<Long>> reply, long since) {}
 
@@ -191,7 +191,7 @@ public final class LimitActor {
       return;
     }
     waitQueue.add(ticket);
-    if (waitQueue.size() < SHORT_BACKLOG && isRecent(lastRelease)) {
+    if (waitQueue.size() < SHORT_WAIT_QUEUE && isRecent(lastRelease)) {
       askers.put(ticket.name(), new Asker(request, ctx.deferReply(request), System.nanoTime()));
     } else {
       ctx.reply(request, Optional.empty());

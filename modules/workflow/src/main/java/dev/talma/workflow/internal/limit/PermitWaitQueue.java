@@ -37,12 +37,13 @@ final class PermitWaitQueue {
 
   private final Journal journal;
   private final ValueCodec<Ticket> codec;
-  private final Map<Lane, Lane> lanes = new HashMap<>();
+  private final Map<SubQueue, SubQueue> subQueues = new HashMap<>();
 
   /// The sub-queues whose keys may be below their limits, by priority, in round-robin order.
-  private final NavigableMap<Integer, Deque<Lane>> ready = new TreeMap<>(Comparator.reverseOrder());
+  private final NavigableMap<Integer, Deque<SubQueue>> ready =
+      new TreeMap<>(Comparator.reverseOrder());
 
-  private final Map<Long, List<Lane>> blocked = new LinkedHashMap<>();
+  private final Map<Long, List<SubQueue>> blocked = new LinkedHashMap<>();
 
   /// The JSON of some tickets, by the numbers of their rows.
   private final SequencedMap<Long, String> cache = new LinkedHashMap<>();
@@ -51,24 +52,24 @@ final class PermitWaitQueue {
   private long size;
 
   private static final class Row {
-    final long fingerprint;
+    final long hash;
     long number;
     @Nullable Row next;
 
     Row(long number, String json) {
-      this.fingerprint = StringHashMultiset.of(json);
+      this.hash = StringHashMultiset.of(json);
       this.number = number;
     }
   }
 
   /// A sub-queue is never empty. It is its own key in a map, because there may be a million.
-  private static final class Lane {
+  private static final class SubQueue {
     final int priority;
     final long key;
     Row first;
     Row last;
 
-    Lane(int priority, long key, Row row) {
+    SubQueue(int priority, long key, Row row) {
       this.priority = priority;
       this.key = key;
       this.first = row;
@@ -77,7 +78,7 @@ final class PermitWaitQueue {
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Lane that && key == that.key && priority == that.priority;
+      return other instanceof SubQueue that && key == that.key && priority == that.priority;
     }
 
     @Override
@@ -96,17 +97,19 @@ final class PermitWaitQueue {
     for (long after = 0; after < journal.size(); after += LOADED_PAGE) {
       for (JournalEntry entry : journal.read(after, LOADED_PAGE)) {
         String[] tag = entry.tag().split(" ", 3);
-        var lane =
-            new Lane(
+        var subQueue =
+            new SubQueue(
                 Integer.parseInt(tag[1]),
                 Long.parseLong(tag[2]),
                 new Row(entry.number(), entry.json()));
         boolean _ =
-            tag[0].equals("WAIT") ? link(lane) : unlink(Objects.requireNonNull(lanes.get(lane)));
+            tag[0].equals("WAIT")
+                ? link(subQueue)
+                : unlink(Objects.requireNonNull(subQueues.get(subQueue)));
       }
     }
-    lanes.values().stream()
-        .sorted(Comparator.comparingLong(lane -> lane.first.number))
+    subQueues.values().stream()
+        .sorted(Comparator.comparingLong(subQueue -> subQueue.first.number))
         .forEach(this::queue);
   }
 
@@ -132,24 +135,24 @@ final class PermitWaitQueue {
   void add(Ticket ticket) {
     String json = codec.write(ticket);
     var row = new Row(journal.size() + 1, json);
-    if (waiting.contains(row.fingerprint)) {
+    if (waiting.contains(row.hash)) {
       return;
     }
-    var lane = new Lane(ticket.priority(), ticket.key(), row);
-    JournalEntry entry = journal.append(lane.tag("WAIT"), json);
+    var subQueue = new SubQueue(ticket.priority(), ticket.key(), row);
+    JournalEntry entry = journal.append(subQueue.tag("WAIT"), json);
     if (cache.size() < MOST_CACHED / 2) {
       cache.put(entry.number(), entry.json());
     }
-    if (link(lane)) {
-      queue(lane);
+    if (link(subQueue)) {
+      queue(subQueue);
     }
   }
 
   /// {@return whether the sub-queue is new}
-  private boolean link(Lane added) {
+  private boolean link(SubQueue added) {
     size++;
-    waiting.add(added.first.fingerprint);
-    Lane known = lanes.putIfAbsent(added, added);
+    waiting.add(added.first.hash);
+    SubQueue known = subQueues.putIfAbsent(added, added);
     if (known != null) {
       known.last.next = added.first;
       known.last = added.first;
@@ -158,40 +161,40 @@ final class PermitWaitQueue {
   }
 
   /// {@return whether the sub-queue has further tickets}
-  private boolean unlink(Lane lane) {
+  private boolean unlink(SubQueue subQueue) {
     size--;
-    waiting.remove(lane.first.fingerprint);
-    Row next = lane.first.next;
+    waiting.remove(subQueue.first.hash);
+    Row next = subQueue.first.next;
     if (next == null) {
-      lanes.remove(lane);
+      subQueues.remove(subQueue);
     } else {
-      lane.first = next;
+      subQueue.first = next;
     }
     return next != null;
   }
 
-  private void queue(Lane lane) {
-    ready.computeIfAbsent(lane.priority, _ -> new ArrayDeque<>(1)).add(lane);
+  private void queue(SubQueue subQueue) {
+    ready.computeIfAbsent(subQueue.priority, _ -> new ArrayDeque<>(1)).add(subQueue);
   }
 
   /// Removes the next ticket whose key has room. The other keys rest until [#unblock].
   Optional<Ticket> take(LongPredicate hasRoom) {
     while (!ready.isEmpty()) {
-      Deque<Lane> turns = Objects.requireNonNull(ready.firstEntry()).getValue();
-      Lane lane = turns.remove();
-      if (turns.isEmpty()) {
-        ready.remove(lane.priority);
+      Deque<SubQueue> roundRobin = Objects.requireNonNull(ready.firstEntry()).getValue();
+      SubQueue subQueue = roundRobin.remove();
+      if (roundRobin.isEmpty()) {
+        ready.remove(subQueue.priority);
       }
-      if (hasRoom.test(lane.key)) {
-        Ticket ticket = codec.read(takeJson(lane.first.number));
-        JournalEntry _ = journal.append(lane.tag("TAKE"), "null");
-        if (unlink(lane)) {
-          queue(lane);
+      if (hasRoom.test(subQueue.key)) {
+        Ticket ticket = codec.read(takeJson(subQueue.first.number));
+        JournalEntry _ = journal.append(subQueue.tag("TAKE"), "null");
+        if (unlink(subQueue)) {
+          queue(subQueue);
         }
         compact();
         return Optional.of(ticket);
       }
-      blocked.computeIfAbsent(lane.key, _ -> new ArrayList<>(1)).add(lane);
+      blocked.computeIfAbsent(subQueue.key, _ -> new ArrayList<>(1)).add(subQueue);
     }
     return Optional.empty();
   }
@@ -213,10 +216,10 @@ final class PermitWaitQueue {
     if (size > MOST_REWRITTEN || journal.size() < 100 * size + (size == 0 ? 0 : 1_000)) {
       return;
     }
-    NavigableMap<Long, Map.Entry<Lane, Row>> rows = new TreeMap<>();
-    for (Lane lane : lanes.values()) {
-      for (Row row = lane.first; row != null; row = row.next) {
-        rows.put(row.number, Map.entry(lane, row));
+    NavigableMap<Long, Map.Entry<SubQueue, Row>> rows = new TreeMap<>();
+    for (SubQueue subQueue : subQueues.values()) {
+      for (Row row = subQueue.first; row != null; row = row.next) {
+        rows.put(row.number, Map.entry(subQueue, row));
       }
     }
     Iterator<String> texts = rows.keySet().stream().map(this::takeJson).toList().iterator();

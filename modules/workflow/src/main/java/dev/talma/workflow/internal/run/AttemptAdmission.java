@@ -24,13 +24,13 @@ final class AttemptAdmission {
 
   private final Run run;
   private final RetryGate.Running lane;
-  private final WorkGate.Turn turn;
+  private final WorkGate.AdmissionPermit permit;
   private boolean awaitsCommit;
 
-  private AttemptAdmission(Run run, RetryGate.Running lane, WorkGate.Turn turn) {
+  private AttemptAdmission(Run run, RetryGate.Running lane, WorkGate.AdmissionPermit permit) {
     this.run = run;
     this.lane = lane;
-    this.turn = turn;
+    this.permit = permit;
   }
 
   /// {@return the admission of an attempt} Ends the run if the attempt must not begin, or has to
@@ -50,15 +50,15 @@ final class AttemptAdmission {
             context.interruptions() >= SUSPICIOUS ? Past.INTERRUPTED : Past.RESTED,
             OuterTransaction.isActive(),
             context.run.isCancelled());
-    WorkGate.Turn turn;
+    WorkGate.AdmissionPermit permit;
     try {
-      turn = context.converted(() -> context.runs.gate.enter(item)).orElseThrow(context::stop);
+      permit = context.converted(() -> context.runs.gate.enter(item)).orElseThrow(context::stop);
     } catch (Throwable noTurn) {
       lane.end(false);
       throw noTurn;
     }
     context.runs.stepBegan.run();
-    return new AttemptAdmission(context.run, lane, turn);
+    return new AttemptAdmission(context.run, lane, permit);
   }
 
   /// The try of a stuck workflow has no lane: it has no attempt to lose. A retry that comes from the
@@ -91,10 +91,10 @@ final class AttemptAdmission {
   /// Called when the attempt has a result. A crash mark stays until that is stored.
   void succeeded() {
     lane.end(true);
-    awaitsCommit = turn.isMarked();
+    awaitsCommit = permit.isMarked();
     if (awaitsCommit) {
-      turn.leave();
-      run.uncommitted.endAfterCommit(turn);
+      permit.leave();
+      run.uncommitted.endAfterCommit(permit);
     }
   }
 
@@ -106,7 +106,7 @@ final class AttemptAdmission {
   /// Called when the attempt has failed, also if its code still runs.
   void failed() {
     lane.end(false);
-    turn.end();
+    permit.end();
   }
 
   /// Called after each attempt.

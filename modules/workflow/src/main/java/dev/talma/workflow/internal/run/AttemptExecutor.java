@@ -135,14 +135,14 @@ final class AttemptExecutor<T> {
       }
       haltGuard.requireNone(pending);
       if (rule.isDue(pending, calls.time.now())) {
-        AttemptAdmission turn = AttemptAdmission.await(calls, call, pending, retry.attempts());
+        AttemptAdmission admission = AttemptAdmission.await(calls, call, pending, retry.attempts());
         try {
-          Optional<Encoded> result = stopsForOldKey() ? Optional.empty() : attempt(turn);
+          Optional<Encoded> result = stopsForOldKey() ? Optional.empty() : attempt(admission);
           if (result.isPresent()) {
             return result.get();
           }
         } finally {
-          turn.end();
+          admission.end();
         }
       }
       // A transaction around the function has to roll back what a last attempt has done in it.
@@ -233,13 +233,13 @@ final class AttemptExecutor<T> {
   }
 
   /// Makes one attempt. {@return its result; empty if it has failed}
-  private Optional<Encoded> attempt(AttemptAdmission turn) {
+  private Optional<Encoded> attempt(AttemptAdmission admission) {
     options.limit().ifPresent(this::acquire);
     OuterTransaction.Way way =
         call.kind() == Kind.STEP || calls.cancellationScope.isCompensating()
             ? context.converted(() -> OuterTransaction.way(context.runs.hasLostCommit()))
             : OuterTransaction.Way.NONE;
-    Optional<Encoded> result = attempt(turn, way == OuterTransaction.Way.OWN);
+    Optional<Encoded> result = attempt(admission, way == OuterTransaction.Way.OWN);
     if (result.isPresent() && way == OuterTransaction.Way.JOINED) {
       // The exception of an undo without work may have marked the transaction for a rollback.
       throw hasFoundNothing
@@ -250,7 +250,7 @@ final class AttemptExecutor<T> {
   }
 
   /// @param isOwn whether the attempt gets a new transaction
-  private Optional<Encoded> attempt(AttemptAdmission turn, boolean isOwn) {
+  private Optional<Encoded> attempt(AttemptAdmission admission, boolean isOwn) {
     context.requireRunning();
     long begin = calls.time.nanoTime();
     Instant begunAt = calls.time.now();
@@ -273,7 +273,7 @@ final class AttemptExecutor<T> {
             StorableDurations.bounded(retry.timeout()),
             () -> {
               context.runs.hung.watch("the " + call + " of " + calls.self, returned);
-              turn.failed();
+              admission.failed();
               giveUp(attempt, before, isLate);
             });
     calls.enterAttempt(before);
@@ -308,11 +308,11 @@ final class AttemptExecutor<T> {
     flow.telemetry().end(span, isLate.get() ? late() : failure, calls.time.nanoTime() - begin);
     context.requireLive();
     if (nothing != null) {
-      turn.answered();
+      admission.answered();
       return foundNothing(nothing, begunAt);
     }
     if (thrown != null) {
-      turn.failed();
+      admission.failed();
       fail(thrown, WorkGate.isOverload(thrown));
       return Optional.empty();
     }
@@ -323,7 +323,7 @@ final class AttemptExecutor<T> {
     }
     Encoded encoded = encoded(result);
     haltGuard.leavesOutcome(before);
-    turn.succeeded();
+    admission.succeeded();
     return Optional.of(encoded);
   }
 
@@ -347,7 +347,7 @@ final class AttemptExecutor<T> {
   /// is an ordinary pending retry. The bank has answered, so the count of failures begins again.
   private Optional<Encoded> foundNothing(NothingToUndoException nothing, Instant begunAt) {
     Instant undoBegan = pending.since().orElse(begunAt);
-    Instant stepEnded = tied.flatMap(it -> it.end().time()).orElse(undoBegan);
+    Instant stepEnded = tied.flatMap(it -> it.callOutcome().time()).orElse(undoBegan);
     Instant certain = stepEnded.plus(StorableDurations.bounded(nothing.gracePeriod()));
     if (begunAt.isBefore(certain)) {
       context.requireRunning();

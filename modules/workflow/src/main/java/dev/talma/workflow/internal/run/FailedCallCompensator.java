@@ -35,7 +35,7 @@ final class FailedCallCompensator {
     if (!calls.mode.compensates(undo.options())) {
       return;
     }
-    if (undo.end() instanceof ParallelPromise<?> promise) {
+    if (undo.callOutcome() instanceof ParallelPromise<?> promise) {
       watched.add(undo);
       promise.compensateWith(() -> beforeEndIsSeen(undo));
     } else if (undo.outcome() == Outcome.FAILED) {
@@ -75,7 +75,7 @@ final class FailedCallCompensator {
   private void awaitCancelled() {
     promises.awaitCancelled(
         watched.stream()
-            .map(RegisteredUndo::end)
+            .map(RegisteredUndo::callOutcome)
             .filter(CallOutcome::isCancelled)
             .collect(Collectors.toSet()));
   }
@@ -88,7 +88,7 @@ final class FailedCallCompensator {
                 .map(RegisteredUndo::place)
                 .sorted()
                 .toList();
-    if (!calls.replay.takes(
+    if (!calls.replay.shouldMakeCall(
         Call.FAILED_CALLS, () -> (hasWaited && isCancelDue()) || !due.get().isEmpty())) {
       return false;
     }

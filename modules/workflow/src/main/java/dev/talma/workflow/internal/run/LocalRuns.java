@@ -256,7 +256,7 @@ public final class LocalRuns {
       }
     }
     for (Run run : List.copyOf(finishing.keySet())) {
-      if (run.atRest().isDone() && !run.hasNews() && finishing.replace(run, false, true)) {
+      if (run.atRest().isDone() && !run.hasUpdate() && finishing.replace(run, false, true)) {
         Thread _ =
             Thread.startVirtualThread(
                 () -> {

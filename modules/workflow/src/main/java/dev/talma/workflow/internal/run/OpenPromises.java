@@ -42,7 +42,8 @@ record OpenPromises(CallRecorder calls, PromiseCoordinator coordinator) {
   /// A cancellation would compensate a loser that has succeeded in time.
   private void cancelLoser(ParallelPromise<?> loser) {
     if (calls.mode.cancelsEndedLosers()
-        || calls.replay.takes(new Call(Kind.CANCEL, loser.target), () -> loser.place().isEmpty())) {
+        || calls.replay.shouldMakeCall(
+            new Call(Kind.CANCEL, loser.target), () -> loser.place().isEmpty())) {
       loser.cancelGracefully();
     }
   }
@@ -53,13 +54,16 @@ record OpenPromises(CallRecorder calls, PromiseCoordinator coordinator) {
   }
 
   /// Waits for the ends of the cancelled calls whose undos have not run.
-  void awaitCancelled(Set<CallOutcome> ends) {
+  void awaitCancelled(Set<CallOutcome> callOutcomes) {
     List<ParallelPromise<?>> cancelled =
-        Stream.concat(coordinator.steps(), coordinator.children()).filter(ends::contains).toList();
+        Stream.concat(coordinator.steps(), coordinator.children())
+            .filter(callOutcomes::contains)
+            .toList();
     Supplier<Optional<Integer>> outcome = () -> PromiseCoordinator.allEnded(cancelled);
     // An earlier run had no wait here if its code lacked this pivot.
     if (!cancelled.isEmpty()
-        && calls.replay.takes(PromiseCoordinator.joinCall(cancelled, Join.ALL), () -> true)) {
+        && calls.replay.shouldMakeCall(
+            PromiseCoordinator.joinCall(cancelled, Join.ALL), () -> true)) {
       int _ =
           coordinator.join(
               cancelled, Join.ALL, outcome, () -> !calls.cancellationScope.hasReturned());
@@ -73,7 +77,7 @@ record OpenPromises(CallRecorder calls, PromiseCoordinator coordinator) {
   void cancelAll(int pivot) {
     for (ParallelPromise<?> each : coordinator.children().toList()) {
       Child child = each.child().orElseThrow();
-      if (calls.replay.takes(
+      if (calls.replay.shouldMakeCall(
           new Call(Kind.CANCEL, each.target), () -> child.place() > pivot && !child.isDetached())) {
         each.cancelGracefully();
       }

@@ -19,7 +19,7 @@ public record RegisteredUndo(
     Call call,
     int occurrence,
     int place,
-    CallOutcome end,
+    CallOutcome callOutcome,
     StepRules<?> options,
     Workflow.Undo<Encoded> code,
     boolean isManual)
@@ -51,7 +51,7 @@ public record RegisteredUndo(
 
   @Override
   public Outcome outcome() {
-    return end.outcome();
+    return callOutcome.outcome();
   }
 
   /// Whether the call may have had a side effect.
@@ -65,10 +65,10 @@ public record RegisteredUndo(
   }
 
   public boolean isOfFailedOrCancelledCall() {
-    return end.isCancelled() || end.value().filter(Encoded::isMark).isPresent();
+    return callOutcome.isCancelled() || callOutcome.value().filter(Encoded::isMark).isPresent();
   }
 
   Optional<Encoded> resultOfCall() {
-    return end.value().filter(it -> !it.isMark());
+    return callOutcome.value().filter(it -> !it.isMark());
   }
 }

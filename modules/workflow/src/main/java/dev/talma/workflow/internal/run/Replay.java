@@ -156,7 +156,7 @@ public final class Replay {
   /// Whether this run should make a call whose need depends on facts that can change. If an earlier
   /// run has stored, begun or waited in a call at this position, the answer is whether that was the
   /// same call. Otherwise, `isNeeded` decides.
-  public boolean takes(Call call, BooleanSupplier isNeeded) {
+  public boolean shouldMakeCall(Call call, BooleanSupplier isNeeded) {
     return expected().or(() -> begun).map(call::equals).orElseGet(isNeeded::getAsBoolean);
   }
 

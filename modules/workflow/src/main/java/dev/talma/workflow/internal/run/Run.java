@@ -176,8 +176,8 @@ public final class Run {
     }
   }
 
-  synchronized boolean hasNews() {
-    return updateBuffer.hasNews();
+  synchronized boolean hasUpdate() {
+    return updateBuffer.hasUpdate();
   }
 
   synchronized Next next() {

@@ -65,7 +65,7 @@ final class RunUpdateBuffer {
     endStep();
   }
 
-  boolean hasNews() {
+  boolean hasUpdate() {
     return !entries.isEmpty() || published.isPresent() || !codes.isEmpty();
   }
 
@@ -82,7 +82,7 @@ final class RunUpdateBuffer {
   }
 
   RunUpdate take(boolean isCutOff) {
-    var news =
+    var update =
         new RunUpdate(
             report,
             List.copyOf(entries),
@@ -98,6 +98,6 @@ final class RunUpdateBuffer {
     entries.clear();
     published = Optional.empty();
     codes.clear();
-    return news;
+    return update;
   }
 }

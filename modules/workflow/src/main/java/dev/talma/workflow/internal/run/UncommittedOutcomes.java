@@ -19,7 +19,7 @@ public final class UncommittedOutcomes {
 
   /// The turns whose crash marks stay until the result is stored.
   @GuardedBy("this")
-  private final Map<Integer, WorkGate.Turn> marked = new HashMap<>(0);
+  private final Map<Integer, WorkGate.AdmissionPermit> marked = new HashMap<>(0);
 
   @GuardedBy("this")
   private boolean isClosed;
@@ -43,20 +43,20 @@ public final class UncommittedOutcomes {
     }
 
     /// Ends a turn when the result of its attempt is stored.
-    void endAfterCommit(WorkGate.Turn turn) {
-      WorkGate.Turn over;
+    void endAfterCommit(WorkGate.AdmissionPermit permit) {
+      WorkGate.AdmissionPermit over;
       synchronized (all) {
-        over = all.isClosed ? turn : all.marked.put(number, turn);
+        over = all.isClosed ? permit : all.marked.put(number, permit);
       }
-      Optional.ofNullable(over).ifPresent(WorkGate.Turn::end);
+      Optional.ofNullable(over).ifPresent(WorkGate.AdmissionPermit::end);
     }
   }
 
   /// Called by the actor when it has taken the update of a run.
   public synchronized void taken(int slot) {
-    WorkGate.Turn turn = marked.remove(slot);
-    if (turn != null) {
-      WorkGate.afterCommit(turn::end);
+    WorkGate.AdmissionPermit permit = marked.remove(slot);
+    if (permit != null) {
+      WorkGate.afterCommit(permit::end);
     }
   }
 
@@ -67,12 +67,12 @@ public final class UncommittedOutcomes {
 
   /// Called when the actor has ended.
   public void close() {
-    List<WorkGate.Turn> left;
+    List<WorkGate.AdmissionPermit> left;
     synchronized (this) {
       isClosed = true;
       left = List.copyOf(marked.values());
       marked.clear();
     }
-    left.forEach(WorkGate.Turn::end);
+    left.forEach(WorkGate.AdmissionPermit::end);
   }
 }

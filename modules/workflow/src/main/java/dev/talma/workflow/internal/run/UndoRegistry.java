@@ -54,14 +54,14 @@ public final class UndoRegistry {
 
   /// Called after each step, ask and start of a child, also a failed one. {@return its undo, if its options have one}
   Optional<RegisteredUndo> addCall(
-      Call call, StepRules<?> options, CallOutcome end, Workflow.Undo<Encoded> code) {
+      Call call, StepRules<?> options, CallOutcome callOutcome, Workflow.Undo<Encoded> code) {
     results.addCall(call, options);
     if (options.undo().isPresent()) {
       calls.context.tie(replay.made());
-      return Optional.of(register(call, end, options, code));
+      return Optional.of(register(call, callOutcome, options, code));
     }
     if (options.undoneBy().isEmpty() && calls.context.isTied(replay.made())) {
-      addLost(call, end);
+      addLost(call, callOutcome);
     }
     return Optional.empty();
   }
@@ -73,22 +73,22 @@ public final class UndoRegistry {
   }
 
   /// A deploy has removed the undo that the step had when it ran. The rollback must not pass it in silence.
-  private void addLost(Call call, CallOutcome end) {
+  private void addLost(Call call, CallOutcome callOutcome) {
     String advice = adviceForLost(call) + ", or undo the step by hand, and skip this undo";
     RegisteredUndo undo =
-        register(call, end, RegisteredUndo.UNTIED, RegisteredUndo.failingWith(advice));
+        register(call, callOutcome, RegisteredUndo.UNTIED, RegisteredUndo.failingWith(advice));
     if (undo.place() > lastStoredPivot() && undo.isNeeded()) {
       lost.put(undo.place(), call);
     }
   }
 
   private RegisteredUndo register(
-      Call call, CallOutcome end, StepRules<?> options, Workflow.Undo<Encoded> code) {
+      Call call, CallOutcome callOutcome, StepRules<?> options, Workflow.Undo<Encoded> code) {
     var undo =
         new RegisteredUndo(
-            call, replay.occurrences(call), replay.made(), end, options, code, false);
+            call, replay.occurrences(call), replay.made(), callOutcome, options, code, false);
     add(undo);
-    results.named.addUndo(call.name());
+    results.undoneByCheck.addUndo(call.name());
     return undo;
   }
 

@@ -247,7 +247,7 @@ final class WorkflowFacade implements Workflow {
     int place = calls.replay.made();
     var end = new CallOutcome.Known(result, () -> Entry.ofCall(context.journal(), place));
     registerUndo(call, options, end, plan.undo, plan.decode);
-    undos.results.named.addStep(call, options, result::isInDoubt);
+    undos.results.undoneByCheck.addStep(call, options, result::isInDoubt);
     return plan.decode.apply(calls.successful(call, result));
   }
 
@@ -350,7 +350,7 @@ final class WorkflowFacade implements Workflow {
     ParallelPromise<T> promise =
         coordinator.step(call, options.isInterruptible(), attempts, plan.decode);
     registerUndo(call, options, promise, plan.undo, plan.decode);
-    undos.results.named.addStep(call, options, promise::hasUnusedEffect);
+    undos.results.undoneByCheck.addStep(call, options, promise::hasUnusedEffect);
     return promise;
   }
 
@@ -387,7 +387,7 @@ final class WorkflowFacade implements Workflow {
       checks.afterStart(child, options);
     }
     if (start.isMark()
-        && calls.replay.takes(new Call(Kind.CANCEL, call.name()), () -> !isDetached)) {
+        && calls.replay.shouldMakeCall(new Call(Kind.CANCEL, call.name()), () -> !isDetached)) {
       promise.cancel(); // a crash may have cut off a start that has worked
     }
     Encoded _ = calls.successful(call, start);

@@ -67,7 +67,7 @@ final class ModelRun implements RunUpdate.StepCode {
   }
 
   RunUpdate take() {
-    var news =
+    var update =
         new RunUpdate(
             report,
             List.copyOf(entries),
@@ -81,7 +81,7 @@ final class ModelRun implements RunUpdate.StepCode {
     report = Optional.empty();
     entries.clear();
     codes.clear();
-    return news;
+    return update;
   }
 
   /// {@return the result of the running step, for the next node}
@@ -155,7 +155,7 @@ final class ModelRun implements RunUpdate.StepCode {
   private void beginAttempt(Call call) {
     String ticket = pending.orElseThrow().key();
     if (!world.offers.remove(ticket) && world.hasFault(3)) {
-      world.backlog.add(ticket);
+      world.waitQueue.add(ticket);
       var queue = new Permit.Queue(ticket, new Permit.Wanted(LIMIT, 0));
       endWith(new RunReport.Queued(queue, new ExecutionState.AwaitingPermit(LIMIT, "the " + call)));
     } else {

@@ -42,7 +42,7 @@ final class ModelWorld implements WorkflowTypeRules.Values {
       new Command.Deliver("1", "Mail", Encoded.NOTHING, Optional.empty());
 
   final List<Call> script;
-  final Set<String> backlog = new TreeSet<>();
+  final Set<String> waitQueue = new TreeSet<>();
   final Set<String> offers = new HashSet<>();
   Instant now = Instant.EPOCH;
 
@@ -193,7 +193,7 @@ final class ModelWorld implements WorkflowTypeRules.Values {
                     .isBefore(now.plusSeconds(3_600))) // a later one serves only older versions
         .min(Map.Entry.comparingByValue())
         .ifPresent(first -> moves.add(() -> remind(first.getKey(), first.getValue())));
-    backlog.forEach(ticket -> moves.add(() -> offer(ticket)));
+    waitQueue.forEach(ticket -> moves.add(() -> offer(ticket)));
     if (stored.state.pending().filter(it -> it.toCall().kind() == Kind.RECEIVE).isPresent()
         && stored.journal.stream().noneMatch(it -> it.call().kind() == Kind.MESSAGE)) {
       moves.add(() -> send(MAIL));
@@ -214,7 +214,7 @@ final class ModelWorld implements WorkflowTypeRules.Values {
     var question = new Command.NeedsPermit(ticket, true, Optional.of(ModelRun.LIMIT));
     for (MachineAction each : send(new MachineEvent.PermitAsked(question, false, false))) {
       if (each.equals(new MachineAction.Reply<>(question, false))) {
-        backlog.remove(ticket);
+        waitQueue.remove(ticket);
       } else if (each instanceof MachineAction.Reply) {
         offers.add(ticket);
       }
@@ -228,13 +228,13 @@ final class ModelWorld implements WorkflowTypeRules.Values {
 
   private void leave() {
     if (actor.isPresent()) {
-      SortedMap<Integer, RunUpdate> news = new TreeMap<>();
-      runs.forEach((slot, run) -> news.put(slot, run.take()));
+      SortedMap<Integer, RunUpdate> updates = new TreeMap<>();
+      runs.forEach((slot, run) -> updates.put(slot, run.take()));
       var _ =
           commit(
               List.of(
                   new MachineEvent.Leaving(
-                      news,
+                      updates,
                       Optional.of("move " + random.nextInt()).filter(_ -> random.nextBoolean()))));
       kill();
     }
@@ -276,12 +276,12 @@ final class ModelWorld implements WorkflowTypeRules.Values {
                   stored.reminders));
       events.add(new MachineEvent.Loaded());
     }
-    SortedMap<Integer, RunUpdate> news = new TreeMap<>();
+    SortedMap<Integer, RunUpdate> updates = new TreeMap<>();
     runs.entrySet().stream()
         .filter(it -> it.getValue().hasReport())
-        .forEach(it -> news.put(it.getKey(), it.getValue().take()));
-    if (!news.isEmpty()) {
-      events.add(new MachineEvent.Reported(news));
+        .forEach(it -> updates.put(it.getKey(), it.getValue().take()));
+    if (!updates.isEmpty()) {
+      events.add(new MachineEvent.Reported(updates));
     }
     events.addAll(message);
     return commit(events);

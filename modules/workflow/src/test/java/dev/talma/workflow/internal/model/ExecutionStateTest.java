@@ -19,7 +19,7 @@ class ExecutionStateTest {
   private static final Progress AT_STEP = OPEN.withPending(Optional.of(FAILED));
 
   /// Each execution state, its released status, and the rest of the stored state.
-  static Stream<Arguments> activities() {
+  static Stream<Arguments> executionStates() {
     var finishing = Optional.of(new Frontier.Finishing("id", LATER, false));
     return Stream.of(
         Arguments.of(new ExecutionState.NotStarted(), "NOT_STARTED", OPEN),
@@ -56,7 +56,7 @@ class ExecutionStateTest {
   }
 
   @ParameterizedTest
-  @MethodSource("activities")
+  @MethodSource("executionStates")
   void executionStateKeepsItsReleasedTextAndIsReadBack(
       ExecutionState executionState, String text, Progress rest) {
     assertEquals(text, executionState.status().toString());
@@ -64,7 +64,7 @@ class ExecutionStateTest {
   }
 
   @ParameterizedTest
-  @MethodSource("activities")
+  @MethodSource("executionStates")
   void statusOfParallelStepsDoesNotHideExecutionStateOfFunction(
       ExecutionState executionState, String text, Progress rest) {
     Progress stored =

@@ -16,14 +16,14 @@ public final class WrongSuspicions {
   public static void report(Cluster reporter, Set<NodeId> suspects) {
     Map<NodeId, SuspicionReason> all = new HashMap<>();
     suspects.forEach(id -> all.put(id, SuspicionReason.REFUSED));
-    ((ClusterNode) reporter).parts().views.say(report -> report.withSuspects(all));
+    ((ClusterNode) reporter).wiring().views.updateReport(report -> report.withSuspects(all));
   }
 
   /// Returns whether a node routes no durable actors to a member. A node knows a view a moment
   /// before it routes by it.
   public static boolean isSuspected(Cluster observer, NodeId member) {
     return ((ClusterNode) observer)
-        .parts()
+        .wiring()
         .driver
         .routing()
         .owners()

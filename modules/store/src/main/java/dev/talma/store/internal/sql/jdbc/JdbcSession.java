@@ -43,7 +43,7 @@ public abstract class JdbcSession {
   }
 
   /// Runs statements, and uses none of their results.
-  public interface Steps {
+  public interface StatementBlock {
     void run() throws SQLException;
   }
 
@@ -81,8 +81,8 @@ public abstract class JdbcSession {
   /// statement, and the numbers of changed rows are lost. For the [Mode], they count as one statement.
   ///
   /// @param actors how many actors the statements name
-  public void together(int actors, Steps steps) throws SQLException {
-    steps.run();
+  public void together(int actors, StatementBlock block) throws SQLException {
+    block.run();
   }
 
   /// Ends a call that has failed.

@@ -96,15 +96,15 @@ public final class Sessions implements AutoCloseable {
         });
   }
 
-  /// As [#show], for a list: see [#inTurnOfLists].
+  /// As [#show], for a list: see [#withListPermit].
   public <T> T list(String what, Work<T> work) {
-    return inTurnOfLists(() -> show(what, work));
+    return withListPermit(() -> show(what, work));
   }
 
   /// Makes a call that can read many rows. The [ListQueryLimiter] limits how many such calls of
   /// programs and operators run at a time, so that commits continue. Talma's own reads come from
   /// the threads of the store, and are not limited.
-  public <T> T inTurnOfLists(Supplier<T> call) {
+  public <T> T withListPermit(Supplier<T> call) {
     if (isThreadOfStore()) {
       return call.get();
     }

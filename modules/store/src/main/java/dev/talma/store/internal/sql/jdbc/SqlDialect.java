@@ -119,7 +119,7 @@ public interface SqlDialect extends AutoCloseable {
   boolean isShared();
 
   /// {@return how many calls can run at the same time}
-  int lanes();
+  int maxConnections();
 
   /// Called when all connections are closed.
   @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The pool of a store's open connections: at most [SqlDialect#lanes()].
+/// The pool of a store's open connections: at most [SqlDialect#maxConnections()].
 ///
 /// The transactions of a program may hold its whole pool while they wait for actors. So the store
 /// never gives back its last connection, and a call takes whichever comes first: a new connection,
@@ -37,7 +37,7 @@ public final class StoreConnectionPool {
 
   private final SqlDialect dialect;
   private final DatabaseCalls calls;
-  private final PoolExhaustionCheck shortage;
+  private final PoolExhaustionCheck exhaustionCheck;
   private final AtomicBoolean isReserved = new AtomicBoolean();
 
   // The lock of this object guards the fields below.
@@ -74,19 +74,20 @@ public final class StoreConnectionPool {
   StoreConnectionPool(SqlDialect dialect, DatabaseCalls calls) {
     this.dialect = dialect;
     this.calls = calls;
-    this.lists = new ListQueryLimiter(dialect.lanes());
-    this.shortage = new PoolExhaustionCheck(dialect.lanes(), dialect::isPoolTooSmall);
+    this.lists = new ListQueryLimiter(dialect.maxConnections());
+    this.exhaustionCheck =
+        new PoolExhaustionCheck(dialect.maxConnections(), dialect::isPoolTooSmall);
   }
 
   /// Blocks until a listing query may use a connection. The caller has to call [#endList()].
   void beginList() {
-    CompletableFuture<Boolean> turn;
+    CompletableFuture<Boolean> granted;
     synchronized (this) {
-      turn = lists.add();
+      granted = lists.add();
       admitLists();
       connectIfNeeded();
     }
-    boolean _ = turn.join();
+    boolean _ = granted.join();
   }
 
   synchronized void endList() {
@@ -114,7 +115,7 @@ public final class StoreConnectionPool {
   }
 
   private Held await() throws SQLException {
-    var turn = new CompletableFuture<Held>();
+    var granted = new CompletableFuture<Held>();
     synchronized (this) {
       if (isClosed) {
         throw closed();
@@ -122,11 +123,11 @@ public final class StoreConnectionPool {
       if (!idle.isEmpty()) {
         return idle.removeFirst();
       }
-      waiting.add(turn);
+      waiting.add(granted);
       connectIfNeeded();
     }
     long begin = System.nanoTime();
-    while (!isDoneWithin(turn, PoolBypass.PATIENCE)) {
+    while (!isDoneWithin(granted, PoolBypass.PATIENCE)) {
       synchronized (this) {
         if (!open.isEmpty()) {
           begin = System.nanoTime(); // the call that has a connection ends in time
@@ -140,10 +141,10 @@ public final class StoreConnectionPool {
         }
       }
     }
-    if (!turn.isCompletedExceptionally()) {
-      return turn.resultNow();
+    if (!granted.isCompletedExceptionally()) {
+      return granted.resultNow();
     }
-    switch (turn.exceptionNow()) {
+    switch (granted.exceptionNow()) {
       case SQLException cause -> throw cause;
       case RuntimeException cause -> throw cause;
       case Throwable cause -> throw new IllegalStateException("The store cannot connect", cause);
@@ -161,16 +162,16 @@ public final class StoreConnectionPool {
   /// transactions cannot take the whole pool.
   void reserve() {
     if (isReserved.compareAndSet(false, true)) {
-      var turn = new CompletableFuture<Held>();
-      var _ = turn.thenAcceptAsync(this::giveBack, this::inBackground);
+      var granted = new CompletableFuture<Held>();
+      var _ = granted.thenAcceptAsync(this::giveBack, this::inBackground);
       synchronized (this) {
         if (isClosed || !open.isEmpty()) {
           return;
         }
-        waiting.add(turn);
+        waiting.add(granted);
         connectIfNeeded();
       }
-      boolean _ = isDoneWithin(turn, FIRST_CONNECTION);
+      boolean _ = isDoneWithin(granted, FIRST_CONNECTION);
     }
   }
 
@@ -181,7 +182,8 @@ public final class StoreConnectionPool {
   /// Called with the lock.
   private void connectIfNeeded() {
     boolean isNeeded =
-        ((!waiting.isEmpty() || lists.lacksOnlyConnections()) && open.size() < dialect.lanes())
+        ((!waiting.isEmpty() || lists.lacksOnlyConnections())
+                && open.size() < dialect.maxConnections())
             || needsExchange();
     long now = System.nanoTime();
     if (isNeeded
@@ -253,7 +255,7 @@ public final class StoreConnectionPool {
 
   /// Called with the lock.
   private void fail(Throwable failure) {
-    waiting.forEach(turn -> turn.completeExceptionally(failure));
+    waiting.forEach(granted -> granted.completeExceptionally(failure));
     waiting.clear();
   }
 
@@ -274,7 +276,7 @@ public final class StoreConnectionPool {
       }
       try {
         closeSpare();
-        shortage.check(held, attempt);
+        exhaustionCheck.check(held, attempt);
       } finally {
         calls.end();
       }

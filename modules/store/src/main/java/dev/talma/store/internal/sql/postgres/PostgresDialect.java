@@ -68,7 +68,7 @@ public final class PostgresDialect implements SqlDialect {
   final SearchPath searchPath = new SearchPath();
   public final WalRewindDetector wal = new WalRewindDetector();
   final Standby standby = new Standby();
-  final PlaceholderExpander forms = new PlaceholderExpander(this);
+  final PlaceholderExpander placeholders = new PlaceholderExpander(this);
   final CommitShapes shapes = new CommitShapes();
 
   /// Whether the program has said that its pooler supports prepared statements.
@@ -440,7 +440,7 @@ public final class PostgresDialect implements SqlDialect {
   }
 
   @Override
-  public int lanes() {
+  public int maxConnections() {
     return connections;
   }
 

@@ -114,11 +114,11 @@ public final class PostgresSession extends JdbcSession {
   }
 
   /// Runs statements with new texts that the server does not keep.
-  void unprepared(Steps steps) throws SQLException {
+  void unprepared(StatementBlock block) throws SQLException {
     int usual = driver.map(PgConnectionAccess::prepareThreshold).orElse(0);
     driver.ifPresent(known -> known.setPrepareThreshold(0));
     try {
-      steps.run();
+      block.run();
     } finally {
       driver.ifPresent(known -> known.setPrepareThreshold(usual));
     }
@@ -143,12 +143,12 @@ public final class PostgresSession extends JdbcSession {
   }
 
   @Override
-  public void together(int actors, Steps steps) throws SQLException {
+  public void together(int actors, StatementBlock block) throws SQLException {
     List<Query> queries = new ArrayList<>();
     collected = queries;
     isForOneActor = actors == 1;
     try {
-      steps.run();
+      block.run();
     } finally {
       collected = null;
       isForOneActor = false;
@@ -191,7 +191,7 @@ public final class PostgresSession extends JdbcSession {
       }
     }
     hasFewRows = tables.getFirst().values.size() < FEW_ROWS;
-    return postgres.forms.of(new PlaceholderExpander.Form(sql, isScalar, guard), tables);
+    return postgres.placeholders.of(new PlaceholderExpander.Form(sql, isScalar, guard), tables);
   }
 
   @Override

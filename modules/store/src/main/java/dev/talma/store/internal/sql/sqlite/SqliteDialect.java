@@ -32,7 +32,7 @@ public final class SqliteDialect implements SqlDialect {
   private final Path file;
 
   /// The lock on the file; null if other systems can also use the file.
-  private final @Nullable DatabaseFileLock owner;
+  private final @Nullable DatabaseFileLock fileLock;
 
   private final SQLiteConfig config = new SQLiteConfig();
   private final boolean isForTool;
@@ -48,7 +48,7 @@ public final class SqliteDialect implements SqlDialect {
     // A statement with many rows keeps a copy of each page that it changes, by default in a file.
     config.setTempStore(TempStore.MEMORY);
     config.setGetGeneratedKeys(false);
-    this.owner = shared ? null : DatabaseFileLock.of(this.file);
+    this.fileLock = shared ? null : DatabaseFileLock.of(this.file);
     this.isForTool = false;
   }
 
@@ -58,7 +58,7 @@ public final class SqliteDialect implements SqlDialect {
     config.setBusyTimeout((int) BUSY.toMillis());
     config.setReadOnly(mode == SQLiteOpenMode.READONLY);
     config.resetOpenMode(SQLiteOpenMode.CREATE);
-    this.owner = null;
+    this.fileLock = null;
     this.isForTool = true;
   }
 
@@ -257,18 +257,18 @@ public final class SqliteDialect implements SqlDialect {
 
   @Override
   public boolean isShared() {
-    return owner == null;
+    return fileLock == null;
   }
 
   @Override
-  public int lanes() {
+  public int maxConnections() {
     return 1;
   }
 
   @Override
   public void close() {
-    if (owner != null) {
-      owner.close();
+    if (fileLock != null) {
+      fileLock.close();
     }
   }
 }

@@ -154,20 +154,24 @@ public final class ActorRows {
 
   /// See [Store#due].
   public static List<ActorId> due(
-      JdbcSession session, VacuumBlockerDetector snapshots, String type, Instant until, int limit)
+      JdbcSession session,
+      VacuumBlockerDetector vacuumBlockers,
+      String type,
+      Instant until,
+      int limit)
       throws SQLException {
     List<ActorId> due = new ArrayList<>();
-    Instant from = snapshots.earliestWake(type);
+    Instant from = vacuumBlockers.earliestWake(type);
     Instant[] first = {until};
     JdbcSession.RowReader reader =
         row -> {
-          if (due.isEmpty() && snapshots.hurts()) {
+          if (due.isEmpty() && vacuumBlockers.hurts()) {
             first[0] = session.dialect.instant(row, 3);
           }
           due.add(actor(row));
         };
     session.read(DUE, reader, type, from, until, limit);
-    snapshots.searched(type, from, first[0]);
+    vacuumBlockers.searched(type, from, first[0]);
     return due;
   }
 

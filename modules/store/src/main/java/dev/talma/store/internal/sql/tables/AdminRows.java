@@ -150,7 +150,7 @@ public final class AdminRows {
 
   /// See [StoreAdmin#backlog].
   public static Backlog backlog(
-      JdbcSession session, VacuumBlockerDetector snapshots, Set<String> types, Instant overdue)
+      JdbcSession session, VacuumBlockerDetector vacuumBlockers, Set<String> types, Instant overdue)
       throws SQLException {
     var backlog = new Backlog(new HashMap<>(), new HashMap<>(), new HashMap<>());
     for (String type : types) {
@@ -161,7 +161,10 @@ public final class AdminRows {
     types.forEach(
         type ->
             rows.add(
-                type, ColumnText.kept(snapshots.earliestWake(type)), overdue, StoreAdmin.STUCK));
+                type,
+                ColumnText.kept(vacuumBlockers.earliestWake(type)),
+                overdue,
+                StoreAdmin.STUCK));
     session.read(
         LATE,
         rows,

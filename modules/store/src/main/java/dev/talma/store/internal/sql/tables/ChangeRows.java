@@ -89,7 +89,7 @@ public final class ChangeRows {
       writeParts(session::write, written);
     }
     if (checksBatches) {
-      EventWrites.addStepByStep(
+      EventWrites.addSeparately(
           session, entries.stream().filter(it -> accepted.contains(it.change.actor())).toList());
     }
     return outcomes(session, entries, accepted);

@@ -73,7 +73,7 @@ public final class EventRows implements EventStore {
 
   private final Sessions sessions;
   private final TableProvisioner tables;
-  private final PollLowWatermark floor = new PollLowWatermark("talma_batch");
+  private final PollLowWatermark lowWatermark = new PollLowWatermark("talma_batch");
 
   public EventRows(Sessions sessions, TableProvisioner tables) {
     this.sessions = sessions;
@@ -150,7 +150,7 @@ public final class EventRows implements EventStore {
       throws SQLException {
     NavigableMap<Long, Long> sizes = new TreeMap<>();
     JdbcSession.RowReader reader = row -> sizes.put(row.getLong(1), row.getLong(2));
-    floor.poll(
+    lowWatermark.poll(
         session,
         type,
         areAll,

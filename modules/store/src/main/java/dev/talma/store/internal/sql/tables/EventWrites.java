@@ -103,7 +103,7 @@ public final class EventWrites {
   }
 
   /// Writes the new events of changes that the fence has accepted.
-  static void addStepByStep(JdbcSession session, List<ChangeRows.Entry> changes)
+  static void addSeparately(JdbcSession session, List<ChangeRows.Entry> changes)
       throws SQLException {
     Map<String, List<Event<String>>> byType = new HashMap<>();
     for (ChangeRows.Entry each : changes) {

@@ -105,7 +105,7 @@ public final class ExpiredRowCleaner {
       update talma_state set body = null, expires = r.lease from running as r
       where talma_state.type = $type and talma_state.name = r.name\
       """;
-  private static final String END_OF_STEP =
+  private static final String END_OF_BATCH =
       "select name from talma_state where type = ? and name > ? order by name limit 1 offset ?";
   private static final String SWEEP =
       """
@@ -152,11 +152,11 @@ public final class ExpiredRowCleaner {
   }
 
   private boolean delete(
-      String what, CleanupScanRanges old, String sql, Instant before, Set<String> types) {
+      String what, CleanupScanRanges scanRanges, String sql, Instant before, Set<String> types) {
     return sessions.write(
         "delete " + what,
         session ->
-            old.clean(
+            scanRanges.clean(
                 session,
                 types,
                 before,
@@ -238,7 +238,7 @@ public final class ExpiredRowCleaner {
       return false;
     }
     Optional<String> end =
-        sessions.read("look for empty rows", session -> endOfStep(session, type, sweep));
+        sessions.read("look for empty rows", session -> endOfBatch(session, type, sweep));
     Instant lease = now.plus(Store.LEASE);
     int found =
         sessions.write(
@@ -260,10 +260,10 @@ public final class ExpiredRowCleaner {
     return goesOn;
   }
 
-  private static Optional<String> endOfStep(JdbcSession session, String type, Sweep sweep)
+  private static Optional<String> endOfBatch(JdbcSession session, String type, Sweep sweep)
       throws SQLException {
     StringBuilder end = new StringBuilder();
-    session.read(END_OF_STEP, row -> end.append(row.getString(1)), type, sweep.after, sweep.rows);
+    session.read(END_OF_BATCH, row -> end.append(row.getString(1)), type, sweep.after, sweep.rows);
     return end.isEmpty() ? Optional.empty() : Optional.of(end.toString());
   }
 }

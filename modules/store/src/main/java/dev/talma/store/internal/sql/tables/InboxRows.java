@@ -75,7 +75,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
   private final Sessions sessions;
   private final TableProvisioner tables;
   private final SqlDialect dialect;
-  private final PollLowWatermark floor = new PollLowWatermark("talma_inbox");
+  private final PollLowWatermark lowWatermark = new PollLowWatermark("talma_inbox");
   private volatile @Nullable Place place;
 
   public InboxRows(Sessions sessions, TableProvisioner tables, SqlDialect dialect) {
@@ -197,7 +197,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
         session -> {
           List<T> waiting = new ArrayList<>();
           JdbcSession.RowReader reader = row -> waiting.add(parser.parse(row));
-          floor.poll(
+          lowWatermark.poll(
               session,
               own,
               false,

@@ -111,7 +111,7 @@ public final class InstanceRows implements Instances {
   private final TableProvisioner tables;
   private final long id;
   private final Set<String> pinned = ConcurrentHashMap.newKeySet();
-  private final AtomicLong letters = new AtomicLong();
+  private final AtomicLong envelopeNumbers = new AtomicLong();
   private volatile @Nullable String name;
   private volatile boolean isRegistered;
   private volatile boolean hasLeft;
@@ -121,7 +121,7 @@ public final class InstanceRows implements Instances {
   private volatile List<Other> others = List.of();
 
   /// The `System.nanoTime()` at which another instance was last seen to miss its heartbeats.
-  private volatile OptionalLong lastSilence = OptionalLong.empty();
+  private volatile OptionalLong lastMissedHeartbeat = OptionalLong.empty();
 
   // The lock of this object guards these fields.
   private Map<Long, InstanceLiveness> livenesses = Map.of();
@@ -241,7 +241,7 @@ public final class InstanceRows implements Instances {
               : InstanceLiveness.after(row.beat, row.age, followsOutage);
       next.put(row.instance.id(), liveness);
       if (row.sharesType && liveness.isNoticeable()) {
-        lastSilence = OptionalLong.of(now);
+        lastMissedHeartbeat = OptionalLong.of(now);
       }
       if (!(liveness.meansDeath(row.isConnected) && remove(row)) && row.sharesType) {
         living.add(row.instance);
@@ -316,8 +316,8 @@ public final class InstanceRows implements Instances {
   }
 
   @Override
-  public boolean hasSeenSilenceSince(long nanoTime) {
-    OptionalLong last = lastSilence;
+  public boolean hasSeenMissedHeartbeatsSince(long nanoTime) {
+    OptionalLong last = lastMissedHeartbeat;
     return last.isPresent() && last.getAsLong() - nanoTime >= 0;
   }
 
@@ -347,21 +347,23 @@ public final class InstanceRows implements Instances {
   }
 
   @Override
-  public List<Letter> exchange(List<Letter> outgoing) {
+  public List<RelayEnvelope> exchange(List<RelayEnvelope> outgoing) {
     ParameterTable rows =
         new ParameterTable("receiver bigint", "number bigint", "life bigint", "body text");
     outgoing.forEach(
-        it -> rows.add(it.other(), letters.incrementAndGet(), it.life().toMillis(), it.text()));
+        it ->
+            rows.add(
+                it.other(), envelopeNumbers.incrementAndGet(), it.life().toMillis(), it.text()));
     return call(
         "reach another instance",
         session -> {
-          List<Letter> incoming = new ArrayList<>();
+          List<RelayEnvelope> incoming = new ArrayList<>();
           session.read(
               EXCHANGE,
               List.of(rows),
               row ->
                   incoming.add(
-                      new Letter(
+                      new RelayEnvelope(
                           row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getString(3))));
           return incoming;
         });

@@ -32,7 +32,7 @@ final class PollLowWatermark {
   /// Reads the waiting rows.
   interface Poll {
     /// {@return the lowest id that waits; `Long.MAX_VALUE` if there is none}
-    long above(long floor) throws SQLException;
+    long above(long lowWatermark) throws SQLException;
   }
 
   /// @param server says which table of which running server this is
@@ -45,7 +45,7 @@ final class PollLowWatermark {
 
   /// @param writers the transactions that may still commit ids up to that of the sequence
   private record State(
-      long floor, Sequence sequence, Set<String> writers, long looked, long full) {}
+      long lowWatermark, Sequence sequence, Set<String> writers, long looked, long full) {}
 
   private final String sequenceSql;
   private final String writersSql;
@@ -81,7 +81,7 @@ final class PollLowWatermark {
     if (last != null
         && now - last.looked < BETWEEN_LOOKS
         && (!isExact || sequence(session).follows(last.sequence))) {
-      long _ = poll.above(last.floor);
+      long _ = poll.above(last.lowWatermark);
     } else {
       Sequence sequence = sequence(session);
       boolean goesOn = last != null && sequence.follows(last.sequence);
@@ -94,18 +94,18 @@ final class PollLowWatermark {
   private State next(JdbcSession session, State last, Sequence sequence, long now, Poll poll)
       throws SQLException {
     Set<String> writers = new HashSet<>();
-    if (sequence.issued > last.floor) {
+    if (sequence.issued > last.lowWatermark) {
       session.read(writersSql, row -> writers.add(row.getString(1)));
     }
     boolean isFull = now - last.full > BETWEEN_FULL_POLLS;
     long full = isFull ? now : last.full;
-    long finished = poll.above(isFull ? 0 : last.floor) - 1;
+    long finished = poll.above(isFull ? 0 : last.lowWatermark) - 1;
     boolean haveEnded =
         last.writers.isEmpty()
             || (Collections.disjoint(last.writers, writers) && !writers.contains(PREPARED));
     return haveEnded
         ? new State(Math.min(finished, last.sequence.issued), sequence, writers, now, full)
-        : new State(Math.min(finished, last.floor), last.sequence, last.writers, now, full);
+        : new State(Math.min(finished, last.lowWatermark), last.sequence, last.writers, now, full);
   }
 
   private Sequence sequence(JdbcSession session) throws SQLException {

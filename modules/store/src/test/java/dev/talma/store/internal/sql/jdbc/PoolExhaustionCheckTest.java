@@ -26,9 +26,11 @@ class PoolExhaustionCheckTest {
   })
   void onlyALastingShortageBesideFurtherConnectionsWarns(
       String situation, int setting, int held, Boolean isTooSmall, String attempts, int warnings) {
-    var shortage = new PoolExhaustionCheck(setting, () -> Optional.ofNullable(isTooSmall));
+    var exhaustionCheck = new PoolExhaustionCheck(setting, () -> Optional.ofNullable(isTooSmall));
     try (var log = new LoggedErrors(Level.WARN)) {
-      attempts.chars().forEach(it -> shortage.check(held, it == '-' ? null : Long.valueOf(it)));
+      attempts
+          .chars()
+          .forEach(it -> exhaustionCheck.check(held, it == '-' ? null : Long.valueOf(it)));
       assertEquals(warnings, log.all("The connection pool is exhausted").size(), situation);
     }
   }

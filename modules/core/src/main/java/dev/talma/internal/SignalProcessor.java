@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Applies the signals of the runtime to an actor, such as a stop, the exit of a linked actor or
 /// the outcome of an ask. A signal takes effect when the receiver dequeues it. Only the receiver
 /// calls this.
-final class SignalHandler {
-  private SignalHandler() {}
+final class SignalProcessor {
+  private SignalProcessor() {}
 
   /// Applies one signal.
   ///
@@ -27,7 +27,7 @@ final class SignalHandler {
         // the first reason counts; another thread may have set it while this signal was on its way
         LifecycleState.Order order = cell.lifecycle.order();
         cell.runEndReason = order == null ? stop.reason : order.reason();
-        if (order instanceof LifecycleState.Order.Leave(Handoff move) && !cell.system.isClosing()) {
+        if (order instanceof LifecycleState.Order.Move(Handoff move) && !cell.system.isClosing()) {
           if (HandoffDelay.of(cell) == null) {
             move.stop = stop.reason;
           } else {
@@ -37,23 +37,23 @@ final class SignalHandler {
         yield null;
       }
       case SignalEnvelope.LinkExit exit ->
-          cell.relations().unlink(exit.from) ? linkExit(cell, exit) : null;
-      case SignalEnvelope.WatchDown down -> down.watch.over ? null : watchDown(cell, down);
+          cell.relations().unlink(exit.from) ? onLinkExit(cell, exit) : null;
+      case SignalEnvelope.WatchDown down -> down.watch.over ? null : onWatchDown(cell, down);
       case SignalEnvelope.AskEnded ended ->
           cell.resources().settled(ended.ask) && !ended.ask.isLastPoll
-              ? askEnded(cell, ended.ask)
+              ? onAskEnded(cell, ended.ask)
               : null;
       case SignalEnvelope.Streamed streamed -> streamed.toMessage.get();
       case SignalEnvelope.Escalation escalation -> {
-        cell.escalated(escalation.child, escalation.cause);
+        cell.onChildEscalated(escalation.child, escalation.cause);
         yield null;
       }
       case SignalEnvelope.IdleQuestion question -> {
-        NamedActorPassivation.look(cell);
+        NamedActorPassivation.onIdleQuestion(cell);
         yield null;
       }
       case SignalEnvelope.MemoryQuestion question -> {
-        question.answers.add(NamedActorPassivation.leave(cell, question.lastUse));
+        question.answers.add(NamedActorPassivation.tryEvict(cell, question.lastUse));
         yield null;
       }
       case SignalEnvelope.Call call -> throw new AssertionError(call.kind());
@@ -61,15 +61,15 @@ final class SignalHandler {
       case SignalEnvelope.KillCall kill -> throw new AssertionError(kill);
       case SignalEnvelope.LateReply late -> {
         late.pending.answerFrom(cell, late.value);
-        cell.endStep();
+        cell.endUnitOfWork();
         yield null;
       }
       case SignalEnvelope.Relayed relayed -> {
-        DurableWorkDispatcher.relayed(cell, relayed);
+        DurableWorkDispatcher.onRelayed(cell, relayed);
         yield null;
       }
       case SignalEnvelope.Due due -> {
-        DurableWorkDispatcher.woken(cell);
+        DurableWorkDispatcher.onWoken(cell);
         yield null;
       }
       case SignalEnvelope.Nudge nudge -> {
@@ -81,7 +81,7 @@ final class SignalHandler {
 
   /// Handles the end of a linked actor. An actor that traps exits gets a message or a signal. Any
   /// other actor ends with the same reason, unless that reason is normal.
-  private static @Nullable Envelope linkExit(ActorRuntime<?> cell, SignalEnvelope.LinkExit exit) {
+  private static @Nullable Envelope onLinkExit(ActorRuntime<?> cell, SignalEnvelope.LinkExit exit) {
     if (cell.crashes != null
         && exit.from instanceof ActorCell<?> child
         && cell.crashes.isFromFormerRun(child)
@@ -92,7 +92,7 @@ final class SignalHandler {
     if (has != null && has.trapsExits) {
       Exit notice = new Exit(AbstractActorRef.shown(exit.from), exit.reason);
       if (has.exitMapping != null) {
-        Object message = made(has.exitMapping.apply(notice));
+        Object message = requireMessage(has.exitMapping.apply(notice));
         return cell.owns(exit.from) // links to other actors survive a restart
             ? new MessageFromRuntime.OfRun(cell, message, exit.from, Trace.NONE)
             : new MessageFromRuntime(message, exit.from, Trace.NONE);
@@ -118,7 +118,7 @@ final class SignalHandler {
 
   /// Handles the end of a monitored actor: ends the monitor, and makes its message or calls the
   /// actor's signal handler.
-  private static @Nullable Envelope watchDown(
+  private static @Nullable Envelope onWatchDown(
       ActorRuntime<?> cell, SignalEnvelope.WatchDown signal) {
     DeathWatchMonitor watch = signal.watch;
     watch.over = true;
@@ -126,7 +126,7 @@ final class SignalHandler {
     Down notice = new Down(AbstractActorRef.shown(watch.watched), signal.reason);
     if (watch.mapping != null) {
       return new MessageFromRuntime.OfRun(
-          cell, made(watch.mapping.apply(notice)), watch.watched, watch.trace);
+          cell, requireMessage(watch.mapping.apply(notice)), watch.watched, watch.trace);
     }
     var handler = cell.resources().signalHandler;
     if (handler != null) {
@@ -136,9 +136,9 @@ final class SignalHandler {
   }
 
   /// {@return the message for the outcome of a `ctx.ask`; null if the actor gets none}
-  private static @Nullable MessageFromRuntime askEnded(ActorRuntime<?> cell, ContextAsk<?> ask) {
+  private static @Nullable MessageFromRuntime onAskEnded(ActorRuntime<?> cell, ContextAsk<?> ask) {
     try {
-      Object message = made(ask.message());
+      Object message = requireMessage(ask.message());
       if (message == AskAll.NO_MESSAGE) {
         return null;
       }
@@ -152,13 +152,13 @@ final class SignalHandler {
         throw unhandled;
       }
       // A crash would cost the actor its state, although the ask had time left.
-      RuntimeLog.abandoned(cell, 1, Objects.requireNonNull(cell.move()).reason());
+      RuntimeLog.logAbandonedWork(cell, 1, Objects.requireNonNull(cell.move()).reason());
       return null;
     }
   }
 
   /// {@return the message that a mapping function of the actor has returned, if it is not null}
-  static Object made(@Nullable Object message) {
+  static Object requireMessage(@Nullable Object message) {
     return Objects.requireNonNull(message, "the message that a function of the actor makes");
   }
 }
