@@ -89,7 +89,7 @@ final class AskAll<K, R> {
   private void askNobody(Request<?, R> request) {
     Part none = new Part(asker);
     var ask = new ContextAsk<R>(asker, request, asker, PendingAsk.LONGEST_NANOS, none, none::fail);
-    asker.resources().asked(ask);
+    asker.resources().addAsk(ask);
     ask.isLastPoll = ask.isRepetition() && HandoffDelay.windsDown(asker);
     HandoffDelay.opens(asker);
     boolean _ = ask.complete(Done.DONE);

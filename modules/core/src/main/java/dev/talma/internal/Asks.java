@@ -241,7 +241,7 @@ public final class Asks {
     RequestTypeArguments.of(Objects.requireNonNull(request, "request")).check(request);
     long nanos = granted(timeout, asker);
     var ask = new ContextAsk<R>(asker, request, target, Math.max(0, nanos), onReply, onFailure);
-    asker.resources().asked(ask);
+    asker.resources().addAsk(ask);
     if (nanos <= 0) {
       boolean _ = ask.complete(new AskFailure.TimedOut());
       return;

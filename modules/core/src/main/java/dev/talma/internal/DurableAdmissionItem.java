@@ -33,7 +33,7 @@ record DurableAdmissionItem(
   /// for admission meanwhile, so that list does not change.
   @Override
   public Demand demand() {
-    if ((cell.lifecycle != LifecycleState.RUNNING && !HandoffDelay.staysForTurn(cell))
+    if ((cell.lifecycle != LifecycleState.RUNNING && !HandoffDelay.staysForPermit(cell))
         || cell.system.isClosing()) {
       return Demand.GONE;
     }
@@ -130,7 +130,7 @@ record DurableAdmissionItem(
 
   /// Releases the [admission permit][WorkGate.AdmissionPermit] of a message that its actor has left
   /// unfinished.
-  static void endTurn(@Nullable Envelope envelope) {
+  static void releasePermit(@Nullable Envelope envelope) {
     DurableWork work = envelope == null ? null : envelope.work();
     if (work != null) {
       work.releasePermit();

@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Passes the [DurableWork] in the mailbox of an actor to its [DurableActor]. A named actor that is
 /// not durable can get stored messages, too; it has only a [Deduplicator].
 ///
-/// A *turn* is the [permit][WorkGate.AdmissionPermit] that admission control gives to a stored message or a
-/// reminder.
+/// A stored message or a reminder needs a [permit][WorkGate.AdmissionPermit] of admission control.
 ///
 /// *Threading*: only the receiver calls these methods, unless a comment says otherwise.
 public final class DurableWorkDispatcher {
@@ -58,13 +57,13 @@ public final class DurableWorkDispatcher {
     return isAdmitted;
   }
 
-  /// Waits until admission control gives a turn to a message or a reminder that has passed
+  /// Waits until admission control gives a permit to a message or a reminder that has passed
   /// [#admit].
   ///
   /// @param before the entry of the mailbox after which the envelope stood; null if it was the first
   /// @return false if the actor must not handle it now. The work then is back in the mailbox,
   ///   remains in the store, or is parked
-  static boolean awaitTurn(ActorRuntime<?> cell, @Nullable Envelope before, Envelope envelope) {
+  static boolean awaitPermit(ActorRuntime<?> cell, @Nullable Envelope before, Envelope envelope) {
     DurableWork work = envelope.work();
     SystemStorage storage = cell.system.storageIfAny();
     if (work == null || work instanceof DurableWork.Request || storage == null) {
@@ -88,7 +87,7 @@ public final class DurableWorkDispatcher {
       return false;
     }
     try {
-      if (takeTurn(gate, item, work, lane.get())) {
+      if (acquirePermit(gate, item, work, lane.get())) {
         return true;
       }
     } catch (IllegalStateException endsProcess) {
@@ -107,10 +106,10 @@ public final class DurableWorkDispatcher {
         : Optional.of(RetryGate.Running.NONE);
   }
 
-  /// Waits for a turn. Work that gets no turn releases its slot in its retry lane.
+  /// Waits for a permit. Work that gets no permit releases its slot in its retry lane.
   ///
   /// @throws IllegalStateException if the work is a poison message
-  private static boolean takeTurn(
+  private static boolean acquirePermit(
       WorkGate gate, DurableAdmissionItem item, DurableWork work, RetryGate.Running lane) {
     work.permit = null;
     try {
@@ -133,7 +132,7 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Requeues work that has received no turn, so that other messages can overtake it. If the actor
+  /// Requeues work that has received no permit, so that other messages can overtake it. If the actor
   /// is ending, the work remains in the store instead, and the sender of a message is told so.
   private static void requeueOrGiveBack(
       ActorRuntime<?> cell, DurableAdmissionItem item, DurableWork work) {
@@ -154,7 +153,7 @@ public final class DurableWorkDispatcher {
         && !(work instanceof DurableWork.Request);
   }
 
-  /// Releases the turn and the retry lane of work that the actor's code has handled. The crash
+  /// Releases the permit and the retry lane of work that the actor's code has handled. The crash
   /// marker of a suspected poison message remains until the commit, because storing the result can
   /// end the process, too.
   static void onSucceeded(ActorRuntime<?> cell, DurableWork work) {
@@ -173,7 +172,7 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Releases the turns of the work in progress after the actor's code has thrown. If the cause is
+  /// Releases the permits of the work in progress after the actor's code has thrown. If the cause is
   /// a timeout due to overload, the attempt does not count, unless the type allows only one
   /// attempt.
   static void onThrown(ActorRuntime<?> cell, Throwable thrown) {
@@ -196,10 +195,10 @@ public final class DurableWorkDispatcher {
 
   private static Deduplicator deduplicator(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
-    if (has.durableWorkDispatcher == null) {
-      has.durableWorkDispatcher = new DurableWorkDispatcher(cell);
+    if (has.workDispatcher == null) {
+      has.workDispatcher = new DurableWorkDispatcher(cell);
     }
-    return has.durableWorkDispatcher.deduplicator;
+    return has.workDispatcher.deduplicator;
   }
 
   /// Tells the sender of a [DeliveryProbe] whether the actor has accepted the message in question.
@@ -231,10 +230,10 @@ public final class DurableWorkDispatcher {
     durable.data().incoming.reject(stored.work, isFinal ? new FinalRefusal(cause) : cause);
   }
 
-  /// Fails a message whose handling was cut short by the end of a run: releases its turn, reports
+  /// Fails a message whose handling was cut short by the end of a run: releases its permit, reports
   /// it as undelivered, and fails its ask, if it has one.
   static void failUnfinished(ActorRuntime<?> cell, Envelope inProgress, ExitReason reason) {
-    DurableAdmissionItem.endTurn(inProgress);
+    DurableAdmissionItem.releasePermit(inProgress);
     if (DurableEffectGate.of(cell) == null
         && inProgress instanceof DurableMessageWork stored
         && reason instanceof ExitReason.Crashed(Throwable cause)) {

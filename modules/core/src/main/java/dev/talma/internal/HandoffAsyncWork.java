@@ -24,7 +24,7 @@ final class HandoffAsyncWork {
         cell.moveStage == HandoffLossChecks.RUNNING && !has.repeatsPoll(cell.latest(), code);
   }
 
-  void started(ActorRef<?> spawned) {
+  void onStarted(ActorRef<?> spawned) {
     worker = spawned;
     has.asyncWork++;
     if (isAwaited) {
@@ -33,8 +33,8 @@ final class HandoffAsyncWork {
     }
   }
 
-  /// Called when the actor takes the result, which is always after [#started].
-  void ended() {
+  /// Called when the actor takes the result, which is always after [#onStarted].
+  void onEnded() {
     has.asyncWork--;
     ActorRef<?> ended = Objects.requireNonNull(worker);
     if (isAwaited) {

@@ -163,11 +163,11 @@ public final class HandoffDelay implements Stay {
     return delay == null ? cell.move() != null : delay.hasLimit();
   }
 
-  /// Called by any thread while an actor waits for the turn of stored work. An actor that stays keeps
+  /// Called by any thread while an actor waits for the permit of stored work. An actor that stays keeps
   /// waiting, and takes new messages meanwhile, so that requests can overtake that work.
   ///
   /// @return false if the actor leaves that work to its successor
-  static boolean staysForTurn(ActorRuntime<?> cell) {
+  static boolean staysForPermit(ActorRuntime<?> cell) {
     HandoffDelay delay = of(cell);
     ActorResources has = cell.resourcesIfAny();
     if (delay == null || delay.isOver || delay.hasLimit() || has == null || !has.awaitsOutcome()) {

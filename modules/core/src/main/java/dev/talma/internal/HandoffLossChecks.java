@@ -77,7 +77,7 @@ public final class HandoffLossChecks {
             || (cell.moveStage == STARTING
                 && (loss == HandoffLoss.LOCK
                     || (loss == HandoffLoss.CHILD && of(cell).type.state().isPresent()))))) {
-      cell.resources().unchecked |= loss.bit();
+      cell.resources().uncheckedLosses |= loss.bit();
     }
   }
 
@@ -134,9 +134,9 @@ public final class HandoffLossChecks {
     if (has == null) {
       return;
     }
-    int unchecked = has.unchecked;
+    int unchecked = has.uncheckedLosses;
     // A move waits for open work, whose outcome may give the deferred reply. So check again later.
-    has.unchecked = has.awaitsOutcome() ? unchecked & HandoffLoss.DEFERRED_REPLY.bit() : 0;
+    has.uncheckedLosses = has.awaitsOutcome() ? unchecked & HandoffLoss.DEFERRED_REPLY.bit() : 0;
     for (int i = 0; unchecked != 0 && i < LOSSES.length; i++) {
       if ((unchecked & LOSSES[i].bit()) != 0) {
         check(cell, LOSSES[i]);

@@ -90,7 +90,7 @@ final class LifecycleTermination {
     // for a while. If the thread writes one of these fields at this moment, the ask already has an
     // outcome and keeps it.
     for (Envelope envelope : new Envelope[] {cell.received, cell.current}) {
-      DurableAdmissionItem.endTurn(envelope);
+      DurableAdmissionItem.releasePermit(envelope);
       if (envelope instanceof AskEnvelope ask) {
         ask.endHandling(new AskFailure.Stopped(cell, reason));
       }

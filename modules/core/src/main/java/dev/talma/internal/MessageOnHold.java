@@ -31,7 +31,7 @@ final class MessageOnHold<M> implements Held<M> {
     } else {
       cell.current = null;
     }
-    DurableAdmissionItem.endTurn(latest);
+    DurableAdmissionItem.releasePermit(latest);
     MessageOnHold<M> held = new MessageOnHold<>(cell, latest);
     cell.resources().held.add(held);
     return held;

@@ -107,7 +107,7 @@ public final class NamedActorPassivation {
   /// Remembers an ask by `askAsync`. The asker is not idle while the ask has no outcome.
   static void onAskAsync(@Nullable ActorCell<?> asker, PendingAsk ask) {
     if (asker != null && (of(asker) != null || asker.commitHooks().lastUse().isPresent())) {
-      asker.resources().askedAsync(ask);
+      asker.resources().addAsyncAsk(ask);
     }
   }
 

@@ -43,7 +43,7 @@ final class Replies {
     return switch (requireOpen(cell, request)) {
       case AskEnvelope ask -> {
         ask.duty = AskEnvelope.Duty.DEFERRED;
-        cell.resources().deferred(ask.pending);
+        cell.resources().addDeferred(ask.pending);
         if (ask instanceof DurableRequestWork once) {
           DurableWorkDispatcher.onReplyDeferred(cell, once);
         }

@@ -40,7 +40,7 @@ final class SignalProcessor {
           cell.relations().unlink(exit.from) ? onLinkExit(cell, exit) : null;
       case SignalEnvelope.WatchDown down -> down.watch.over ? null : onWatchDown(cell, down);
       case SignalEnvelope.AskEnded ended ->
-          cell.resources().settled(ended.ask) && !ended.ask.isLastPoll
+          cell.resources().removeAsk(ended.ask) && !ended.ask.isLastPoll
               ? onAskEnded(cell, ended.ask)
               : null;
       case SignalEnvelope.Streamed streamed -> streamed.toMessage.get();

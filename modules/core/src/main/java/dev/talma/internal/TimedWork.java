@@ -49,7 +49,7 @@ final class TimedWork<R> {
     var tracked = new HandoffAsyncWork(cell, Objects.requireNonNull(work, "work").getClass());
     Function<Down, ?> toMessage =
         down -> {
-          tracked.ended();
+          tracked.onEnded();
           return onEnd.apply(take(down));
         };
     Actor<Object> code = (mailbox, ctx) -> finish(TaskResult.of(work));
@@ -62,7 +62,7 @@ final class TimedWork<R> {
               monitor = new DeathWatchMonitor(cell, child, toMessage);
               monitor.begin();
             });
-    tracked.started(worker);
+    tracked.onStarted(worker);
     DeathWatchMonitor watch = Objects.requireNonNull(monitor);
     timer = cell.system.time().scheduleAt(due, () -> expire(watch));
     var _ = worker.onExit().thenRun(timer::cancel);

@@ -89,7 +89,7 @@
 ///    escalates the crash, the owner gets the cause as a signal, and crashes when it takes that
 ///    signal.
 ///
-/// Asks fail in step 1, so no asker waits for children or a clean-up.
+/// Asks fail first, so no asker waits for children or a clean-up.
 ///
 /// The [KillEnforcer] deals with killed actors that do not end.
 @NullMarked

@@ -17,7 +17,7 @@ import java.util.Map;
 /// @param restarts how often an actor has restarted
 /// @param started how many actors have started
 /// @param live how many actors have not ended
-/// @param ending how many actors are in the last steps of their end: their waiting messages become
+/// @param ending how many actors are in the last phases of their end: their waiting messages become
 ///   dead letters, and the actors that monitor them or are linked to them get a signal
 /// @param waiting how many messages wait in mailboxes, for each type of actors. Empty unless the
 ///   system has [metrics][dev.talma.SystemSettings#withMetrics]. The type of a named actor is the

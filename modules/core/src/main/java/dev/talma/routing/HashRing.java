@@ -67,7 +67,7 @@ final class HashRing {
   }
 
   /// The finalizer of SplitMix64 (G. Steele, D. Lea, C. Flood, OOPSLA 2014): each bit of the input
-  /// changes about half of the bits of the result. Without this step, the keys 1, 2 and 3 would be
+  /// changes about half of the bits of the result. Without this mixing, the keys 1, 2 and 3 would be
   /// neighbours on the ring.
   private static long mix(long value) {
     long z = value + GOLDEN_RATIO;

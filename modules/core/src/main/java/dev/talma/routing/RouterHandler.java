@@ -84,7 +84,7 @@ final class RouterHandler<M> implements Handler<M> {
     return actor;
   }
 
-  /// Only the path of a named actor has a colon in its last step: `/type:name`.
+  /// Only the path of a named actor has a colon in its last segment: `/type:name`.
   private static boolean isName(ActorRef<?> routee) {
     String path = routee.path();
     return path.lastIndexOf(':') > path.lastIndexOf('/');

@@ -205,25 +205,25 @@ class EvolutionTest {
   @Test
   @Tag("C-32")
   void unreadableClassIsKnownBeforeItIsWritten() {
-    assertEquals(Optional.empty(), atFirst.misfitThere(V1.Shop.Inc.class));
-    assertEquals(Optional.empty(), atFirst.misfitHere(V1.Shop.Inc.class));
+    assertEquals(Optional.empty(), atFirst.mismatchThere(V1.Shop.Inc.class));
+    assertEquals(Optional.empty(), atFirst.mismatchHere(V1.Shop.Inc.class));
     assertEquals(
         Optional.of(
             SHOP
                 + "Demanding on node-2 needs the field unit, which this node does not have. Give the"
                 + " record a constructor that takes the other fields in their order, or make the"
                 + " new field an Optional. In Kotlin, give it a default value"),
-        atFirst.misfitThere(V1.Shop.Demanding.class));
-    assertEquals(Optional.empty(), atFirst.misfitHere(V1.Shop.Demanding.class));
-    assertEquals(Optional.empty(), atSecond.misfitThere(V2.Shop.Demanding.class));
-    assertTrue(atSecond.misfitHere(V2.Shop.Demanding.class).isPresent());
+        atFirst.mismatchThere(V1.Shop.Demanding.class));
+    assertEquals(Optional.empty(), atFirst.mismatchHere(V1.Shop.Demanding.class));
+    assertEquals(Optional.empty(), atSecond.mismatchThere(V2.Shop.Demanding.class));
+    assertTrue(atSecond.mismatchHere(V2.Shop.Demanding.class).isPresent());
     String inner =
         "Field unit of " + SHOP + "Retyped is of type String on this node and int on node-2";
-    assertEquals(Optional.of(inner), atFirst.misfitThere(V1.Shop.Holder.class), "the innermost");
+    assertEquals(Optional.of(inner), atFirst.mismatchThere(V1.Shop.Holder.class), "the innermost");
     // Some subtypes of a sealed type exist in only one of the two versions. Such a difference is
     // allowed.
-    assertEquals(Optional.empty(), atSecond.misfitThere(V2.Shop.Carrier.class));
-    assertTrue(atFirst.misfitThere(V1.Shop.class).isPresent());
+    assertEquals(Optional.empty(), atSecond.mismatchThere(V2.Shop.Carrier.class));
+    assertTrue(atFirst.mismatchThere(V1.Shop.class).isPresent());
   }
 
   @Test

@@ -29,7 +29,7 @@ public final class OutOfMemoryRetryQueue {
       before = LAST.get();
       work.nextRetry(before);
     } while (!LAST.compareAndSet(before, work));
-    Dispatcher.SHARED.awakeMonitor();
+    Dispatcher.SHARED.wakeMonitor();
   }
 
   static boolean isEmpty() {

@@ -208,8 +208,6 @@ public final class DurableActor implements CommitHooks {
     return stateSource == null ? null : Objects.requireNonNull(stateSource.get(), "the state");
   }
 
-  /// The next run continues after the last complete unit of work. If the store has rejected a unit,
-  /// the next run begins with the stored data.
   @Override
   public @Nullable Object lastState() {
     return data().state.present();
@@ -220,6 +218,8 @@ public final class DurableActor implements CommitHooks {
     data().state.reload();
   }
 
+  /// The next run continues after the last complete unit of work. If the store has rejected a unit,
+  /// the next run begins with the stored data.
   @Override
   public void prepareRestart() {
     stateSource = null;

@@ -84,7 +84,7 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
   }
 
   @Override
-  public void aboutToBlock() {
+  public void prepareToBlock() {
     Dispatcher.prepareToBlock();
   }
 

@@ -120,10 +120,10 @@ public final class TypeCompatibilityCheck {
       Type state = Objects.requireNonNull(states.get(ours.type()));
       String here = "this node, " + self.name();
       codec
-          .misfitThere(state)
+          .mismatchThere(state)
           .ifPresent(why -> all.add(new Mismatch(lost(ours, here, peer, why), false, true)));
       codec
-          .misfitHere(state)
+          .mismatchHere(state)
           .ifPresent(why -> all.add(new Mismatch(lost(ours, peer, here, why), true, false)));
     }
   }

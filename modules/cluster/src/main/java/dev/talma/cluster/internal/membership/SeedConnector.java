@@ -88,7 +88,7 @@ final class SeedConnector {
 
     /// For each endpoint whose node has no version of the protocol in common with this node: the
     /// reason in words.
-    final Map<Endpoint, String> misfits = new HashMap<>();
+    final Map<Endpoint, String> mismatches = new HashMap<>();
 
     boolean isLookingUp;
     long lookedUpAt;
@@ -142,12 +142,12 @@ final class SeedConnector {
   private void count() {
     NodeId self = network.get().self();
     Map<Address, NodeId> met = new HashMap<>();
-    Map<Address, String> misfits = new HashMap<>();
+    Map<Address, String> mismatches = new HashMap<>();
     Set<NodeId> reached = new HashSet<>();
     for (Entry entry : entries.values()) {
       entry.sessions.forEach((endpoint, session) -> met.put(endpoint.key(), session.peer()));
       entry.sessions.values().stream().filter(Session::isOpen).forEach(s -> reached.add(s.peer()));
-      entry.misfits.forEach((endpoint, why) -> misfits.put(endpoint.key(), why));
+      entry.mismatches.forEach((endpoint, why) -> mismatches.put(endpoint.key(), why));
       entry.seed.endpoints().stream().filter(Endpoint::isOwn).forEach(e -> met.put(e.key(), self));
     }
     Set<Address> unknown = new HashSet<>();
@@ -160,11 +160,11 @@ final class SeedConnector {
     int count = Set.copyOf(met.values()).size() + unknown.size();
     founders = new FoundingNodes(count, met.containsValue(self), reached);
     long unfit =
-        misfits.keySet().stream()
+        mismatches.keySet().stream()
             .filter(key -> unknown.contains(key) || met.containsKey(key))
             .count();
     refusal =
-        2 * (count - unfit) > count ? Optional.empty() : misfits.values().stream().findFirst();
+        2 * (count - unfit) > count ? Optional.empty() : mismatches.values().stream().findFirst();
   }
 
   private Duration nextWait() {
@@ -229,7 +229,7 @@ final class SeedConnector {
     entry.lookedUpAt = System.nanoTime();
     entry.seed = seed;
     entry.sessions.keySet().retainAll(seed.endpoints());
-    entry.misfits.keySet().retainAll(seed.endpoints());
+    entry.mismatches.keySet().retainAll(seed.endpoints());
     seed.endpoints().forEach(endpoint -> connect(entry, endpoint));
     count();
   }
@@ -252,7 +252,7 @@ final class SeedConnector {
     if (!entry.seed.endpoints().contains(endpoint)) {
       return; // the name has other IP addresses by now
     }
-    entry.misfits.remove(endpoint);
+    entry.mismatches.remove(endpoint);
     if (session != null) {
       entry.sessions.put(endpoint, session);
       entry.quiet = true;
@@ -261,8 +261,8 @@ final class SeedConnector {
       return;
     }
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof VersionMisfitException misfit) {
-      entry.misfits.put(endpoint, String.valueOf(misfit.getMessage()));
+    if (cause instanceof VersionMisfitException mismatch) {
+      entry.mismatches.put(endpoint, String.valueOf(mismatch.getMessage()));
     }
     count();
     Address address = endpoint.address();

@@ -450,7 +450,7 @@ final class NodeWiring {
     }
     return member.fits(versions)
         ? linkRegistry.typeMismatch(member.id())
-        : Optional.of(versions.misfit(id, member.id(), member.versions()));
+        : Optional.of(versions.mismatch(id, member.id(), member.versions()));
   }
 
   /// Ends the attempts of this node to join the cluster, and closes this node.

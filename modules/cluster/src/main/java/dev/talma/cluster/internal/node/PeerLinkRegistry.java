@@ -82,7 +82,7 @@ final class PeerLinkRegistry implements SessionListener {
   PeerLinkRegistry(
       WireSchema schema,
       Room limits,
-      TypeCompatibilityCheck misfits,
+      TypeCompatibilityCheck mismatches,
       BiFunction<ReliableChannel, PeerCodec, PeerLink> linkFactory,
       InboundFrameHandler inbound,
       SessionListener membership,
@@ -90,7 +90,7 @@ final class PeerLinkRegistry implements SessionListener {
       Events events) {
     this.schema = schema;
     this.limits = limits;
-    this.typeCheck = misfits;
+    this.typeCheck = mismatches;
     this.linkFactory = linkFactory;
     this.inbound = inbound;
     this.membership = membership;

@@ -202,7 +202,7 @@ class Handshake implements FrameSink {
     } else if (!self.versions().fits(other.versions())) {
       refuse(
           HandshakeRejection.VERSION,
-          self.versions().misfit(self.node(), other.node(), other.versions()));
+          self.versions().mismatch(self.node(), other.node(), other.versions()));
     } else if (other.node().equals(self.node())) {
       refuse(HandshakeRejection.SELF, other.address() + " is " + self.node() + " itself");
     } else if (scope.sessionRegistry().isClosing()) {

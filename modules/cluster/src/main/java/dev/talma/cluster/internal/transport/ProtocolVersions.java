@@ -50,9 +50,9 @@ public record ProtocolVersions(int oldest, int newest) {
   /// @param node a node with these versions
   /// @param peer the other node
   /// @param other the versions of the other node
-  public String misfit(NodeId node, NodeId peer, ProtocolVersions other) {
+  public String mismatch(NodeId node, NodeId peer, ProtocolVersions other) {
     if (newest > other.newest) {
-      return other.misfit(peer, node, this);
+      return other.mismatch(peer, node, this);
     }
     return ("%s knows the protocol between nodes up to version %d, and %s needs at least version %d,"
                 + " so %s is too old for %s. To upgrade, stop all nodes, then start the new ones")

@@ -27,7 +27,7 @@ public class FakeSession extends StubSession {
     answer = offer;
   }
 
-  /// Makes room for the frames that wait in the pipe.
+  /// Makes room for the frames that wait in the channel.
   final void makeRoom() {
     hasRoom.set(true);
     proceed.run();
@@ -39,7 +39,7 @@ public class FakeSession extends StubSession {
     return hasRoom.get();
   }
 
-  /// From now on, the session has room only for frames that have waited in the pipe.
+  /// From now on, the session has room only for frames that have waited in the channel.
   public void beNarrow() {
     answer = Offer.FULL;
     narrow = true;
@@ -49,7 +49,7 @@ public class FakeSession extends StubSession {
     return List.copyOf(taken);
   }
 
-  /// {@return a pipe that sends its frames through this session}
+  /// {@return a channel that sends its frames through this session}
   public final ReliableChannel newPipe() {
     ReliableChannel channel = new ReliableChannel(peer, 1, new Room(65_536, 64L << 20));
     assertEquals(ReliableChannel.ResumeResult.FITS, channel.onSessionOpened(this));

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Tests frames that wait in a pipe.
+/// Tests frames that wait in a channel.
 class ReliableChannelTest {
   private static final NodeId PEER = new NodeId("peer", "1");
 

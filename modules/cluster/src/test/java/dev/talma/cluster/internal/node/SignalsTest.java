@@ -86,7 +86,7 @@ class SignalsTest {
     return node.exportedActors().ref(PEER, FAR);
   }
 
-  /// {@return the letter in a frame for the other node}
+  /// {@return the envelope in a frame for the other node}
   private RemoteEnvelope next(int index) {
     Await.until("a frame is sent", () -> session.taken().size() > index);
     byte[] bytes = session.taken().get(index).bytes();

@@ -116,13 +116,13 @@ public final class KnownSchemas {
   private static Optional<String> nodeProblem(NodeSchema present, List<JsonNode> versions) {
     for (int i = 0; i < versions.size(); i++) {
       JsonNode older = SchemaCompatibility.fields(versions.get(i)).get(NODES);
-      Optional<String> misfit =
+      Optional<String> mismatch =
           older == null ? Optional.empty() : present.misfit(NodeSchema.read(older));
-      if (misfit.isPresent()) {
+      if (mismatch.isPresent()) {
         return Optional.of(
             ("a node with version %d would refuse data. %s. If that version never runs beside the"
                     + " present classes, delete its field \"%s\" from the file")
-                .formatted(i + 1, misfit.get(), NODES));
+                .formatted(i + 1, mismatch.get(), NODES));
       }
     }
     return Optional.empty();

@@ -52,7 +52,7 @@ public final class SchemaHistory {
     int own = schemas.indexOf(JsonSchema.of(state, messages));
     for (int i = 0; i < schemas.size(); i++) {
       int schema = i;
-      Optional<String> misfit =
+      Optional<String> mismatch =
           SchemaCompatibility.problem(
               schemas.get(i),
               state,
@@ -62,7 +62,7 @@ public final class SchemaHistory {
                       .computeIfAbsent(record, _ -> new ArrayList<>())
                       .add(new Version(schema, fields)));
       if (own < 0 || i < own) {
-        misfit.ifPresent(sentence -> refuse(schema, sentence));
+        mismatch.ifPresent(sentence -> refuse(schema, sentence));
       }
     }
     Map<String, Loss> losses = new LinkedHashMap<>();

@@ -110,7 +110,7 @@ public final class PeerCodec {
   ///
   /// @param type a registered type of this node
   /// @throws UnwritableException if this node has not registered the type
-  public Optional<String> misfitThere(Type type) {
+  public Optional<String> mismatchThere(Type type) {
     return outgoing.misfit(schema.descriptorOf(type).number);
   }
 
@@ -120,7 +120,7 @@ public final class PeerCodec {
   ///
   /// @param type a registered type of this node
   /// @throws UnwritableException if this node has not registered the type
-  public Optional<String> misfitHere(Type type) {
+  public Optional<String> mismatchHere(Type type) {
     return Optional.ofNullable(theirs.number(schema.descriptorOf(type).name))
         .flatMap(incoming::misfit);
   }

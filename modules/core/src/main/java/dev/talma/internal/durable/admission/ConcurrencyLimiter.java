@@ -238,7 +238,7 @@ final class ConcurrencyLimiter {
       }
       gate.admission.ticker.start();
       follow();
-      gate.admission.host.aboutToBlock();
+      gate.admission.host.prepareToBlock();
       boolean interrupted = false;
       while (!isDecided) {
         LockSupport.park(this);

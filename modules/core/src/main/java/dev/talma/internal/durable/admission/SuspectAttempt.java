@@ -207,7 +207,7 @@ final class SuspectAttempt {
 
   /// {@return false if the item is gone before the wait is over}
   private boolean await(Wait wait) {
-    admission.host.aboutToBlock();
+    admission.host.prepareToBlock();
     boolean interrupted = false;
     boolean isOver = false;
     do {

@@ -90,7 +90,7 @@ public interface SystemHost {
   void rejected(ActorId actor, String why);
 
   /// Called before a thread blocks that may run an actor.
-  void aboutToBlock();
+  void prepareToBlock();
 
   /// Whether actors or virtual threads wait for a core. Never waits.
   boolean areCoresBusy();

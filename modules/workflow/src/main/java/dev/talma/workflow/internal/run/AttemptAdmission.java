@@ -53,16 +53,16 @@ final class AttemptAdmission {
     WorkGate.AdmissionPermit permit;
     try {
       permit = context.converted(() -> context.runs.gate.enter(item)).orElseThrow(context::stop);
-    } catch (Throwable noTurn) {
+    } catch (Throwable notAdmitted) {
       lane.end(false);
-      throw noTurn;
+      throw notAdmitted;
     }
     context.runs.stepBegan.run();
     return new AttemptAdmission(context.run, lane, permit);
   }
 
   /// The try of a stuck workflow has no lane: it has no attempt to lose. A retry that comes from the
-  /// queue of a limit has passed its lane before. If it waited again, it would lose its permit.
+  /// queue of a limit has passed its lane before. If it waited again, it would lose the permit of that limit.
   private static RetryGate.Running enterLane(CallRecorder calls, Pending pending, int left) {
     RunContext context = calls.context;
     boolean hasPassed = context.takeServedTicket(pending);

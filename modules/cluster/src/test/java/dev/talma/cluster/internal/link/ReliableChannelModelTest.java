@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /// and nodes forget each other. `-Dtalma.seed=N` repeats a run, and `-Dtalma.rounds=N` runs more
 /// schedules.
 @Tag("soak")
-class PipeModelTest {
+class ReliableChannelModelTest {
   private static final int ROUNDS = 3000 * Integer.getInteger("talma.rounds", 1);
   private static final int STEPS = 300;
 

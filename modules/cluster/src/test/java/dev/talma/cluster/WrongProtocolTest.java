@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests messages that do not belong to the protocol of the actor that gets them.
-class MisfitsTest extends TwoNodes {
+class WrongProtocolTest extends TwoNodes {
   private static final Duration LONG = Duration.ofSeconds(20);
 
   @SuppressWarnings("unchecked") // simulates a faulty or hostile node

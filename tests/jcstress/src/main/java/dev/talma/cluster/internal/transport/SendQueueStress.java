@@ -16,8 +16,8 @@ import org.openjdk.jcstress.infra.results.LL_Result;
 import org.openjdk.jcstress.infra.results.L_Result;
 
 /// Tests races on the [SendQueue], the queue of frames that wait to be sent.
-public final class OutboxStress {
-  private OutboxStress() {}
+public final class SendQueueStress {
+  private SendQueueStress() {}
 
   /// A frame with a name of one character.
   private record Named(char name) implements Frame {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /// Tests that the next actor of a name gets the messages that an ended actor has not handled.
 @Tag("gate")
-class LeftMessagesTest {
+class MessagesForSuccessorTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
   /// After this number of messages, an actor ends by itself.

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Reads valid and broken frames of all kinds. A broken frame may only cause a
 /// [MalformedException].
-class WireFuzzTest {
+class MessageFrameCodecFuzzTest {
   private static final int ROUNDS = Integer.getInteger("talma.fuzz", 50_000);
   private static final NodeId SELF = new NodeId("node-1", "a");
   private static final NodeId PEER = new NodeId("node-2", "b");

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @ParameterizedClass
 @MethodSource("setups")
-class JobControlTest extends DataTestBase {
+class CronJobControlTest extends DataTestBase {
   private static final Instant NOON = Instant.parse("2027-03-01T12:00:00Z");
   private static final Instant NIGHT = Instant.parse("2027-03-02T02:30:00Z");
   private static final Cron NIGHTLY = Cron.of("30 2 * * *", ZoneOffset.UTC);
