@@ -29,7 +29,7 @@ public final class ActorStartWindow {
   private final SequencedMap<String, Long> uncounted = new LinkedHashMap<>();
   private final Deque<Waiter> waiters = new ArrayDeque<>();
 
-  private int paced = HeapCapacity.MOST_STARTING / 5;
+  private int paced = HeapCapacity.MAX_STARTING / 5;
   private long fastest = PATIENCE_NANOS;
 
   private record Waiter(String name, Runnable start) {}

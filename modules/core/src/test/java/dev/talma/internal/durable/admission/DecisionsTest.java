@@ -65,7 +65,7 @@ class DecisionsTest {
   @Test
   void unconfirmedMessagesKeepFurtherSendersInTheStore() {
     var half = new HeapCapacity(100 * MB, 50 * MB, 1);
-    assertEquals(HeapCapacity.MOST_STARTING, half.starting(10_000, 0, MB / 4, false));
+    assertEquals(HeapCapacity.MAX_STARTING, half.starting(10_000, 0, MB / 4, false));
     assertEquals(1, half.starting(10_000, 0, 15 * MB, false));
     assertEquals(1, half.starting(10_000, 0, 45 * MB, false));
     assertEquals(0, new HeapCapacity(100 * MB, 80 * MB, 1).starting(10_000, 0, 70 * MB, false));
