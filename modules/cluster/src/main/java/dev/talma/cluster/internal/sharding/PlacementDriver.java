@@ -16,6 +16,7 @@ import dev.talma.cluster.internal.placement.PlacementMessage;
 import dev.talma.cluster.internal.placement.RoutingTable;
 import dev.talma.cluster.internal.placement.ShardTransfer;
 import dev.talma.cluster.internal.remoting.OutboundEncoder;
+import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs the [Placement] state machine of this node: passes events to it, and carries out its
 /// [PlacementAction]s, most of them through [Actors]. This class also has the read-write lock that
@@ -40,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Invariant*: no thread blocks or runs code of the program while it holds one of the locks.
 public final class PlacementDriver {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
   private static final long POLL_NANOS = 500_000;
   private static final Duration LEASE_CHECK = Duration.ofMillis(10);
 
@@ -293,8 +297,21 @@ public final class PlacementDriver {
     return true;
   }
 
+  /// Passes an event to the placement, and performs its actions under the write lock. The actions
+  /// are logged afterwards, because a log may block.
   private void apply(Function<Placement, List<PlacementAction>> event) {
-    runExclusively(() -> event.apply(placement).forEach(this::perform));
+    List<PlacementAction> actions;
+    long stamp = lock.writeLock();
+    try {
+      actions = event.apply(placement);
+      actions.forEach(this::perform);
+    } finally {
+      lock.unlockWrite(stamp);
+    }
+    if (LOG.isDebugEnabled()) {
+      actions.forEach(
+          it -> LOG.debug("Placement on {}: {}", placement.self(), PlainText.of(it.toString())));
+    }
   }
 
   private void perform(PlacementAction action) {
