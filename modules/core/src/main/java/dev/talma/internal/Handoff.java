@@ -95,11 +95,11 @@ final class Handoff {
   void collectSystemMessages(ActorRuntime<?> cell, ActorResources has) {
     if (continues && cell.moveStage != HandoffLossChecks.UNWATCHED && systemMessages.isEmpty()) {
       List<SystemMessage> all = new ArrayList<>(hasCrashed ? List.of() : TimersByKey.moving(has));
+      HandoffState state = has.handoffIfAny();
       if (!has.timers.isEmpty()
           || has.hasTies()
           || has.hasRestoreHook
-          || has.hadChildren
-          || has.wasRestarting
+          || (state != null && (state.hadChildren || state.wasRestarting))
           || has.isAsking()
           || cell.relations().hasLink(_ -> true)) {
         all.add(new WakeUp(false));

@@ -28,7 +28,7 @@ final class HandoffAsyncWork {
     worker = spawned;
     has.asyncWork++;
     if (isAwaited) {
-      has.workers().add(spawned);
+      has.handoff().workers().add(spawned);
       HandoffDelay.opens(cell);
     }
   }
@@ -38,9 +38,9 @@ final class HandoffAsyncWork {
     has.asyncWork--;
     ActorRef<?> ended = Objects.requireNonNull(worker);
     if (isAwaited) {
-      has.workers().remove(ended);
+      has.handoff().workers().remove(ended);
     } else if (cell.moveStage != HandoffLossChecks.UNWATCHED) {
-      has.lastPoll = new ActorResources.AsyncPoll(ended, code);
+      has.handoff().onPollEnded(ended, code);
     }
   }
 }

@@ -142,7 +142,7 @@ public final class HandoffLossChecks {
         check(cell, LOSSES[i]);
       }
     }
-    if (has.isOnTrial) {
+    if (has.isOnTrial()) {
       checkState(cell, true);
       HandoffTrials.beginIfPossible(cell, handled);
     } else if (handled != null && Integer.bitCount(cell.progress()) == 1) {

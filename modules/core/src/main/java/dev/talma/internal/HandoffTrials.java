@@ -73,7 +73,7 @@ final class HandoffTrials {
   /// Whether the type of an actor has trial moves.
   static boolean isFor(ActorRuntime<?> cell) {
     ActorResources has = cell.resourcesIfAny();
-    return has != null && has.isOnTrial;
+    return has != null && has.isOnTrial();
   }
 
   /// Whether a run ends for a trial move.
@@ -92,8 +92,9 @@ final class HandoffTrials {
     if (cell.runEndReason == null) {
       completeIfMoving(cell);
     }
-    has.hasHadMessage |= handled != null && isFromOutside(cell, handled);
-    if (has.hasHadMessage
+    HandoffState state = has.handoff();
+    state.hasHadMessage |= handled != null && isFromOutside(cell, handled);
+    if (state.hasHadMessage
         && !has.awaitsOutcome()
         && (cell.waiting() == 0 || cell.childList().isEmpty()) // or a pool would work one by one
         && cell.lifecycle == LifecycleState.RUNNING
@@ -121,7 +122,7 @@ final class HandoffTrials {
     ActorResources has = cell.resources();
     Object state = has.stateToLeave();
     List<MovedTimer<?>> timers = TimersByKey.moving(has);
-    has.trialMovedAt = cell.system.time().nanoTime();
+    has.handoff().trialMovedAt = cell.system.time().nanoTime();
     has.endRun(new AskFailure.Stopped(cell, REASON));
     has.stateSource = null;
     has.saved = null;

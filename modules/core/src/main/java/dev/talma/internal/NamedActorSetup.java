@@ -30,7 +30,7 @@ public record NamedActorSetup(ActorType<?> type, String name, Optional<Object> s
       ((ActorRuntime<?>) child).moveStage = HandoffLossChecks.STARTING;
     }
     if (type.hasTrialMoves()) {
-      child.resources().isOnTrial = true;
+      child.resources().handoff().isOnTrial = true;
     }
     type.idleTimeout()
         .filter(_ -> !type.alwaysRunning().contains(name))

@@ -55,7 +55,7 @@ final class RestartSequence {
     LifecycleState before = cell.change(LifecycleState::runAgain);
     if (before.order() != null) {
       if (cell.move() != null) {
-        cell.resources().wasRestarting = true;
+        cell.resources().handoff().wasRestarting = true;
       }
       return before.order().reason();
     }

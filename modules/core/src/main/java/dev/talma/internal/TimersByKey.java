@@ -46,7 +46,8 @@ final class TimersByKey<M> implements Context.Timers<M> {
     Objects.requireNonNull(key, "key");
     StackReserve.require(4); // an overflow halfway could leave a timer without its key
     ActorResources has = cell.resources();
-    if (has.keysOfStartCode != null) {
+    HandoffState handoff = has.handoffIfAny();
+    if (handoff != null && handoff.keysOfStartCode != null) {
       TimerKeyEncoder.text(key)
           .map(text -> has.keyedTimers().remove(new TimerKeyEncoder.Moved(text)))
           .ifPresent(timer -> has.keyedTimers().put(key, timer.withKey(key)));
@@ -65,21 +66,22 @@ final class TimersByKey<M> implements Context.Timers<M> {
   /// Starts a timer that has moved with an actor, unless the start code has set one with the same key.
   static void resume(ActorRuntime<?> cell, MovedTimer<?> moved) {
     ActorResources has = cell.resources();
-    if (has.keysOfStartCode == null) {
+    HandoffState handoff = has.handoff();
+    if (handoff.keysOfStartCode == null) {
       Map<String, Timer> set = new HashMap<>();
       has.keyedTimers()
           .forEach((key, timer) -> TimerKeyEncoder.text(key).ifPresent(it -> set.put(it, timer)));
-      has.keysOfStartCode = set;
+      handoff.keysOfStartCode = set;
     }
-    Timer replacement = has.keysOfStartCode.get(moved.key());
+    Timer replacement = handoff.keysOfStartCode.get(moved.key());
     if (replacement != null && !replacement.matches(moved)) {
       HandoffLossChecks.onMovedTimerReplaced(cell, moved);
     } else if (replacement == null) {
       var key = new TimerKeyEncoder.Moved(moved.key());
       // A test may advance its clock during a trial move, which must not delay the timer.
       long passed =
-          has.isOnTrial && cell.system.extension().isEmpty()
-              ? cell.system.time().nanoTime() - has.trialMovedAt
+          handoff.isOnTrial && cell.system.extension().isEmpty()
+              ? cell.system.time().nanoTime() - handoff.trialMovedAt
               : 0;
       has.keyedTimers().put(key, Timer.moved(cell, key, moved, moved.delayNanos() - passed));
     }
