@@ -67,7 +67,7 @@ final class ClassInitializer implements Runnable {
       internal.LifecycleState$Order$Kill
       internal.LifecycleState$Stage
       internal.LifecycleTermination
-      internal.LifecycleTermination$Step
+      internal.LifecycleTermination$Phase
       internal.LoadSheddingPolicy
       internal.MessageRejections$1
       internal.NamedActorPassivation

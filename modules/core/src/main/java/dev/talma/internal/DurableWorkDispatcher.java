@@ -347,7 +347,7 @@ public final class DurableWorkDispatcher {
     if (durable == null) {
       return ask.pending;
     }
-    PendingAsk replies = new DurableForwardedAsk(cell, ask, to);
+    PendingAsk replies = new ForwardedAsk(cell, ask, to);
     ActorId named = to.system == cell.system ? to.id() : null;
     ask.work.forward = named != null && ask.isOpen() ? new ForwardedRequest(named, message) : null;
     if (ask.isOpen()) {
@@ -360,12 +360,11 @@ public final class DurableWorkDispatcher {
   private static void forwardAgain(
       ActorRuntime<?> cell, DurableRequestWork ask, ForwardedRequest forward) {
     AbstractActorRef<?> to = AbstractActorRef.of(cell.system.registry().refer(forward.to()));
-    to.requestFrom(
-        cell, ask.forwardedAs(forward.message(), new DurableForwardedAsk(cell, ask, to)));
+    to.requestFrom(cell, ask.forwardedAs(forward.message(), new ForwardedAsk(cell, ask, to)));
     cell.endUnitOfWork();
   }
 
-  /// Stores the outcome of a [DurableForwardedAsk].
+  /// Stores the outcome of a [ForwardedAsk].
   static void onRelayed(ActorRuntime<?> cell, SignalEnvelope.Relayed signal) {
     Objects.requireNonNull(DurableEffectGate.of(cell))
         .data()

@@ -265,7 +265,7 @@ public final class NamedActorRegistry {
   /// cluster keeps the messages: see [dev.talma.remote.Extension#onUnhandledMessages].
   public @Nullable MessagesForSuccessor messagesForSuccessorOf(
       ActorRuntime<?> cell, ExitReason reason) {
-    if (system.extension().isPresent() || !cell.isNamedActor() || owner.children().isClosed()) {
+    if (system.extension().isPresent() || !cell.named() || owner.children().isClosed()) {
       return null;
     }
     Optional<ActorId> found = nameOf(cell);

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The formats of strings whose content the SQL function `talma_read_text` checks. They are parts
-/// of a [SqlValidationSchema].
+/// of an [SqlValidationSchema].
 final class SqlStringFormats {
   static final JsonNode BYTES =
       format("bytes", "a bytea or base 64, while the setting bytea_output is hex");

@@ -46,7 +46,7 @@ final class FunctionScheduler {
   /// Whether the function has a reason to go on, which [#settle()] has not looked at.
   private boolean isDue;
 
-  /// Whether an [MachineAction.AskForRoom] has no answer yet.
+  /// Whether a [MachineAction.AskForRoom] has no answer yet.
   private boolean awaitsRoom;
 
   FunctionScheduler(WorkflowState state) {

@@ -48,7 +48,7 @@ public sealed interface MachineAction {
 
   sealed interface OnRun extends MachineAction {}
 
-  /// Asks the queue of this node for room. The answer is an [MachineEvent.Room].
+  /// Asks the queue of this node for room. The answer is a [MachineEvent.Room].
   ///
   /// @param isUrgent whether the workflow would wait at the front
   record AskForRoom(boolean isUrgent) implements OnRun {}
@@ -70,7 +70,7 @@ public sealed interface MachineAction {
       boolean isPastPivot)
       implements OnRun {}
 
-  /// Gives the room of an [MachineEvent.Room] to the run of the function. Room that no action takes is free
+  /// Gives the room of a [MachineEvent.Room] to the run of the function. Room that no action takes is free
   /// again.
   record TakeRoom() implements OnRun {}
 
@@ -127,7 +127,7 @@ public sealed interface MachineAction {
   /// Passes the present message on to the fork with this name.
   record Forward(Command message, String fork) implements MachineAction {}
 
-  /// Sends a recipient its stored message. If that is refused, the answer is an [MachineEvent.NotTold].
+  /// Sends a recipient its stored message. If that is refused, the answer is a [MachineEvent.NotTold].
   record Tell(Recipient recipient, End end) implements MachineAction {}
 
   /// As [Tell], for a recipient that the state does not keep. If that is refused, the actor crashes,
@@ -142,10 +142,10 @@ public sealed interface MachineAction {
   /// Lets a [Command.Deadlock] come.
   record SearchDeadlock() implements MachineAction {}
 
-  /// Reserves the name of a fork. The answer is an [MachineEvent.ForkReserved].
+  /// Reserves the name of a fork. The answer is a [MachineEvent.ForkReserved].
   record ReserveFork(String fork, Command request) implements MachineAction {}
 
-  /// Asks other workflows how they stand. The answer is an [MachineEvent.Answered].
+  /// Asks other workflows how they stand. The answer is a [MachineEvent.Answered].
   ///
   /// @param above their ancestors are asked, too
   /// @param below their failed and open descendants are asked, too

@@ -61,7 +61,7 @@ public final class WorkflowMachine {
     permits = new PermitQueryResponder(state, function, parallel);
   }
 
-  /// Whether a message has to come as an [MachineEvent.MayBegin].
+  /// Whether a message has to come as a [MachineEvent.MayBegin].
   public static boolean mayBegin(Command message) {
     return message instanceof Command.Start
         || message instanceof Command.Launch

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 
 /// Passes on the outcome of a request with an id that a durable actor has forwarded. The actor gets
 /// the outcome, too, and stores it.
-final class DurableForwardedAsk extends PendingAsk {
+final class ForwardedAsk extends PendingAsk {
   private final ActorCell<?> forwarder;
   private final DurableRequestWork original;
 
-  DurableForwardedAsk(ActorCell<?> forwarder, DurableRequestWork original, Object target) {
+  ForwardedAsk(ActorCell<?> forwarder, DurableRequestWork original, Object target) {
     super(
         forwarder.system,
         forwarder,
