@@ -11,7 +11,8 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 
-/// Writes [ResultFields] as one line of JSON. The line has only ASCII, so it is safe for a terminal.
+/// Writes [ResultFields] as one line of JSON. The line has only ASCII, so it is safe for a
+/// terminal.
 final class JsonOutput {
   private static final JsonFactory JSON =
       JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();

@@ -37,8 +37,8 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
   /// Loses its code when the actor has ended. Another thread may use either value.
   ActorBlueprint<?> blueprint;
 
-  /// The siblings before and after this actor. The lock of the owner's [ChildrenContainer] guards both
-  /// fields.
+  /// The siblings before and after this actor. The lock of the owner's [ChildrenContainer] guards
+  /// both fields.
   @Nullable ActorCell<?> before;
 
   @Nullable ActorCell<?> after;

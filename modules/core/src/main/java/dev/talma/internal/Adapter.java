@@ -175,8 +175,9 @@ public final class Adapter<T> extends HandlerCell<T> {
     boolean isRefused();
   }
 
-  /// The result of the adapter's function. The sender and the [MessageEventTrail] come from the original
-  /// envelope. The counters include this envelope only if they would include the original envelope.
+  /// The result of the adapter's function. The sender and the [MessageEventTrail] come from the
+  /// original envelope. The counters include this envelope only if they would include the original
+  /// envelope.
   private static class Like extends Envelope {
     final Envelope origin;
 

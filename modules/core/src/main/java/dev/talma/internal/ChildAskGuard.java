@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// Such an owner takes no message. So a child that asks it would wait for its timeout, while the owner
 /// waits for the child: with five children and an ask timeout of 5 s, a restart would take 25 s.
 ///
-/// The owner first writes [ChildrenContainer#awaited], and then reads the blockers of the threads below it. An
-/// asker first sets its blocker, and then reads that field. As in [AskDeadlockDetector], a full fence is in
-/// between, so one of the two sees the other.
+/// The owner first writes [ChildrenContainer#awaited], and then reads the blockers of the threads
+/// below it. An asker first sets its blocker, and then reads that field. As in
+/// [AskDeadlockDetector], a full fence is in between, so one of the two sees the other.
 final class ChildAskGuard {
   /// How long dismissed children have for their clean-ups.
   private static final Duration LAST_CLEAN_UP = Duration.ofMillis(500);

@@ -8,7 +8,8 @@ import dev.talma.TalmaException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Begins and ends the monitors and links that an actor asks for. [DeathWatchSubscribers] keeps them.
+/// Begins and ends the monitors and links that an actor asks for. [DeathWatchSubscribers] keeps
+/// them.
 ///
 /// *Threading*: only the actor.
 final class DeathWatch {

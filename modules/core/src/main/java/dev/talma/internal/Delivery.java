@@ -4,7 +4,8 @@ import dev.talma.Done;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.spi.SystemRequest;
 
-/// A stored message as it goes to another node. [StoredMessageTransport.Header] explains the fields.
+/// A stored message as it goes to another node. [StoredMessageTransport.Header] explains the
+/// fields.
 ///
 /// @param <M> the type of the receiver's messages
 public record Delivery<M>(MessageId id, boolean repeated, M message, long after, int retries)

@@ -132,8 +132,9 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Requeues work that has received no permit, so that other messages can overtake it. If the actor
-  /// is ending, the work remains in the store instead, and the sender of a message is told so.
+  /// Requeues work that has received no permit, so that other messages can overtake it. If the
+  /// actor is ending, the work remains in the store instead, and the sender of a message is told
+  /// so.
   private static void requeueOrGiveBack(
       ActorRuntime<?> cell, DurableAdmissionItem item, DurableWork work) {
     if (item.demand() != WorkGate.Demand.GONE) {
@@ -172,8 +173,8 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Releases the permits of the work in progress after the actor's code has thrown. If the cause is
-  /// a timeout due to overload, the attempt does not count, unless the type allows only one
+  /// Releases the permits of the work in progress after the actor's code has thrown. If the cause
+  /// is a timeout due to overload, the attempt does not count, unless the type allows only one
   /// attempt.
   static void onThrown(ActorRuntime<?> cell, Throwable thrown) {
     for (DurableWork work : cell.currentWork()) {

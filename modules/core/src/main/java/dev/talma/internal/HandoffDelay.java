@@ -163,8 +163,8 @@ public final class HandoffDelay implements Stay {
     return delay == null ? cell.move() != null : delay.hasLimit();
   }
 
-  /// Called by any thread while an actor waits for the permit of stored work. An actor that stays keeps
-  /// waiting, and takes new messages meanwhile, so that requests can overtake that work.
+  /// Called by any thread while an actor waits for the permit of stored work. An actor that stays
+  /// keeps waiting, and takes new messages meanwhile, so that requests can overtake that work.
   ///
   /// @return false if the actor leaves that work to its successor
   static boolean staysForPermit(ActorRuntime<?> cell) {

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// Reports what a move would lose, as soon as a named actor has it: in a cluster with one warning for
 /// each type, and under [HandoffTrials] with a failure.
 ///
-/// A call of the context only [sets a flag][#onCreated] for the kind of thing that it has created. After
-/// the message, a check tests whether that thing still exists. What the initialization code creates
-/// is no loss, because that code runs again after a move. The exceptions are a lock, which remains
-/// held, and a child of an actor with a state, which may refer to the child.
+/// A call of the context only [sets a flag][#onCreated] for the kind of thing that it has created.
+/// After the message, a check tests whether that thing still exists. What the initialization code
+/// creates is no loss, because that code runs again after a move. The exceptions are a lock, which
+/// remains held, and a child of an actor with a state, which may refer to the child.
 ///
 /// *Threading*: only the receiver of an actor may call a method for that actor.
 public final class HandoffLossChecks {

@@ -9,9 +9,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the timers of an actor that [stays][HandoffDelay] from overtaking the messages that its new node
-/// holds back. For example, a watchdog is due after 4 s without a reading, but eight readings wait on
-/// the new node. The actor gets these readings first, and they replace the timer.
+/// Keeps the timers of an actor that [stays][HandoffDelay] from overtaking the messages that its
+/// new node holds back. For example, a watchdog is due after 4 s without a reading, but eight
+/// readings wait on the new node. The actor gets these readings first, and they replace the timer.
 ///
 /// *Threading*: only the receiver, unless a method says otherwise.
 final class HandoffTimerOrder {

@@ -33,8 +33,8 @@ public final class NamedActorPassivation {
   /// The time since which the actor has had no work.
   private long idleSince;
 
-  /// Whether the actor has woken only for a [SignalEnvelope.IdleQuestion]. This signal does not count
-  /// as work.
+  /// Whether the actor has woken only for a [SignalEnvelope.IdleQuestion]. This signal does not
+  /// count as work.
   private boolean wokenByQuestion;
 
   /// Whether the actor ends because it is passivated.
@@ -66,7 +66,8 @@ public final class NamedActorPassivation {
     made.scheduleCheckAtTimeout();
   }
 
-  /// {@return the [NamedActorPassivation] of an actor; null if the type of the actor has no idle timeout}
+  /// {@return the [NamedActorPassivation] of an actor; null if the type of the actor has no idle
+  /// timeout}
   private static @Nullable NamedActorPassivation of(ActorCell<?> cell) {
     ActorResources has = cell.resourcesIfAny();
     return has == null ? null : has.passivation;
@@ -175,7 +176,8 @@ public final class NamedActorPassivation {
     passivation.scheduleRecheck(Math.max(passivation.limit, SHORTEST_WAIT), false);
   }
 
-  /// {@return why an actor ends instead of its restart; null if it restarts} See [NamedStartFailures].
+  /// {@return why an actor ends instead of its restart; null if it restarts} See
+  /// [NamedStartFailures].
   static @Nullable ExitReason endBeforeRestart(ActorRuntime<?> cell) {
     NamedActorPassivation passivation = of(cell);
     NamedStartFailures starts = passivation == null ? null : passivation.namedStartFailures;

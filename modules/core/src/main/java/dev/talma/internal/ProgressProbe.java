@@ -7,8 +7,8 @@ import dev.talma.internal.stored.DurableSystemHost;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
 
-/// Asks another node whether an actor works through a queue: see [AskProgressCheck]. A node of an older
-/// release fails this request.
+/// Asks another node whether an actor works through a queue: see [AskProgressCheck]. A node of an
+/// older release fails this request.
 ///
 /// @param nanos how long the node watches the actor before it replies
 public record ProgressProbe(long nanos)

@@ -243,7 +243,8 @@ public abstract sealed class SignalEnvelope extends Envelope {
   /// [Handoff], never in a mailbox.
   static final class KillCall extends SignalEnvelope {}
 
-  /// Makes the actor check whether it has been idle for its idle timeout: see [NamedActorPassivation].
+  /// Makes the actor check whether it has been idle for its idle timeout: see
+  /// [NamedActorPassivation].
   static final class IdleQuestion extends SignalEnvelope {}
 
   /// Asks a durable actor to end, if it loses nothing by that: see [HeapPressureEviction].

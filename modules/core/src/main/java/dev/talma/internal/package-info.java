@@ -54,9 +54,9 @@
 /// ```
 ///
 /// Other threads do not change the stage of an actor. Other threads only leave an *order* in the
-/// [LifecycleState] value: stop, move to another node, or kill. The thread that runs the actor follows the
-/// order. Only that thread knows which messages the actor is handling and why its run ends. These
-/// facts are plain fields of [ActorRuntime].
+/// [LifecycleState] value: stop, move to another node, or kill. The thread that runs the actor
+/// follows the order. Only that thread knows which messages the actor is handling and why its run
+/// ends. These facts are plain fields of [ActorRuntime].
 ///
 /// The thread that runs the actor is the *receiver*. Many comments say whether only the receiver or
 /// any thread may call a method.
@@ -69,25 +69,25 @@
 /// 2. If the actor sleeps, the sender wakes it. A loop actor ([LoopCell]) has its own virtual
 ///    thread, which the sender unparks. A handler actor ([HandlerCell]) goes into a queue of
 ///    the [Dispatcher], whose [Worker]s run the actors.
-/// 3. The actor takes the envelope ([ActorRuntime#nextMessage()]) and checks whether the message still
-///    needs work. A message needs no work if its asker has stopped waiting or its timer is
+/// 3. The actor takes the envelope ([ActorRuntime#nextMessage()]) and checks whether the message
+///    still needs work. A message needs no work if its asker has stopped waiting or its timer is
 ///    cancelled. A signal may end the run.
 /// 4. The user's code handles the message. When the actor takes the next message, this message
-///    counts as handled ([ActorRuntime#markHandled]). If the message was an ask without a reply, the ask
-///    fails at this moment.
+///    counts as handled ([ActorRuntime#markHandled]). If the message was an ask without a reply,
+///    the ask fails at this moment.
 ///
 /// If the inbox is closed or full, [MessageRejections] decides what happens to the message.
 ///
 /// ## The way of a crash
 ///
-/// 1. The user's code throws. [CrashHandler] fails the current ask and the deferred asks at once. The
-///    supervision of the actor then decides on a [RestartDecision].
+/// 1. The user's code throws. [CrashHandler] fails the current ask and the deferred asks at once.
+///    The supervision of the actor then decides on a [RestartDecision].
 /// 2. The clean-up of a handler runs, and [ChildStopper] stops the children.
 /// 3. For a restart, the actor waits for a [RestartDelay] and runs again with fresh state.
-/// 4. If the actor does not restart, [LifecycleTermination] frees the name, decides what happens to the waiting
-///    messages, and tells monitors, linked actors and event subscribers. If the supervision
-///    escalates the crash, the owner gets the cause as a signal, and crashes when it takes that
-///    signal.
+/// 4. If the actor does not restart, [LifecycleTermination] frees the name, decides what happens to
+///    the waiting messages, and tells monitors, linked actors and event subscribers. If the
+///    supervision escalates the crash, the owner gets the cause as a signal, and crashes when it
+///    takes that signal.
 ///
 /// Asks fail first, so no asker waits for children or a clean-up.
 ///

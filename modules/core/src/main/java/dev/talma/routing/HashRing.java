@@ -67,8 +67,8 @@ final class HashRing {
   }
 
   /// The finalizer of SplitMix64 (G. Steele, D. Lea, C. Flood, OOPSLA 2014): each bit of the input
-  /// changes about half of the bits of the result. Without this mixing, the keys 1, 2 and 3 would be
-  /// neighbours on the ring.
+  /// changes about half of the bits of the result. Without this mixing, the keys 1, 2 and 3 would
+  /// be neighbours on the ring.
   private static long mix(long value) {
     long z = value + GOLDEN_RATIO;
     z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

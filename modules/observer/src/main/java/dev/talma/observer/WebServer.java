@@ -21,7 +21,8 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/// The own server of an [Observer]. It passes the requests that the [RequestGuard] admits to the page.
+/// The own server of an [Observer]. It passes the requests that the [RequestGuard] admits to the
+/// page.
 final class WebServer implements AutoCloseable {
   private final ObserverPage page;
   private final ObserverSettings settings;

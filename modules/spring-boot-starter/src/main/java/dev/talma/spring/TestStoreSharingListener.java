@@ -7,8 +7,8 @@ import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
-/// Tells each [TestStoreSharing] whether tests use its context. Spring 6 pauses no context, and Spring 7
-/// does not pause the context around a nested test class.
+/// Tells each [TestStoreSharing] whether tests use its context. Spring 6 pauses no context, and
+/// Spring 7 does not pause the context around a nested test class.
 final class TestStoreSharingListener implements TestExecutionListener, Ordered {
   private static final ThreadLocal<@Nullable TestStoreSharing> ENTERED = new ThreadLocal<>();
 

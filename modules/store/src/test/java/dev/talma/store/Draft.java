@@ -33,8 +33,8 @@ final class Draft {
     this.revision = revision;
   }
 
-  /// {@return a draft of a change} `changeNumber` is 1 for the first change after the actor was loaded, 2
-  /// for the second change, and so on.
+  /// {@return a draft of a change} `changeNumber` is 1 for the first change after the actor was
+  /// loaded, 2 for the second change, and so on.
   static Draft after(ActorId actor, Loaded loaded, int changeNumber) {
     return new Draft(actor, loaded.epoch(), loaded.revision() + changeNumber);
   }

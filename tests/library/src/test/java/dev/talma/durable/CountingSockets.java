@@ -23,7 +23,8 @@ public final class CountingSockets extends SocketFactory {
     trips = BY_SCHEMA.get(schema);
   }
 
-  /// {@return gets the stack of each later round trip, with elements like `StoreBatchExecutor.save`}
+  /// {@return gets the stack of each later round trip, with elements like
+  /// `StoreBatchExecutor.save`}
   static List<List<String>> watch(PGSimpleDataSource source) {
     source.setSocketFactory(CountingSockets.class.getName());
     source.setSocketFactoryArg(source.getCurrentSchema());

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Tests when [ShutdownGracePeriod] asks an actor to stop. The test makes that call itself, so it need not wait
-/// for the end of the shutdown timeout.
+/// Tests when [ShutdownGracePeriod] asks an actor to stop. The test makes that call itself, so it
+/// need not wait for the end of the shutdown timeout.
 class ExtraSecondTest {
   private static final Duration AGES = Duration.ofDays(1);
   private static final Duration PATIENCE = Duration.ofSeconds(20);

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /// receiver would wait for them in [CpuSlot#runNext], although a core may be idle. So the receivers
 /// of such a sender go to a queue that all workers read.
 ///
-/// Each actor has a [score][SchedulableActor#busySenderScore()]. Above 0, it is the number of further
-/// messages for which the actor counts as a busy sender. Below 0, it counts the wake-ups until the
-/// next timed one.
+/// Each actor has a [score][SchedulableActor#busySenderScore()]. Above 0, it is the number of
+/// further messages for which the actor counts as a busy sender. Below 0, it counts the wake-ups
+/// until the next timed one.
 ///
 /// *Threading*: only the thread of one worker.
 class BusySenderDetector {

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// Finds out whether a virtual thread that is woken from outside gets a carrier thread. A carrier
 /// prefers the threads that it has woken itself, so busy loops can keep all others waiting for ever.
 ///
-/// While threads wait, the next actor after each look of the [BlockedWorkerMonitor] [admits][CarrierQueues] them.
-/// That covers actors that wake each other, and so never use up a [TimeSlice].
+/// While threads wait, the next actor after each look of the [BlockedWorkerMonitor]
+/// [admits][CarrierQueues] them. That covers actors that wake each other, and so never use up a
+/// [TimeSlice].
 ///
 /// The monitor also starts an empty virtual thread, the *probe*. While the probe is late, the monitor
 /// admits the waiting threads itself. With an unknown scheduler, actors wait for the probe between two

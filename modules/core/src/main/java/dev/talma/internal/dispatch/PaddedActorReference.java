@@ -4,8 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/// An atomic reference to a [SchedulableActor], in a cache line of its own. The methods are those of
-/// `AtomicReference`.
+/// An atomic reference to a [SchedulableActor], in a cache line of its own. The methods are those
+/// of `AtomicReference`.
 abstract sealed class PaddedActorReference extends Padded {
   private static final VarHandle ACTOR;
 

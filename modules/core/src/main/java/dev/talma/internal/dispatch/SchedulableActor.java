@@ -8,7 +8,8 @@ public interface SchedulableActor extends OutOfMemoryRetryQueue.Retry {
   ///   the worker must not touch the actor any more, because another worker may already run it
   boolean activate(Worker worker);
 
-  /// {@return the score that [BusySenderDetector] has given the actor} It is only a hint, so a race does no harm.
+  /// {@return the score that [BusySenderDetector] has given the actor} It is only a hint, so a race
+  /// does no harm.
   default int busySenderScore() {
     return 0;
   }

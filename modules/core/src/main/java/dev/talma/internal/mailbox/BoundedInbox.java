@@ -48,7 +48,8 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   @GuardedBy("lock")
   private int overdue;
 
-  /// How many messages have lost their slots to newer ones since [#releaseFirstSlot] last kept a message.
+  /// How many messages have lost their slots to newer ones since [#releaseFirstSlot] last kept a
+  /// message.
   @GuardedBy("lock")
   private long displaced;
 
@@ -285,8 +286,8 @@ public final class BoundedInbox<E extends MailboxNode<E>> extends Inbox<E> {
   }
 
   /// {@return how many messages `DROP_OLDEST` has dropped directly before the current one} The
-  /// *current* message is the last one that [#releaseFirstSlot] has kept, and that is not exempt. Only a
-  /// receiver that takes all messages in their order may call this.
+  /// *current* message is the last one that [#releaseFirstSlot] has kept, and that is not exempt.
+  /// Only a receiver that takes all messages in their order may call this.
   public long gapBeforeCurrent() {
     return gapBeforeCurrent;
   }

@@ -15,9 +15,9 @@ import org.openjdk.jcstress.infra.results.ZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
 /// Tests races between workers, senders and the monitor of a real [Dispatcher]. A worker needs a
-/// *CPU slot*, which is the right to run actors. In these tests, workers get slots but run no actors,
-/// so that each test can check the state after the race. If an actor is ready to run, a worker must
-/// have a slot. If a worker has a slot, the monitor must watch this worker.
+/// *CPU slot*, which is the right to run actors. In these tests, workers get slots but run no
+/// actors, so that each test can check the state after the race. If an actor is ready to run, a
+/// worker must have a slot. If a worker has a slot, the monitor must watch this worker.
 public final class DispatcherStress {
   private DispatcherStress() {}
 

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// the next session, the other node says how many frames it has received; the channel sends the
 /// remaining frames again. So frames need no sequence numbers: both nodes count them.
 ///
-/// *Threading*: every thread may call every method, except [#onFrameReceived()] and [#resumeState()]: only the
-/// threads of the network may call these two. No method blocks, unless its comment says so.
+/// *Threading*: every thread may call every method, except [#onFrameReceived()] and
+/// [#resumeState()]: only the threads of the network may call these two. No method blocks, unless
+/// its comment says so.
 public final class ReliableChannel {
   /// The number of queued frames at which back-pressure begins: senders that may block have to
   /// wait.

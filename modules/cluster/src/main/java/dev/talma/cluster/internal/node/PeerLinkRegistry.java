@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 /// They only put all other frames into the [InboundFrameExecutor] of the other node. That executor
 /// handles these frames, and also the loss of the node.
 ///
-/// *Invariant*: [Events#onLinkOpened] happens-before the first frame of a link is handled, and no frame
-/// of the link is handled after [Events#onPeerLost].
+/// *Invariant*: [Events#onLinkOpened] happens-before the first frame of a link is handled, and no
+/// frame of the link is handled after [Events#onPeerLost].
 final class PeerLinkRegistry implements SessionListener {
 
   private final Logger log = WarmUp.logger("dev.talma.cluster");

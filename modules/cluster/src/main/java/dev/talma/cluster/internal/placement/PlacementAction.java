@@ -14,8 +14,8 @@ public sealed interface PlacementAction {
   record Tell(NodeId peer, PlacementMessage message) implements PlacementAction {}
 
   /// Let the actors that move with this transfer finish their current message, and keep their
-  /// states and waiting messages. Then call [Placement#onActorsReady]. Call it again when another actor has
-  /// finished its message.
+  /// states and waiting messages. Then call [Placement#onActorsReady]. Call it again when another
+  /// actor has finished its message.
   ///
   /// @param transfer the transfer
   record Depart(ShardTransfer transfer) implements PlacementAction {}

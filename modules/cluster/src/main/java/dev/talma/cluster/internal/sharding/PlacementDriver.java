@@ -205,7 +205,8 @@ public final class PlacementDriver {
     apply(each -> links.find(client).isPresent() ? List.of() : each.onNeverConnected(client));
   }
 
-  /// Lets the next part of a transfer be sent, because actors are ready. See [Placement#onActorsReady].
+  /// Lets the next part of a transfer be sent, because actors are ready. See
+  /// [Placement#onActorsReady].
   void onActorsReady(ShardTransfer transfer) {
     apply(each -> each.onActorsReady(transfer));
   }

@@ -62,8 +62,8 @@ public final class NettyNetwork implements Network {
   ///
   /// @param settings the settings
   /// @param self the identity of this node
-  /// @param handshakeData returns further data for a peer, in the given version of the protocol; at most
-  ///   4 MiB. It must not block; the peer gets them from [Session#handshakeData()]
+  /// @param handshakeData returns further data for a peer, in the given version of the protocol; at
+  ///   most 4 MiB. It must not block; the peer gets them from [Session#handshakeData()]
   /// @param listener gets all events
   /// @throws IOException if the node cannot listen at its address, or the certificates cannot be
   ///   used

@@ -9,8 +9,8 @@ import java.time.Duration;
 /// lost, a new connection with the same peer is a new session.
 ///
 /// The peer confirms each frame of [TrafficClass#MESSAGES] when it has handled the frame. Until
-/// then, the frame takes up room in the queue. When the session ends, [SessionListener#onUnconfirmed]
-/// gets the frames without confirmation.
+/// then, the frame takes up room in the queue. When the session ends,
+/// [SessionListener#onUnconfirmed] gets the frames without confirmation.
 ///
 /// *Threading*: every thread may call every method.
 public interface Session {

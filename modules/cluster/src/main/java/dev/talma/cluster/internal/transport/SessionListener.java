@@ -7,8 +7,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /// Gets the events of all sessions. For each session, the calls come in this order: [#resumeState],
-/// [#onOpened], [#onFrame] for each frame, [#onUnconfirmed], [#onClosed]. A new session with a peer is
-/// reported only after the end of the former session.
+/// [#onOpened], [#onFrame] for each frame, [#onUnconfirmed], [#onClosed]. A new session with a peer
+/// is reported only after the end of the former session.
 ///
 /// *Threading*: the event loop of the session calls the methods, so they must not block. If a
 /// method throws an exception, the session is closed.

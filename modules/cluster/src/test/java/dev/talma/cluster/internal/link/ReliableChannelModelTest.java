@@ -125,7 +125,8 @@ class ReliableChannelModelTest {
       return channel == null ? new ChannelResumeState(nextId, 0, 0) : channel.resumeState();
     }
 
-    /// Does what [PeerLinkRegistry#onOpened] does. {@return whether the node has accepted the session}
+    /// Does what [PeerLinkRegistry#onOpened] does. {@return whether the node has accepted the
+    /// session}
     boolean opened(End next) {
       if (channel != null && channel.isForgotten(next.peerResumeState())) {
         forget();

@@ -52,8 +52,8 @@ public interface Copier {
     return value == copy || (value != null && copy != null && hasSameParts(value, copy));
   }
 
-  /// The records of one copy. `RecordPredecessors` follows records by their identity, so an unchanged
-  /// record has to keep its copy.
+  /// The records of one copy. `RecordPredecessors` follows records by their identity, so an
+  /// unchanged record has to keep its copy.
   ///
   /// @param earlier the copy of each record in the pass before
   /// @param copies the copy of each record in this pass

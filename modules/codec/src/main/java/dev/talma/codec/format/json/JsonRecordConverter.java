@@ -21,8 +21,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Converts records to JSON objects with a field for each component. [UnknownFields] keeps the
-/// fields that the record lacks. [TypeCompatibility] describes how a record is created if fields are
-/// missing.
+/// fields that the record lacks. [TypeCompatibility] describes how a record is created if fields
+/// are missing.
 final class JsonRecordConverter implements JsonConverter {
   /// The name of the JSON field that contains the class name, if the declared type of the record is
   /// a sealed type.

@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Describes the types of states, messages and replies as JSON. [SchemaCompatibility] reads this description,
-/// and people who look into a store can read it, too. An example:
+/// Describes the types of states, messages and replies as JSON. [SchemaCompatibility] reads this
+/// description, and people who look into a store can read it, too. An example:
 ///
 /// ```json
 /// {

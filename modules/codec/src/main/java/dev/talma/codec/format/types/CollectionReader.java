@@ -3,9 +3,9 @@ package dev.talma.codec.format.types;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 
-/// Reads the elements of lists, sets and arrays. The [peer][dev.talma.codec.format.wire.PeerCodec] sends the number of elements
-/// first, but that number may be wrong. So this class allocates memory only for elements that have
-/// arrived.
+/// Reads the elements of lists, sets and arrays. The [peer][dev.talma.codec.format.wire.PeerCodec]
+/// sends the number of elements first, but that number may be wrong. So this class allocates memory
+/// only for elements that have arrived.
 final class CollectionReader {
   private static final int FIRST = 64;
 

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a [SubstituteConversion] to JSON for each class that the codec does not know, with a mapper of
-/// Jackson 2 or 3. Both have the same methods in different packages, so this class uses reflection.
+/// Makes a [SubstituteConversion] to JSON for each class that the codec does not know, with a
+/// mapper of Jackson 2 or 3. Both have the same methods in different packages, so this class uses
+/// reflection.
 public final class JacksonBridge {
   private static final List<String> PACKAGES =
       List.of("tools.jackson.databind.", "com.fasterxml.jackson.databind.");

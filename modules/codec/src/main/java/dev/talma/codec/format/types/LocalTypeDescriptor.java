@@ -3,9 +3,9 @@ package dev.talma.codec.format.types;
 import java.lang.reflect.Type;
 
 /// A type that this node can send or store, and that has a name and a number in the table of types.
-/// Other types, such as the list in a field, have no entry in the table. [TypeGraphWalker] first creates
-/// all instances. When all instances exist, [TypeGraphWalker] adds the fields and subtypes, because types
-/// can refer to each other.
+/// Other types, such as the list in a field, have no entry in the table. [TypeGraphWalker] first
+/// creates all instances. When all instances exist, [TypeGraphWalker] adds the fields and subtypes,
+/// because types can refer to each other.
 public abstract sealed class LocalTypeDescriptor implements ValueWriter
     permits LocalRecord, LocalEnum, LocalUnion, LocalValue {
   public final int number;

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads records that the [peer][dev.talma.codec.format.wire.PeerCodec] has written, and creates records of this node. The record
-/// class may have different fields on the two nodes.
+/// Reads records that the [peer][dev.talma.codec.format.wire.PeerCodec] has written, and creates
+/// records of this node. The record class may have different fields on the two nodes.
 final class RecordReader implements ValueReader {
   private static final Object SKIPPED = new Object();
   private static final int MOST_AT_ONCE = 32;
@@ -57,8 +57,8 @@ final class RecordReader implements ValueReader {
     }
   }
 
-  /// Creates the readers of the fields. [ValueReaderFactory] calls this method when all record readers exist,
-  /// because records can refer to each other.
+  /// Creates the readers of the fields. [ValueReaderFactory] calls this method when all record
+  /// readers exist, because records can refer to each other.
   void link(ValueReaderFactory all) {
     for (int i = 0; i < readers.length; i++) {
       TypeDescriptor.Field field = theirs.fields().get(i);

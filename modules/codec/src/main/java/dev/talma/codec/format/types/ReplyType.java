@@ -14,8 +14,8 @@ import java.util.Optional;
 public final class ReplyType {
   private ReplyType() {}
 
-  /// {@return the type of the reply, in the normal form of [TypeNormalizer]; empty if the class is no
-  /// request}
+  /// {@return the type of the reply, in the normal form of [TypeNormalizer]; empty if the class is
+  /// no request}
   ///
   /// @param type the type of the request, in the normal form of [TypeNormalizer]
   static Optional<Type> of(Type type) {

@@ -315,8 +315,8 @@ public final class TypeCompatibility {
     return constructor(names(writer), reader);
   }
 
-  /// As [#constructor(TypeDescriptor.OfRecord, TypeDescriptor.OfRecord)], but for data that contain the fields
-  /// `present`.
+  /// As [#constructor(TypeDescriptor.OfRecord, TypeDescriptor.OfRecord)], but for data that contain
+  /// the fields `present`.
   public static Optional<List<Integer>> constructor(
       Set<String> present, TypeDescriptor.OfRecord reader) {
     List<TypeDescriptor.Field> fields = reader.fields();

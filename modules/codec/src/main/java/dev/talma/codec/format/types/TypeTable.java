@@ -33,8 +33,8 @@ public final class TypeTable {
   }
 
   /// Checks that the subtypes of a sealed type are records and enums, and that no type refers to a
-  /// [TypeDescriptor.OfValue]. Without this check, a type could consist only of itself, and reading its
-  /// values would never end.
+  /// [TypeDescriptor.OfValue]. Without this check, a type could consist only of itself, and reading
+  /// its values would never end.
   private void check(TypeDescriptor descriptor) {
     switch (descriptor) {
       case TypeDescriptor.OfRecord record -> {

@@ -7,8 +7,8 @@ import dev.talma.codec.format.types.WireType.Plain;
 import dev.talma.codec.format.types.WireType.Reference;
 import dev.talma.codec.format.types.WireType.Sequence;
 
-/// Skips the values of fields that the [peer][dev.talma.codec.format.wire.PeerCodec] has and this node does not have. The peer's
-/// table of types says how long the values of such fields are.
+/// Skips the values of fields that the [peer][dev.talma.codec.format.wire.PeerCodec] has and this
+/// node does not have. The peer's table of types says how long the values of such fields are.
 final class UnknownFieldSkipper {
   private final TypeTable theirs;
 

@@ -33,9 +33,9 @@ public final class ValueReaderFactory {
   private final UnknownFieldSkipper skipper;
   private final ValueReader[] byNumber;
 
-  /// The readers for values that `PeerCodec.write(Object, ByteOutput, RefCodec)` has written. The index of a
-  /// reader is the number of its type. If `write` cannot write a type, the reader for this type
-  /// throws an exception.
+  /// The readers for values that `PeerCodec.write(Object, ByteOutput, RefCodec)` has written. The
+  /// index of a reader is the number of its type. If `write` cannot write a type, the reader for
+  /// this type throws an exception.
   private final ValueReader[] byClass;
 
   private final Map<LocalUnion, ValueReader> unions = new HashMap<>();
@@ -82,7 +82,8 @@ public final class ValueReaderFactory {
     return byNumber[number];
   }
 
-  /// {@return the reader for a value that `PeerCodec.write(Object, ByteOutput, RefCodec)` has written}
+  /// {@return the reader for a value that `PeerCodec.write(Object, ByteOutput, RefCodec)` has
+  /// written}
   ///
   /// @param number the number of the value's type in the peer's table
   public ValueReader byClass(int number) {

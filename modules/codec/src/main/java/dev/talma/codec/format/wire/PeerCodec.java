@@ -211,9 +211,9 @@ public final class PeerCodec {
     }
   }
 
-  /// {@return the value that [#write(Object, Type, ByteOutput, RefCodec)] has written} The peer chooses
-  /// the type of the value among all types of the schema. So the caller must accept all types of
-  /// the schema, or check the result.
+  /// {@return the value that [#write(Object, Type, ByteOutput, RefCodec)] has written} The peer
+  /// chooses the type of the value among all types of the schema. So the caller must accept all
+  /// types of the schema, or check the result.
   ///
   /// @param in the bytes. This method moves the position behind the value. If an exception is
   ///   thrown, the position is undefined
@@ -236,7 +236,8 @@ public final class PeerCodec {
   ///   thrown, the position is undefined
   /// @param root the registered type
   /// @param refs reads the references in the value
-  /// @throws MalformedException as for [#read(ByteInput, RefCodec)], or if the value has another type
+  /// @throws MalformedException as for [#read(ByteInput, RefCodec)], or if the value has another
+  ///   type
   public Object read(ByteInput in, Type root, RefCodec refs) {
     LocalTypeDescriptor descriptor = schema.descriptorOf(root);
     try {

@@ -41,7 +41,8 @@ public record HeapCapacity(long heap, long used, int types) {
 
   private static final int PENDING_FREE_DIVISOR = 16;
 
-  /// No sender starts if senders hold more than this fraction of the heap, and less than it is free.
+  /// No sender starts if senders hold more than this fraction of the heap, and less than it is
+  /// free.
   private static final int SENDERS_DIVISOR = 4;
 
   /// The stored messages in memory may take this fraction of the heap, up to a maximum.

@@ -43,8 +43,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The runners of one workflow's actor, by their [slots][MachineEvent]. The system owns them, and not that
-/// actor. So a workflow can move while a step finishes.
+/// The runners of one workflow's actor, by their [slots][MachineEvent]. The system owns them, and
+/// not that actor. So a workflow can move while a step finishes.
 ///
 /// *Threading*: the actor. Its end reads the slots on any thread, also after a kill.
 final class Runners {

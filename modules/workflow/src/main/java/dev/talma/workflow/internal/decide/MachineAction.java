@@ -70,8 +70,8 @@ public sealed interface MachineAction {
       boolean isPastPivot)
       implements OnRun {}
 
-  /// Gives the room of a [MachineEvent.Room] to the run of the function. Room that no action takes is free
-  /// again.
+  /// Gives the room of a [MachineEvent.Room] to the run of the function. Room that no action takes
+  /// is free again.
   record TakeRoom() implements OnRun {}
 
   /// Tells a run that all its reports are stored.
@@ -127,7 +127,8 @@ public sealed interface MachineAction {
   /// Passes the present message on to the fork with this name.
   record Forward(Command message, String fork) implements MachineAction {}
 
-  /// Sends a recipient its stored message. If that is refused, the answer is a [MachineEvent.NotTold].
+  /// Sends a recipient its stored message. If that is refused, the answer is a
+  /// [MachineEvent.NotTold].
   record Tell(Recipient recipient, End end) implements MachineAction {}
 
   /// As [Tell], for a recipient that the state does not keep. If that is refused, the actor crashes,

@@ -11,7 +11,8 @@ import java.util.Optional;
 ///
 /// @param isNewStore whether the store deletes ended workflows by the time of their end, and keeps
 ///   the next step of an entry from older nodes
-/// @param isStrict the mode of new workflows. [JournalCache#isStrict()] has the mode of this workflow
+/// @param isStrict the mode of new workflows. [JournalCache#isStrict()] has the mode of this
+///   workflow
 public record WorkflowTypeRules(
     ActorId workflow,
     int maxEntries,

@@ -64,7 +64,8 @@ public sealed interface Command extends Pinned {
   ///
   /// @param messageClass the simple name of the declared class
   /// @param sent when a transaction has sent the message, which may have waited since
-  /// @param isFromActor whether this is a stored message of a durable actor: see `DurableActorSignals`
+  /// @param isFromActor whether this is a stored message of a durable actor: see
+  ///   `DurableActorSignals`
   /// @param parksIfLate whether the sender's node parks a rejected signal at once. A node of release 11
   ///   lacks this field. It would retry, and the sender's later calls would wait meanwhile
   record Deliver(

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads the [ExecutionState] from a stored state of any version. These states have a status for people,
-/// so this is the only class that takes a decision from such a text.
+/// Reads the [ExecutionState] from a stored state of any version. These states have a status for
+/// people, so this is the only class that takes a decision from such a text.
 public final class ExecutionStateParser {
   private static final Pattern BACKING_OFF = Pattern.compile("the next run, after (\\d{1,9}) .*");
   private static final Pattern PERMIT =

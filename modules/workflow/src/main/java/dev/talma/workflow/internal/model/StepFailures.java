@@ -90,7 +90,8 @@ public final class StepFailures {
     return failure.trace().orElse(failure.message()).hashCode();
   }
 
-  /// The status of a pause repeats the failure. [ExecutionStateParser] needs that text only for a stuck step.
+  /// The status of a pause repeats the failure. [ExecutionStateParser] needs that text only for a
+  /// stuck step.
   private static Branch.Stored replaced(Branch.Stored step, Failure form, Optional<Integer> hash) {
     String before = step.pending().failure().orElseThrow().toString();
     Optional<WorkflowStatus> pause =

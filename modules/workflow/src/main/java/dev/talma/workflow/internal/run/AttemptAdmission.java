@@ -62,7 +62,8 @@ final class AttemptAdmission {
   }
 
   /// The try of a stuck workflow has no lane: it has no attempt to lose. A retry that comes from the
-  /// queue of a limit has passed its lane before. If it waited again, it would lose the permit of that limit.
+  /// queue of a limit has passed its lane before. If it waited again, it would lose the permit of
+  /// that limit.
   private static RetryGate.Running enterLane(CallRecorder calls, Pending pending, int left) {
     RunContext context = calls.context;
     boolean hasPassed = context.takeServedTicket(pending);

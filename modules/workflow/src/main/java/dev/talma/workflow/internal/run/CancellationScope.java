@@ -9,7 +9,8 @@ import java.util.Optional;
 ///
 /// The next step, start or wait throws a cancellation. A running attempt finishes first, unless its step is
 /// interruptible. No cancellation is thrown past a pivot, or in an undo. A pivot itself throws a new
-/// cancellation only if it has [failed calls to undo][FailedCallCompensator#compensateAndContinue()].
+/// cancellation only if it has [failed calls to
+/// undo][FailedCallCompensator#compensateAndContinue()].
 ///
 /// *Threading*: the runner.
 public final class CancellationScope {

@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Executes the function of a stored workflow as a [Runner] does, in the calling thread.
-/// [CallRecorder#stored] ends the execution at the first call without a stored result, so no step runs.
+/// [CallRecorder#stored] ends the execution at the first call without a stored result, so no step
+/// runs.
 public record DryRun<I, R>(
     WorkflowRef<I, R> self, LocalRuns runs, Function<Progress, FrozenRules> frozen) {
 

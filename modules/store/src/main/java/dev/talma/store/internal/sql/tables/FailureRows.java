@@ -98,7 +98,8 @@ public final class FailureRows {
     ErasedRows.dropFailures(sink, changes);
   }
 
-  /// See `Store.failures`. Inside [JdbcSession#together], the list is filled at the end of that call.
+  /// See `Store.failures`. Inside [JdbcSession#together], the list is filled at the end of that
+  /// call.
   public static List<StoredFailure> of(JdbcSession session, List<ActorId> owners)
       throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
