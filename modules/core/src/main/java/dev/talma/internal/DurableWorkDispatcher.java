@@ -72,7 +72,7 @@ public final class DurableWorkDispatcher {
     DurableActor durable = DurableEffectGate.of(cell);
     ActorId id = durable == null ? cell.id() : durable.id();
     if (id == null || (durable != null && durable.hasCompanion())) {
-      return true; // a workflow takes a turn for each step
+      return true; // a workflow takes a permit for each step
     }
     if (work instanceof DurableWork.Reminder
         && cell.system.jobDrain.areLast
@@ -214,7 +214,7 @@ public final class DurableWorkDispatcher {
     return null;
   }
 
-  /// Acknowledges a stored message that an actor in memory has handled. Does nothing for a durable
+  /// Acknowledges a stored message that a non-durable actor has handled. Does nothing for a durable
   /// actor, which acknowledges the message with the commit of its unit of work.
   static void acknowledge(ActorRuntime<?> cell, DurableMessageWork stored) {
     if (DurableEffectGate.of(cell) == null && deduplicator(cell).handled(stored.work)) {

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// another node.
 ///
 /// *Invariant*: when the actor has ended, its successor first gets the state, then the timers with
-/// a key, and then the messages in their order. To keep that order, each message that arrives
-/// before the waiting messages have all been sent goes to the queue [#late].
+/// a key, and then the messages in their order. After a crash, the successor gets only the messages
+/// and perhaps a [WakeUp]. To keep the order, a message that finds the mailbox closed waits in the
+/// queue [#late] until all earlier messages have been sent.
 ///
 /// *Threading*: sending may block, so no thread holds the lock of this object while it sends.
 final class Handoff {
@@ -41,7 +42,8 @@ final class Handoff {
   /// that signal. Only the receiver uses this field.
   @Nullable ExitReason stop;
 
-  /// Whether the state and the timers were lost in a crash. Only the receiver uses this field.
+  /// Whether the state and the timers were lost in a crash. Only the receiver writes this field;
+  /// [HandoffDelay#dismissChildren] reads it on another thread.
   boolean hasCrashed;
 
   @GuardedBy("this")

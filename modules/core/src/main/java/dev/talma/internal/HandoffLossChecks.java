@@ -215,9 +215,9 @@ public final class HandoffLossChecks {
     }
   }
 
-  /// Warns if an actor replies to a local sender with a protocol that the cluster does not know,
-  /// because that would fail after a move. A remote sender needs no check: its node reports a
-  /// message that it cannot read.
+  /// Warns if an actor calls `ctx.sender(protocol)` for a local sender, with a protocol that the
+  /// cluster does not know, because a reply would fail after a move. A remote sender needs no
+  /// check: its node reports a message that it cannot read.
   static void checkReplyProtocol(
       ActorRuntime<?> cell, AbstractActorRef<?> sender, Class<?> protocol) {
     if (cell.system.extension().filter(node -> !node.repliesWith(protocol)).isPresent()

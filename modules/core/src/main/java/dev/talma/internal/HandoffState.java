@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// What one named actor records only for its handoffs and trial moves. Most actors never need this
 /// object, so [ActorResources#handoff()] creates it on demand.
 ///
-/// *Threading*: only the actor, except for [#isOnTrial].
+/// *Threading*: only the actor, with two exceptions. The spawning thread sets [#isOnTrial]. While
+/// the actor waits for a permit, any thread may call [#hasWorkers()]: see
+/// [HandoffDelay#staysForPermit].
 final class HandoffState {
 
   // --- the work of `ctx.async`: see [HandoffAsyncWork]

@@ -37,7 +37,7 @@ final class HandoffTrials {
   private boolean isClosed;
 
   /// Prevents further trial moves, and waits for those in progress, at most for [#MAX_WAIT] of real
-  /// time. A shutdown begins with this call.
+  /// time. [LocalSystem#close()] calls this before it stops any actor.
   synchronized void close() {
     isClosed = true;
     long end = System.nanoTime() + MAX_WAIT.toNanos();

@@ -23,7 +23,8 @@ import java.util.function.Consumer;
 /// `OutOfMemoryError` is tried again. If a phase throws another error, the next phases still run.
 ///
 /// *Invariant*: only one thread runs the phases of an actor: the thread whose compare-and-set
-/// changes the stage to `ENDED`.
+/// changes the stage to `ENDED`. If the runtime has given up on a killed actor, that thread skips
+/// [Phase#CURRENT_MESSAGES], and the actor's own thread finishes these messages when it returns.
 final class LifecycleTermination {
   /// The phases, in order.
   private enum Phase {

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// the idle timeout, a timer of the system's time source puts a [SignalEnvelope.IdleQuestion] into
 /// the mailbox. The actor then checks whether it is idle.
 ///
-/// *Threading*: only the actor uses this object, except for [#cancel()] and [#onAskExpired].
+/// *Threading*: only the actor uses this object, with these exceptions: the spawning thread calls
+/// [#begin], a timer sends the idle question, and any thread may call [#cancel()] and
+/// [#onAskExpired].
 public final class NamedActorPassivation {
   /// The shortest time between two checks, if the actor is not idle. Without this limit, a very
   /// short idle timeout would keep the actor busy.
@@ -217,8 +219,8 @@ public final class NamedActorPassivation {
   }
 
   /// Withdraws the load of a durable actor whose askers have stopped waiting, unless the actor has
-  /// messages, watchers, links or children. If that load is still queued, the actor then ends. Any
-  /// thread may call this.
+  /// messages, watchers, links or children. The actor then ends if its type is evictable, and its
+  /// load still waits for a congested store. Any thread may call this.
   static void withdrawIfUnused(ActorCell<?> cell) {
     if (cell.front == null && !cell.inbox.has(Envelope::isCounted) && !hasRelatives(cell)) {
       cell.commitHooks().withdrawLoad();

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 /// Executes an operator's [Intervention], and records it in the [ActionLog]. This class handles
 /// parked work, retry lanes and erasure itself, and delegates all other operations to the
 /// [Operable] of the type. Methods that return an `Optional<String>` return the reason for a
-/// rejection, or empty on success.
+/// rejection, or empty on success. For a preview, they return its answer instead, and nothing is
+/// recorded.
 public final class Interventions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final int MAX_STRING_LENGTH = 8_000;

@@ -285,8 +285,8 @@ public final class SystemStorage implements Storage {
     }
   }
 
-  /// Waits until the SQL calls of the types so far are published or rejected, unless the store is
-  /// down.
+  /// Waits until the SQL calls of the types so far are published or rejected, at most for 30 s.
+  /// Returns earlier if the store is down.
   public void awaitSqlCalls() {
     durable.sql.await();
   }

@@ -1,7 +1,7 @@
 package dev.talma.internal.durable.admission;
 
 /// Decides how much stored work of one type fits beside what the heap holds. No number is a fixed
-/// cap: work that waits for another service grows as long as the heap has room.
+/// cap: work that waits for another service grows as long as the heap has free memory.
 ///
 /// @param heap the greatest size of the heap, in bytes
 /// @param used how many bytes are in use
@@ -75,10 +75,10 @@ public record HeapCapacity(long heap, long used, int types) {
 
   /// {@return how many items may be in the code of the program}
   ///
-  /// The work may take 60 % of what was free when it began. For example, 100 items run, and the heap has
-  /// grown by 20 MB. So an item takes at most 200 kB, and 100 MB of room hold 500 more. Half of them begin before the next
-  /// measurement. Beyond that
-  /// share, the number grows only slowly, and only while it is small: other data may have grown.
+  /// The work may take 60 % of what was free when it began. For example, 100 items run, and the
+  /// heap has grown by 20 MB. So an item takes at most 200 kB, and 100 MB of free memory hold 500
+  /// more. Half of them begin before the next measurement. Beyond that share, the number grows only
+  /// slowly, and only while it is small: other data may have grown.
   ///
   /// @param measured how many items were in that code for a while when `used` was measured
   /// @param base how many bytes were in use without the items
@@ -118,7 +118,8 @@ public record HeapCapacity(long heap, long used, int types) {
   /// @param waiting how many actors have loaded, and wait for a permit
   /// @param held the bytes of the actors that stay in memory for their unconfirmed messages. The more
   ///   these are, the fewer senders start, and at last none
-  /// @param hasQueue whether an actor without room leaves again, as a queued workflow does
+  /// @param hasQueue whether an actor that does not fit into the heap is passivated again, as a
+  ///   queued workflow does
   int starting(long size, int waiting, long held, boolean hasQueue) {
     if (held > heap / SENDERS_DIVISOR && free() < heap / SENDERS_DIVISOR) {
       return 0;
