@@ -136,8 +136,9 @@ final class NextViewBuilder {
   /// {@return the named leases of the next view} A free lease goes to the first waiting member that
   /// has renewed recently.
   ///
-  /// *Invariant*: each new fencing token is higher than all earlier ones, and is at least the
-  /// current time. So the tokens also grow if all nodes restart, and the engine has forgotten them.
+  /// *Invariant*: each new fencing token is higher than all tokens that the view and the reports
+  /// know, and is at least the current time. So the tokens also grow if all nodes restart, and the
+  /// engine has forgotten them.
   ///
   /// After a merge of two clusters, external systems may have seen the token 900 of the other
   /// cluster, and would reject the token 500 of a lease in this one forever. So that lease gets the

@@ -283,8 +283,8 @@ public final class ReliableChannel {
 
   // --- frames that may be rejected
 
-  /// Offers a frame. {@return `FULL` if the limit of the session or of the queue is reached;
-  /// `CLOSED` if this channel is closed}
+  /// Offers a frame. {@return `FULL` if the limit of the session or of the queue is reached, or if
+  /// frames are queued while a session is open; `CLOSED` if this channel is closed}
   public Offer offer(Session.Frame frame) {
     Session open = direct;
     Offer offer = open == null ? Offer.CLOSED : open.offer(TrafficClass.MESSAGES, frame);

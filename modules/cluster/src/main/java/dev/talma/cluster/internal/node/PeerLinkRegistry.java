@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 /// that is no member is lost when its session ends.
 ///
 /// *Threading*: the threads of the network pass control frames to the membership and the agreement.
-/// They only put all other frames into the [InboundFrameExecutor] of the other node. That executor
-/// handles these frames, and also the loss of the node.
+/// They put each other frame into the [InboundFrameExecutor] of its sender, without handling it.
+/// That executor handles these frames, and also the loss of the node.
 ///
 /// *Invariant*: [Events#onLinkOpened] happens-before the first frame of a link is handled, and no
 /// frame of the link is handled after [Events#onPeerLost].

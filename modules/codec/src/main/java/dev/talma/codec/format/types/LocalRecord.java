@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A record class that this node can send or store, or another class with [Deconstructor].
+/// A record class that this node can send or store, or another class with a [Deconstructor].
 public final class LocalRecord extends LocalTypeDescriptor {
   /// The argument that lets a Kotlin class use its default value.
   public static final Object ABSENT = new Object();
@@ -39,7 +39,7 @@ public final class LocalRecord extends LocalTypeDescriptor {
   /// @param name its name
   /// @param type its type
   /// @param accessor returns the component of a given record
-  /// @param field contains the component; null for [WrapperDeconstructor]
+  /// @param field contains the component; null for a [WrapperDeconstructor]
   /// @param nulls whether it can be null
   /// @param hasDefault whether the constructors take [#ABSENT] for it
   public record Component(

@@ -14,13 +14,13 @@ public record PendingUndoSuffix(String text) {
     return new PendingUndoSuffix(calls.isEmpty() ? "" : PREFIX + Call.inWords(calls));
   }
 
-  /// {@return the note of a stored status}
+  /// {@return the suffix of a stored status}
   public static PendingUndoSuffix in(WorkflowStatus status) {
     int begin = status.phase().isEnded() ? -1 : status.detail().lastIndexOf(PREFIX);
     return new PendingUndoSuffix(begin < 0 ? "" : status.detail().substring(begin));
   }
 
-  /// {@return a stored state whose status has no note}
+  /// {@return a stored state whose status has no suffix}
   public static Progress removeFrom(Progress stored) {
     WorkflowStatus status = stored.status();
     int length = status.detail().length() - in(status).text.length();

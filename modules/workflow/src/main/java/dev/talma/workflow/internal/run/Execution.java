@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | the function | the workflow |
 /// |---|---|
-/// | returns | awaits its [OpenPromises], compensates its [FailedCallCompensator], and is `DONE` |
+/// | returns | awaits its [OpenPromises], runs the [FailedCallCompensator], and is `DONE` |
 /// | throws a `WorkflowFailedException`, as a failed step does | is `FAILED` after a [Rollback] |
 /// | has got a cancellation, caught or not | is `CANCELLED` after a [Rollback] |
 /// | throws anything else | is stuck, and nothing is undone until it is cancelled |
