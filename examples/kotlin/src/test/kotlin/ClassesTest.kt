@@ -7,7 +7,7 @@ import dev.talma.codec.JsonTranslator
 import dev.talma.codec.KnownAs
 import dev.talma.codec.format.types.ByteInput
 import dev.talma.codec.format.types.ByteOutput
-import dev.talma.codec.format.wire.WireSchema
+import dev.talma.codec.format.wire.SerializableTypeRegistry
 import java.lang.reflect.Proxy
 import java.util.UUID
 import kotlin.properties.Delegates
@@ -207,7 +207,7 @@ class ClassesTest {
     }
 
     private fun throughWire(value: Any, next: Class<*>): Any {
-        val (from, to) = listOf(value.javaClass, next).map { WireSchema.of(listOf(it)) }
+        val (from, to) = listOf(value.javaClass, next).map { SerializableTypeRegistry.of(listOf(it)) }
         val out = ByteOutput(10_000)
         from.peer(to.table(), "reader").write(value, out, unused())
         return to.peer(from.table(), "writer").read(ByteInput.of(out.toBytes()), unused())

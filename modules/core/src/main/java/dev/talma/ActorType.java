@@ -8,8 +8,8 @@ import dev.talma.durable.Rows;
 import dev.talma.durable.SqlCall;
 import dev.talma.durable.ValueType;
 import dev.talma.internal.support.ActorNames;
-import dev.talma.internal.support.AlteredStateCheck;
 import dev.talma.internal.support.GenericType;
+import dev.talma.internal.support.LossySerializationCheck;
 import dev.talma.internal.support.Nanos;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
@@ -549,7 +549,7 @@ public final class ActorType<M> {
   public ActorType<M> withTrialMoves() {
     if (options
         .stateType
-        .filter(it -> AlteredStateCheck.CODEC.transfer(it).isEmpty())
+        .filter(it -> LossySerializationCheck.CODEC.transfer(it).isEmpty())
         .isPresent()) {
       throw new IllegalStateException(
           "The states of the type %s cannot move without the codec. Add the artifact talma-codec to the tests"

@@ -1,7 +1,7 @@
 package dev.talma.codec;
 
 import dev.talma.ActorType;
-import dev.talma.codec.format.json.KnownSchemas;
+import dev.talma.codec.format.json.SchemaFileContent;
 import dev.talma.codec.format.types.MalformedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,8 +55,8 @@ public final class SchemaFile {
 
   private static void check(Path file, List<ActorType<?>> types, boolean withNodes) {
     try {
-      KnownSchemas known =
-          new KnownSchemas(
+      SchemaFileContent known =
+          new SchemaFileContent(
               Files.exists(file) ? Files.readString(file).replaceFirst("^\\uFEFF", "") : "{}");
       List<String> problems = new ArrayList<>();
       types.forEach(type -> known.add(type, withNodes).ifPresent(problems::add));

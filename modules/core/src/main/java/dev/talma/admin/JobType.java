@@ -5,7 +5,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.stored.CronJobRequests;
+import dev.talma.internal.stored.CronJobAdminOperations;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -63,6 +63,6 @@ public record JobType(String name, Actor<Done> code, Optional<Duration> timeLimi
 
   @Override
   public Optional<String> perform(ActorSystem system, Operation operation) {
-    return CronJobRequests.perform(system, new ActorId(name, ACTOR), operation.verb());
+    return CronJobAdminOperations.perform(system, new ActorId(name, ACTOR), operation.verb());
   }
 }

@@ -3,7 +3,7 @@ package dev.talma.admission;
 import dev.talma.ActorSystem;
 import dev.talma.durable.Storage;
 import dev.talma.internal.stored.SystemStorage;
-import dev.talma.internal.support.TimeoutCauses;
+import dev.talma.internal.support.TimeoutCauseFinder;
 import java.util.Optional;
 
 /// Lets the stored work of one type run, as far as the system has room for it.
@@ -29,7 +29,7 @@ public interface WorkGate {
   ///
   /// @param thrown the exception of an attempt
   static boolean isOverload(Throwable thrown) {
-    return TimeoutCauses.isOverload(thrown);
+    return TimeoutCauseFinder.isOverload(thrown);
   }
 
   /// {@return the retry lanes of the type}

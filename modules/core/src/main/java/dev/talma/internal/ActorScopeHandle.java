@@ -57,14 +57,14 @@ final class ActorScopeHandle implements ActorScope {
     cell.closeChildren();
     ActorCell<?> owner = ActorThreadLookup.currentCell() == cell.owner ? cell.owner : null;
     if (owner != null) {
-      ChildAskGuard.begin(owner, cell);
+      ChildStopDeadlockGuard.begin(owner, cell);
     }
     try {
       cell.stopAtOnce(ExitReason.shutdown());
       ShutdownWaiter.await(cell, Nanos.MAX);
     } finally {
       if (owner != null) {
-        ChildAskGuard.end(owner);
+        ChildStopDeadlockGuard.end(owner);
       }
     }
   }

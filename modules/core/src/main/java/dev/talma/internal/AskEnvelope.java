@@ -94,7 +94,7 @@ public class AskEnvelope extends Envelope {
   public void onTaken() {
     pending.onRequestTaken();
     if (pending instanceof RemoteAsk) {
-      ChildAskGuard.takenAfterDetour(sender);
+      ChildStopDeadlockGuard.takenAfterDetour(sender);
     }
   }
 

@@ -26,7 +26,7 @@ final class AskTimeoutReasons {
               .formatted(request, ask.asked, caller, OPTION));
     }
     Duration timeout = Duration.ofNanos(ask.timeoutNanos);
-    boolean isOverload = AskProgressCheck.explains(ask);
+    boolean isOverload = AskTimeoutDiagnosis.explains(ask);
     String reasons = ofTarget(ask, isOverload);
     if (ask.asked instanceof RemoteRef<?> remote && remote.id() != null) {
       reasons += ask.system.extension().flatMap(Extension::outage).map(". "::concat).orElse("");

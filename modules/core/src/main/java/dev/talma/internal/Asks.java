@@ -7,7 +7,7 @@ import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.SendInterruptedException;
 import dev.talma.TalmaException;
-import dev.talma.internal.stored.OutageSnapshot;
+import dev.talma.internal.stored.HealthAtAskStart;
 import dev.talma.internal.stored.RetryingAsk;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
@@ -63,7 +63,7 @@ public final class Asks {
         PendingAsk ask = last.getAndSet(null);
         boolean repeats =
             late.isOverload()
-                && (id != null || (ask != null && AskProgressCheck.isUnhandled(ask)))
+                && (id != null || (ask != null && AskTimeoutDiagnosis.isUnhandled(ask)))
                 && waits(asker, timeout);
         if (!repeats) {
           throw late;
@@ -84,7 +84,7 @@ public final class Asks {
     DurableWork.AskId id = DurableWorkDispatcher.nestedId(asker, (AbstractActorRef<?>) ask.asked);
     return id == null
         ? new AskEnvelope(request, asker, ask)
-        : new DurableRequestWork(
+        : new DurableRequestEnvelope(
             new RepeatableRequest<>(id.text(), id.isRepeated(), request, true), asker, ask);
   }
 
@@ -136,7 +136,7 @@ public final class Asks {
     if (!(asker instanceof ActorRuntime<?> cell) || !cell.isNamed || cell.currentWork().isEmpty()) {
       return (R) sendAndWait(target, ask, kind);
     }
-    OutageSnapshot before = OutageSnapshot.of(cell.system);
+    HealthAtAskStart before = HealthAtAskStart.of(cell.system);
     try {
       return (R) sendAndWait(target, ask, kind);
     } catch (AskException failure) {
@@ -166,7 +166,7 @@ public final class Asks {
       return ask.await(); // throws, and the request is not sent
     }
     if (asker != null) {
-      ChildAskGuard.asks(ask, asker);
+      ChildStopDeadlockGuard.asks(ask, asker);
     }
     if (asker != null && asker.gate != null && !asker.gate.awaitOpen(asker, ask)) {
       throw notSent(ask);

@@ -35,7 +35,7 @@ final class AsyncAsk<R> extends PendingAsk implements OutOfMemoryRetryQueue.Retr
       long timeoutNanos) {
     super(system, asker, request, asked, timeoutNanos);
     this.askerTrace = Telemetry.current(system);
-    this.progressCheck = new AskProgressCheck(asked);
+    this.timeoutDiagnosis = new AskTimeoutDiagnosis(asked);
     this.limitedBy = RequestsInProgress.limiting(asker, this);
     observe();
     this.timer =

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Stops the children of an actor without blocking a thread. The children stop one after the other,
 /// the last child first, or all at the same time. A child that does not end within its stop timeout
-/// is killed; [ChildPoolMonitor] has the exception to this rule.
+/// is killed; [ChildPoolHealthChecks] has the exception to this rule.
 ///
 /// All children share one timer. The timer fires at the earliest time at which a stop timeout can
 /// be over. When the timer fires, it kills the children whose timeout is over, and is set again for
@@ -35,7 +35,7 @@ final class ChildStopper {
   private final Runnable done;
 
   /// Null unless the children are the workers of a pool.
-  private final @Nullable ChildPoolMonitor poolMonitor;
+  private final @Nullable ChildPoolHealthChecks poolMonitor;
 
   /// The children that were last asked to stop.
   @GuardedBy("this")
@@ -60,7 +60,7 @@ final class ChildStopper {
     this.order = system.shutdownOrderFor(owner);
     this.children = owner.children();
     this.together = owner.blueprint.together();
-    this.poolMonitor = children.arePoolWorkers ? new ChildPoolMonitor() : null;
+    this.poolMonitor = children.arePoolWorkers ? new ChildPoolHealthChecks() : null;
     this.done = done;
   }
 

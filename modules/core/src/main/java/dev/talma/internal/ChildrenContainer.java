@@ -34,11 +34,11 @@ public final class ChildrenContainer {
   @GuardedBy("this")
   private boolean closed;
 
-  /// See [ChildPoolMonitor].
+  /// See [ChildPoolHealthChecks].
   volatile boolean arePoolWorkers;
 
   /// The root of the actors whose end the owner waits for; null if it does not wait. See
-  /// [ChildAskGuard].
+  /// [ChildStopDeadlockGuard].
   volatile @Nullable ActorCell<?> awaited;
 
   /// The children without a name, by their path segments; null until the first search for such a

@@ -48,7 +48,7 @@ final class ClassInitializer implements Runnable {
       internal.AskEnvelope
       internal.AskEnvelope$Duty
       internal.BlockingAsk
-      internal.ChildAskGuard
+      internal.ChildStopDeadlockGuard
       internal.ChildStopper
       internal.ChildrenContainer
       internal.DeathWatchSubscribers
@@ -56,12 +56,12 @@ final class ClassInitializer implements Runnable {
       internal.HandlerCell
       internal.HandlerCell$Phase
       internal.HandoffDelay
-      internal.HandoffLoss
-      internal.HandoffLossChecks
-      internal.HandoffTrials
+      internal.HandoffSimulatorForTests
+      internal.HandoffUnmovableChecks
+      internal.HandoffUnmovableResource
+      internal.InstanceFailoverMonitor
       internal.InstanceRelay
       internal.InstanceRelayMessage$Kind
-      internal.InstanceWatcher
       internal.KillEnforcer
       internal.LifecycleState
       internal.LifecycleState$Order$Kill
@@ -74,35 +74,35 @@ final class ClassInitializer implements Runnable {
       internal.PendingAsk
       internal.RequestTypeArguments
       internal.ShutdownExitCallers
-      internal.ShutdownGracePeriod
-      internal.ShutdownRestarts
+      internal.ShutdownOvertime
+      internal.ShutdownRestartBudget
       internal.ShutdownStreamFlush
       internal.ShutdownWaiter
       internal.SignalEnvelope$1
       internal.StreamOutlet$Room
+      internal.StreamTopicRelay
       internal.SystemRegistry
-      internal.SystemStartChecks
+      internal.SystemSerializabilityCheck
       internal.Telemetry
       internal.Timer$Origin
       internal.Timer$Repeat
-      internal.TopicDelivery
       internal.dispatch.BlockedWorkerMonitor
-      internal.dispatch.CarrierQueues$Admission
       internal.dispatch.Dispatcher
       internal.dispatch.LoopSpinWait
       internal.dispatch.LoopSpinWait$Result
       internal.dispatch.NextActorPolicy
       internal.dispatch.OutOfMemoryRetryQueue
       internal.dispatch.PaddedActorReference
+      internal.dispatch.VirtualThreadStarvationGuard$Admission
       internal.dispatch.Worker
       internal.durable.actor.ReminderProblems
       internal.durable.actor.Reminders
       internal.durable.admission.ConcurrencyLimitGauges
-      internal.durable.admission.PoisonIsolationBudget
-      internal.durable.admission.PoisonIsolationBudget$Place
+      internal.durable.admission.PoisonIsolationTimeBudget
+      internal.durable.admission.PoisonIsolationTimeBudget$Place
       internal.durable.admission.RetryLaneQueue
-      internal.durable.commit.CommitState$1
-      internal.durable.commit.CommitState$Phase
+      internal.durable.commit.CommitStateMachine$1
+      internal.durable.commit.CommitStateMachine$Phase
       internal.durable.commit.UnitOfWork
       internal.durable.delivery.Outbox
       internal.durable.delivery.RetryDecision$Cause
@@ -114,14 +114,14 @@ final class ClassInitializer implements Runnable {
       internal.durable.io.StoreOutageRetry
       internal.durable.io.StoreQueue
       internal.durable.io.StoreWriter
-      internal.durable.io.WakeUpTimes
+      internal.durable.io.WakeUpIntervals
       internal.durable.jobs.DueActorPoller
       internal.durable.jobs.InboxTablePoller
       internal.durable.jobs.IndexBackfill
-      internal.durable.jobs.MaintenanceScheduler
       internal.durable.jobs.RetentionSweep
       internal.durable.jobs.StoreCleanup
       internal.durable.jobs.StoreMonitor
+      internal.durable.jobs.StorePollingScheduler
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
       internal.named.AlwaysRunningActors
@@ -129,7 +129,7 @@ final class ClassInitializer implements Runnable {
       internal.named.SharedHandlerCheck
       internal.observe.CrashLog
       internal.observe.LogContext
-      internal.observe.OpenStreams
+      internal.observe.OpenStreamGauges
       internal.observe.ProblemRegistry
       internal.observe.RejectedCommitReporter
       internal.observe.RuntimeLog
@@ -137,19 +137,19 @@ final class ClassInitializer implements Runnable {
       internal.stored.Interventions
       internal.stored.RetryingAsk
       internal.stored.StoreQueries
-      internal.support.AlteredStateCheck
       internal.support.DeadlineParking
       internal.support.HeapPressure$State
       internal.support.LogQueue
+      internal.support.LossySerializationCheck
       internal.support.Nanos
       internal.support.RuntimeTimers
       internal.support.SafeLog
       internal.support.SafeToString
       internal.support.Spinner
       internal.support.StackReserve
-      internal.support.SystemTime
-      internal.work.CommitCondition
+      internal.support.UserCodeTimers
       internal.work.CommitHooks
+      internal.work.DurableActorWaitCondition
       jdbc.DatabaseCalls
       jdbc.Instances
       jdbc.PoolBypass

@@ -182,11 +182,12 @@ public final class ClusterGateway implements Gateway {
       return new AskEnvelope(request, from, ask);
     }
     return switch (request) {
-      case Delivery<?> delivery -> new DurableMessageWork(delivery, from, ask, false, false);
-      case CastDelivery<?> cast -> new DurableMessageWork(cast.delivery(), from, ask, true, false);
+      case Delivery<?> delivery -> new DurableMessageEnvelope(delivery, from, ask, false, false);
+      case CastDelivery<?> cast ->
+          new DurableMessageEnvelope(cast.delivery(), from, ask, true, false);
       case DeliveryProbe probe -> new DeliveryProbe.InMailbox(probe, from, ask);
       case ProgressProbe probe -> new ProgressProbe.Carrier(probe, ask);
-      case RepeatableRequest<?> repeatable -> new DurableRequestWork(repeatable, from, ask);
+      case RepeatableRequest<?> repeatable -> new DurableRequestEnvelope(repeatable, from, ask);
       default -> new AskEnvelope.OfSystem(request, from, ask);
     };
   }
@@ -260,7 +261,7 @@ public final class ClusterGateway implements Gateway {
       ActorRef<?> monitorTarget,
       String detail,
       boolean continues,
-      Duration askWait,
+      Duration handoffDelay,
       Consumer<? super Optional<Object>> onState) {
     AbstractActorRef.local(target)
         .depart(
@@ -269,9 +270,10 @@ public final class ClusterGateway implements Gateway {
                 AbstractActorRef.of(successor),
                 AbstractActorRef.of(monitorTarget),
                 continues,
-                askWait.isZero()
+                handoffDelay.isZero()
                     ? null
-                    : new HandoffDelay((ActorRuntime<?>) AbstractActorRef.local(target), askWait),
+                    : new HandoffDelay(
+                        (ActorRuntime<?>) AbstractActorRef.local(target), handoffDelay),
                 onState));
   }
 

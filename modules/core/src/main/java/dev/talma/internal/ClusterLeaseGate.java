@@ -99,7 +99,7 @@ public final class ClusterLeaseGate implements EffectGate {
   }
 
   @Override
-  public CommitHooks commitHooks() {
+  public CommitHooks durable() {
     return CommitHooks.NONE;
   }
 

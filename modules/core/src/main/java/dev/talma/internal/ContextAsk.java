@@ -61,7 +61,7 @@ final class ContextAsk<R> extends PendingAsk {
     this.origin = Telemetry.current(asker.system);
     // All asks of one askAll are polls, or none is. So their targets must not matter.
     var kind = new StartAsk(isPartOfAll() ? asker : target, request.getClass());
-    if (asker.moveStage == HandoffLossChecks.STARTING) {
+    if (asker.moveStage == HandoffUnmovableChecks.STARTING) {
       this.root = kind;
     } else {
       this.root =
@@ -69,7 +69,7 @@ final class ContextAsk<R> extends PendingAsk {
     }
     this.isOfMessage = root == null || !root.equals(kind);
     this.onFailure = onFailure;
-    this.progressCheck = new AskProgressCheck(target);
+    this.timeoutDiagnosis = new AskTimeoutDiagnosis(target);
     this.limitedBy = RequestsInProgress.limiting(asker, this);
     observe();
     this.timer =
@@ -85,7 +85,7 @@ final class ContextAsk<R> extends PendingAsk {
 
   /// Whether a message repeats an ask of the start code. Only the asker calls this.
   boolean isRepetition() {
-    return !isOfMessage && asker.moveStage == HandoffLossChecks.RUNNING;
+    return !isOfMessage && asker.moveStage == HandoffUnmovableChecks.RUNNING;
   }
 
   /// Called when the asker restarts or ends. After this call, the asker gets no message about this

@@ -3,8 +3,8 @@ package dev.talma.internal;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.Supervision;
+import dev.talma.internal.observe.CausalMessageChain;
 import dev.talma.internal.observe.CrashLog;
-import dev.talma.internal.observe.MessageHistory;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.observation.SystemEvent;
 import dev.talma.spi.Tracing.Trace;
@@ -53,7 +53,7 @@ final class CrashHandler {
     if (thrown != null && !stopped) {
       return onCrash(cell, thrown);
     }
-    if (HandoffTrials.isReason(cell.runEndReason)) {
+    if (HandoffSimulatorForTests.isReason(cell.runEndReason)) {
       return new RestartDecision.Again(cell.runEndReasonOrNormal(), Duration.ZERO);
     }
     return prepareEnd(
@@ -93,13 +93,13 @@ final class CrashHandler {
     LoadShedder.timeOutIfLate(cell, cause);
     cell.hasCrashedAtMessage = failed != null;
     HandoffDelay.crashed(cell);
-    HandoffTrials.completeIfMoving(cell);
+    HandoffSimulatorForTests.completeIfMoving(cell);
     RestartDecision result = applySupervision(cell, reason, cause);
     if (result instanceof RestartDecision.End end) {
       result = prepareEnd(cell, end);
     } else {
       if (failed != null) {
-        ChildPoolMonitor.crashed(cell);
+        ChildPoolHealthChecks.crashed(cell);
       }
       cell.finishCurrentMessages(false, reason);
       LifecycleTermination.releaseDeferred(cell, reason);
@@ -142,7 +142,7 @@ final class CrashHandler {
         cell.system, trace, () -> CrashLog.crashed(cell, messageType, cause, losesState));
     cell.publish(
         new SystemEvent.Crashed(
-            AbstractActorRef.shown(cell), messageType, cause, MessageHistory.before(failed)));
+            AbstractActorRef.shown(cell), messageType, cause, CausalMessageChain.before(failed)));
   }
 
   /// {@return what the supervision decides for a crash} After a fatal error, or if the actor was
@@ -230,7 +230,7 @@ final class CrashHandler {
     Envelope outer = cell.received == null ? null : cell.current;
     if (failed != null) {
       cell.resources().resumedMessages++;
-      ChildPoolMonitor.crashed(
+      ChildPoolHealthChecks.crashed(
           cell); // before the asker learns of the crash, and sends its next job
     }
     MessageEventTrail.keep(cell);
@@ -262,7 +262,7 @@ final class CrashHandler {
       ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
     // A loop can be handling two messages. A stored one decides, because it uses up an attempt.
     Envelope failed =
-        cell.current == null || cell.received instanceof DurableMessageWork
+        cell.current == null || cell.received instanceof DurableMessageEnvelope
             ? cell.received
             : cell.current;
     if (cell.crashes == null) {

@@ -19,16 +19,16 @@ final class DeathWatch {
       ActorRuntime<?> cell,
       AbstractActorRef<?> target,
       @Nullable Function<? super Down, ?> mapping) {
-    DeathWatchMonitor watch = new DeathWatchMonitor(cell, target.pinned(), mapping);
+    DeathWatchSubscription watch = new DeathWatchSubscription(cell, target.pinned(), mapping);
     watch.begin();
-    HandoffLossChecks.onCreated(cell, HandoffLoss.MONITOR);
+    HandoffUnmovableChecks.onCreated(cell, HandoffUnmovableResource.MONITOR);
     return watch;
   }
 
   static void link(ActorRuntime<?> cell, ActorRef<?> other) {
     AbstractActorRef<?> target = linked(cell, other);
     if (target != cell) {
-      HandoffLossChecks.onCreated(cell, HandoffLoss.LINK);
+      HandoffUnmovableChecks.onCreated(cell, HandoffUnmovableResource.LINK);
       bind(cell, target);
     }
   }

@@ -31,7 +31,7 @@ public final class DeathWatchSubscribers {
       new LinkedHashMap<>(4);
 
   @GuardedBy("this")
-  private final Set<DeathWatchMonitor> watchers = new LinkedHashSet<>(4);
+  private final Set<DeathWatchSubscription> watchers = new LinkedHashSet<>(4);
 
   @GuardedBy("this")
   private final List<Consumer<? super ExitReason>> callbacks = new ArrayList<>(1);
@@ -47,10 +47,10 @@ public final class DeathWatchSubscribers {
   /// The links and monitors that existed at the end of the actor.
   record Farewell(
       Map<AbstractActorRef<?>, Optional<AbstractActorRef<?>>> links,
-      List<DeathWatchMonitor> watchers) {
+      List<DeathWatchSubscription> watchers) {
     void tell(AbstractActorRef<?> ended, ExitReason reason) {
       tellLinks(ended, reason);
-      for (DeathWatchMonitor watch : watchers) {
+      for (DeathWatchSubscription watch : watchers) {
         watch.tell(reason);
       }
     }
@@ -73,7 +73,7 @@ public final class DeathWatchSubscribers {
     /// successor.
     void follow(AbstractActorRef<?> departed, AbstractActorRef<?> successor) {
       tellLinks(departed, ExitReason.normal());
-      for (DeathWatchMonitor watch : watchers) {
+      for (DeathWatchSubscription watch : watchers) {
         watch.follow(successor);
       }
     }
@@ -111,11 +111,11 @@ public final class DeathWatchSubscribers {
   }
 
   /// Adds a monitor. Returns false if the actor has ended.
-  synchronized boolean watch(DeathWatchMonitor watch) {
+  synchronized boolean watch(DeathWatchSubscription watch) {
     return !closed && watchers.add(watch);
   }
 
-  synchronized void unwatch(DeathWatchMonitor watch) {
+  synchronized void unwatch(DeathWatchSubscription watch) {
     watchers.remove(watch);
   }
 

@@ -5,7 +5,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.stored.CommitWaits;
 import dev.talma.internal.stored.ReminderTick;
-import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.spi.Tracing.Trace;
@@ -17,7 +17,7 @@ import java.util.Optional;
 public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
 
   @Override
-  public void await(CommitCondition condition) {
+  public void await(DurableActorWaitCondition condition) {
     CommitWaits.await(cell.commitHooks(), condition);
   }
 

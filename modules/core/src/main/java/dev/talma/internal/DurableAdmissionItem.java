@@ -55,8 +55,8 @@ record DurableAdmissionItem(
 
   @Override
   public boolean mustPrecedeRequest() {
-    return (envelope instanceof DurableMessageWork
-            || has(following(), DurableMessageWork.class::isInstance))
+    return (envelope instanceof DurableMessageEnvelope
+            || has(following(), DurableMessageEnvelope.class::isInstance))
         && has(following(), each -> isAwaited(each) && each.sender != null);
   }
 
@@ -88,7 +88,7 @@ record DurableAdmissionItem(
       if (each == null) {
         return;
       }
-      if (each instanceof DurableMessageWork || each instanceof ReminderTick) {
+      if (each instanceof DurableMessageEnvelope || each instanceof ReminderTick) {
         lastStored.next = each;
         lastStored = each;
       } else {

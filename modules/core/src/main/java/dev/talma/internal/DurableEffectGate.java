@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// their unit of work is committed. The store fences that commit, so only a blocking ask needs the
 /// lease of the node, too.
 ///
-/// @param commitHooks the durable part of the actor
+/// @param durable the durable part of the actor
 /// @param lease null without a cluster
-public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLeaseGate lease)
+public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate lease)
     implements EffectGate {
   /// {@return the durable part of an actor; null if there is no actor, or if it is not durable}
   public static @Nullable DurableActor of(@Nullable ActorCell<?> cell) {
-    return cell != null && cell.gate instanceof DurableEffectGate gate ? gate.commitHooks : null;
+    return cell != null && cell.gate instanceof DurableEffectGate gate ? gate.durable : null;
   }
 
   /// If the target is a named actor, the store keeps the message until the target has handled it.
@@ -41,21 +41,15 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
       var transport =
           new DurableMessageTransport(self, sender, to, target, Telemetry.current(self.system));
       Object carried = isSystem ? ((Cast) message).carried() : message;
-      if (commitHooks
+      if (durable
           .outputs()
-          .send(
-              to,
-              type,
-              carried,
-              isSystem,
-              transport,
-              commitHooks.data().state.canChangeInPlace())) {
+          .send(to, type, carried, isSystem, transport, durable.data().state.canChangeInPlace())) {
         return;
       }
     } else if (to != null && target instanceof NamedRef<?> && target.system == self.system) {
       throw self.system.registry().unknownType(to);
     }
-    commitHooks
+    durable
         .outputs()
         .buffer(
             target.id(),
@@ -75,15 +69,15 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
     ActorId to = target.id();
     var output = new TransientOutputs.Sent(target, request);
     if (!isAdmitted && !(request.isSystem() && request.message instanceof Poll)) {
-      commitHooks.outputs().buffer(to, output);
-    } else if (to == null || !commitHooks.outputs().sendBehind(to, output)) {
+      durable.outputs().buffer(to, output);
+    } else if (to == null || !durable.outputs().sendBehind(to, output)) {
       target.deliver(request);
     }
   }
 
   @Override
   public boolean awaitOpen(ActorCell<?> self, @Nullable PendingAsk ask) {
-    return awaitOwned(self, commitHooks, ask) && (lease == null || lease.awaitOpen(self, ask));
+    return awaitOwned(self, durable, ask) && (lease == null || lease.awaitOpen(self, ask));
   }
 
   /// Ends the current unit of work, waits until it is committed, and verifies that the actor still
@@ -106,12 +100,12 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
 
   @Override
   public void reply(ActorCell<?> self, PendingAsk ask, Object value) {
-    Object reply = commitHooks.detached(ask.request, value);
+    Object reply = durable.detached(ask.request, value);
     DurableWork.Request withId = ask.storedFor;
     if (withId != null) {
-      commitHooks.data().requests.reply(withId, reply);
+      durable.data().requests.reply(withId, reply);
     }
-    commitHooks.outputs().buffer(null, new TransientOutputs.Reply(null, ask, reply));
+    durable.outputs().buffer(null, new TransientOutputs.Reply(null, ask, reply));
     ask.isReplyHeld = true;
   }
 
@@ -140,16 +134,15 @@ public record DurableEffectGate(DurableActor commitHooks, @Nullable ClusterLease
   @Override
   public void stop(ActorCell<?> self, AbstractActorRef<?> target, ExitReason reason) {
     // the stop of the actor itself does not wait for the messages that it has sent to itself
-    commitHooks
+    durable
         .outputs()
         .buffer(target == self ? null : target.id(), new TransientOutputs.Stop(target, reason));
   }
 
   @Override
   public void replyForOther(ActorCell<?> other, PendingAsk ask, Object value) {
-    commitHooks
+    durable
         .outputs()
-        .buffer(
-            null, new TransientOutputs.Reply(other, ask, commitHooks.detached(ask.request, value)));
+        .buffer(null, new TransientOutputs.Reply(other, ask, durable.detached(ask.request, value)));
   }
 }

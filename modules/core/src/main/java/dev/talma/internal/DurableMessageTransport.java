@@ -33,7 +33,7 @@ record DurableMessageTransport(
     var answer = new Answer(this, delivery, target, onAnswer);
     carry(
         target,
-        new DurableMessageWork(delivery, sender, answer, isCast, target.isSame(from)),
+        new DurableMessageEnvelope(delivery, sender, answer, isCast, target.isSame(from)),
         answer,
         AskFailure.Failed::new);
   }

@@ -11,7 +11,7 @@ import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.durable.delivery.Deduplicator;
 import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.SafeToString;
-import dev.talma.internal.support.TimeoutCauses;
+import dev.talma.internal.support.TimeoutCauseFinder;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.ForwardedRequest;
@@ -40,7 +40,7 @@ public final class DurableWorkDispatcher {
   static boolean admit(ActorRuntime<?> cell, Envelope envelope) {
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable == null) {
-      return !(envelope instanceof DurableMessageWork stored)
+      return !(envelope instanceof DurableMessageEnvelope stored)
           || deduplicator(cell).admit(stored.work);
     }
     boolean isAdmitted = durable.data().incoming.admit(Objects.requireNonNull(envelope.work()));
@@ -49,9 +49,9 @@ public final class DurableWorkDispatcher {
       unreadable.ifPresent(why -> durable.park(reminder, new FinalRefusal(why)));
       return unreadable.isEmpty();
     }
-    if (isAdmitted && envelope instanceof DurableRequestWork ask) {
+    if (isAdmitted && envelope instanceof DurableRequestEnvelope ask) {
       ask.pending.storedFor = ask.work;
-    } else if (envelope instanceof DurableRequestWork ask && ask.work.forward != null) {
+    } else if (envelope instanceof DurableRequestEnvelope ask && ask.work.forward != null) {
       forwardAgain(cell, ask, ask.work.forward);
     }
     return isAdmitted;
@@ -179,7 +179,7 @@ public final class DurableWorkDispatcher {
   static void onThrown(ActorRuntime<?> cell, Throwable thrown) {
     for (DurableWork work : cell.currentWork()) {
       work.releasePermit();
-      if (TimeoutCauses.isOverload(thrown) && !hasSingleAttempt(cell)) {
+      if (TimeoutCauseFinder.isOverload(thrown) && !hasSingleAttempt(cell)) {
         work.markDisturbed();
       }
     }
@@ -216,7 +216,7 @@ public final class DurableWorkDispatcher {
 
   /// Acknowledges a stored message that a non-durable actor has handled. Does nothing for a durable
   /// actor, which acknowledges the message with the commit of its unit of work.
-  static void acknowledge(ActorRuntime<?> cell, DurableMessageWork stored) {
+  static void acknowledge(ActorRuntime<?> cell, DurableMessageEnvelope stored) {
     if (DurableEffectGate.of(cell) == null && deduplicator(cell).handled(stored.work)) {
       stored.pending.answerFrom(cell, Done.DONE);
     }
@@ -225,7 +225,7 @@ public final class DurableWorkDispatcher {
   /// See [dev.talma.spi.BehaviourContext#reject].
   static void reject(ActorRuntime<?> cell, RuntimeException cause, boolean isFinal) {
     DurableActor durable = DurableEffectGate.of(cell);
-    if (durable == null || !(cell.latest() instanceof DurableMessageWork stored)) {
+    if (durable == null || !(cell.latest() instanceof DurableMessageEnvelope stored)) {
       throw cause;
     }
     durable.data().incoming.reject(stored.work, isFinal ? new FinalRefusal(cause) : cause);
@@ -236,12 +236,12 @@ public final class DurableWorkDispatcher {
   static void failUnfinished(ActorRuntime<?> cell, Envelope inProgress, ExitReason reason) {
     DurableAdmissionItem.releasePermit(inProgress);
     if (DurableEffectGate.of(cell) == null
-        && inProgress instanceof DurableMessageWork stored
+        && inProgress instanceof DurableMessageEnvelope stored
         && reason instanceof ExitReason.Crashed(Throwable cause)) {
       deduplicator(cell).failed(stored.work, cause, cell.system.isClosing());
     }
     AskFailure failure = new AskFailure.Stopped(cell, reason);
-    if (inProgress instanceof DurableRequestWork ask) {
+    if (inProgress instanceof DurableRequestEnvelope ask) {
       MessageRejections.reportDeadLetter(cell, ask, LifecycleTermination.deadLetterReason(reason));
       boolean isBlameless = reason instanceof ExitReason.Crashed && ask.work.isDisturbed();
       ask.endHandling(
@@ -332,7 +332,7 @@ public final class DurableWorkDispatcher {
   }
 
   /// Records that a durable actor has deferred its reply to a request with an id.
-  static void onReplyDeferred(ActorCell<?> cell, DurableRequestWork ask) {
+  static void onReplyDeferred(ActorCell<?> cell, DurableRequestEnvelope ask) {
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable != null) {
       durable.data().requests.postpone(ask.work, false);
@@ -342,7 +342,7 @@ public final class DurableWorkDispatcher {
   /// Records that a durable actor forwards a request with an id. {@return the ask that the target
   /// answers}
   static PendingAsk forward(
-      ActorCell<?> cell, DurableRequestWork ask, Object message, AbstractActorRef<?> to) {
+      ActorCell<?> cell, DurableRequestEnvelope ask, Object message, AbstractActorRef<?> to) {
     DurableActor durable = DurableEffectGate.of(cell);
 
     if (durable == null) {
@@ -359,7 +359,7 @@ public final class DurableWorkDispatcher {
 
   /// Repeats a stored forward, without the actor's code.
   private static void forwardAgain(
-      ActorRuntime<?> cell, DurableRequestWork ask, ForwardedRequest forward) {
+      ActorRuntime<?> cell, DurableRequestEnvelope ask, ForwardedRequest forward) {
     AbstractActorRef<?> to = AbstractActorRef.of(cell.system.registry().refer(forward.to()));
     to.requestFrom(cell, ask.forwardedAs(forward.message(), new ForwardedAsk(cell, ask, to)));
     cell.endUnitOfWork();

@@ -55,7 +55,7 @@ public interface EffectGate {
   void replyForOther(ActorCell<?> other, PendingAsk ask, Object value);
 
   /// {@return the object that has to know of the actor's units of work} Any thread may call this.
-  CommitHooks commitHooks();
+  CommitHooks durable();
 
   /// {@return the gate for the actor's children; null without a cluster} Any thread may call this.
   @Nullable ClusterLeaseGate lease();

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /// the outcome, too, and stores it.
 final class ForwardedAsk extends PendingAsk {
   private final ActorCell<?> forwarder;
-  private final DurableRequestWork original;
+  private final DurableRequestEnvelope original;
 
-  ForwardedAsk(ActorCell<?> forwarder, DurableRequestWork original, Object target) {
+  ForwardedAsk(ActorCell<?> forwarder, DurableRequestEnvelope original, Object target) {
     super(
         forwarder.system,
         forwarder,

@@ -78,7 +78,7 @@ final class Handoff {
   /// calls this.
   boolean isDelayed(ActorRuntime<?> cell) {
     return handoffDelay != null
-        && cell.moveStage != HandoffLossChecks.UNWATCHED
+        && cell.moveStage != HandoffUnmovableChecks.UNWATCHED
         && handoffDelay.holds();
   }
 
@@ -95,9 +95,11 @@ final class Handoff {
   /// actor has anything else, such as a timer or a child, the initialization code of the successor
   /// has to create that again at once.
   void collectSystemMessages(ActorRuntime<?> cell, ActorResources has) {
-    if (continues && cell.moveStage != HandoffLossChecks.UNWATCHED && systemMessages.isEmpty()) {
+    if (continues
+        && cell.moveStage != HandoffUnmovableChecks.UNWATCHED
+        && systemMessages.isEmpty()) {
       List<SystemMessage> all = new ArrayList<>(hasCrashed ? List.of() : TimersByKey.moving(has));
-      HandoffState state = has.handoffIfAny();
+      HandoffBookkeeping state = has.handoffIfAny();
       if (!has.timers.isEmpty()
           || has.hasTies()
           || has.hasRestoreHook

@@ -21,7 +21,7 @@ final class HandoffAsyncWork {
     this.code = code;
     // The start code runs again after a move, and begins its poll again.
     this.isAwaited =
-        cell.moveStage == HandoffLossChecks.RUNNING && !has.repeatsPoll(cell.latest(), code);
+        cell.moveStage == HandoffUnmovableChecks.RUNNING && !has.repeatsPoll(cell.latest(), code);
   }
 
   void onStarted(ActorRef<?> spawned) {
@@ -39,7 +39,7 @@ final class HandoffAsyncWork {
     ActorRef<?> ended = Objects.requireNonNull(worker);
     if (isAwaited) {
       has.handoff().workers().remove(ended);
-    } else if (cell.moveStage != HandoffLossChecks.UNWATCHED) {
+    } else if (cell.moveStage != HandoffUnmovableChecks.UNWATCHED) {
       has.handoff().onPollEnded(ended, code);
     }
   }

@@ -33,7 +33,7 @@ public final class HandoffDelay implements Stay {
   private final long limit;
   private volatile long begin = System.nanoTime();
   private final AtomicReference<@Nullable Demand> demand = new AtomicReference<>();
-  private final HandoffTimerOrder timerOrder = new HandoffTimerOrder();
+  private final HandoffTimerHoldback timerOrder = new HandoffTimerHoldback();
 
   private volatile boolean hasFetched;
   private volatile boolean isLimited;
@@ -56,7 +56,7 @@ public final class HandoffDelay implements Stay {
   /// The outcomes of that work, until they are at the front of the mailbox.
   private final List<SignalEnvelope> urgent = new ArrayList<>(0);
 
-  private record Cut(List<ContextAsk<?>> asks, List<DeathWatchMonitor> workers) {
+  private record Cut(List<ContextAsk<?>> asks, List<DeathWatchSubscription> workers) {
     boolean isHandled(ActorResources has) {
       // The last outcome is handled last, so thousands of asks cost no quadratic time.
       return asks.reversed().stream().noneMatch(has::isOpen)
@@ -72,7 +72,9 @@ public final class HandoffDelay implements Stay {
   /// {@return null unless the actor has to move, and may stay for its open work}
   static @Nullable HandoffDelay of(ActorRuntime<?> cell) {
     Handoff move = cell.move();
-    return move == null || cell.moveStage == HandoffLossChecks.UNWATCHED ? null : move.handoffDelay;
+    return move == null || cell.moveStage == HandoffUnmovableChecks.UNWATCHED
+        ? null
+        : move.handoffDelay;
   }
 
   /// Called when an actor begins a `ctx.ask` or a `ctx.async`.
@@ -120,7 +122,7 @@ public final class HandoffDelay implements Stay {
   }
 
   /// Called before an actor takes a message. {@return true if that is the message of a timer, and
-  /// comes again after the messages that were [held back][HandoffTimerOrder]}
+  /// comes again after the messages that were [held back][HandoffTimerHoldback]}
   static boolean postpones(ActorRuntime<?> cell, Envelope envelope) {
     HandoffDelay delay = of(cell);
     if (delay == null || delay.timerOrder.takeReleased(envelope) || !isDueTimer(envelope)) {
@@ -239,15 +241,15 @@ public final class HandoffDelay implements Stay {
       ask.cutOff();
       urgent.add(new SignalEnvelope.AskEnded(ask));
     }
-    List<DeathWatchMonitor> workers = interrupt(has, CUT_BY_MOVE);
+    List<DeathWatchSubscription> workers = interrupt(has, CUT_BY_MOVE);
     workers.forEach(it -> urgent.add(new SignalEnvelope.WatchDown(it, CUT_BY_MOVE)));
     return new Cut(asks, workers);
   }
 
   /// Each result is a failure, unless the work has succeeded by the time that the actor takes it.
-  private static List<DeathWatchMonitor> interrupt(ActorResources has, ExitReason reason) {
-    List<DeathWatchMonitor> workers = has.monitorsOfWorkers();
-    for (DeathWatchMonitor each : workers) {
+  private static List<DeathWatchSubscription> interrupt(ActorResources has, ExitReason reason) {
+    List<DeathWatchSubscription> workers = has.monitorsOfWorkers();
+    for (DeathWatchSubscription each : workers) {
       each.tell(reason);
       each.watched.kill();
     }
@@ -330,7 +332,7 @@ public final class HandoffDelay implements Stay {
 
   @Override
   public List<String> awaitedChildren() {
-    return ChildAskGuard.of(cell).stream()
+    return ChildStopDeadlockGuard.of(cell).stream()
         .filter(child -> !(child instanceof Adapter))
         .map(ActorCell::path)
         .toList();
@@ -338,11 +340,11 @@ public final class HandoffDelay implements Stay {
 
   @Override
   public boolean dismissChildren() {
-    List<ActorCell<?>> children = ChildAskGuard.of(cell);
+    List<ActorCell<?>> children = ChildStopDeadlockGuard.of(cell);
     if (children.isEmpty() || !mayHaveState()) {
       return false;
     }
-    ChildAskGuard.dismiss(children);
+    ChildStopDeadlockGuard.dismiss(children);
     return true;
   }
 

@@ -115,7 +115,7 @@ record InstanceRelayMessage(Kind kind, long number, List<String> fields) {
                 translator.readMessage(fields.get(5)),
                 Long.parseLong(fields.get(6)),
                 Integer.parseInt(fields.get(7)));
-        yield new DurableMessageWork(delivery, null, asks.apply(delivery), false, false);
+        yield new DurableMessageEnvelope(delivery, null, asks.apply(delivery), false, false);
       }
       case PROBE -> {
         var probe = new DeliveryProbe(messageId());

@@ -3,7 +3,7 @@ package dev.talma.internal;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.SharedThread;
-import dev.talma.internal.support.SystemTime;
+import dev.talma.internal.support.UserCodeTimers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -58,7 +58,7 @@ final class KillEnforcer implements Runnable {
         new SharedThread("talma-kills", enforcer).start();
         runs = true;
       } catch (OutOfMemoryError noThread) {
-        var _ = SystemTime.INSTANCE.schedule(PAUSE, () -> run(enforcer));
+        var _ = UserCodeTimers.INSTANCE.schedule(PAUSE, () -> run(enforcer));
       }
     }
   }

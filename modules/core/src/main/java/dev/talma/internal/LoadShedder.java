@@ -2,8 +2,8 @@ package dev.talma.internal;
 
 import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.BackgroundWorkClock;
-import dev.talma.internal.support.Ticker;
-import dev.talma.internal.support.TimeoutCauses;
+import dev.talma.internal.support.OnDemandPeriodicTask;
+import dev.talma.internal.support.TimeoutCauseFinder;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Poll;
@@ -46,7 +46,7 @@ final class LoadShedder {
   /// abandoned.
   private final Map<ActorCell<?>, Long> unswept = new ConcurrentHashMap<>();
 
-  private final Ticker ticker;
+  private final OnDemandPeriodicTask ticker;
 
   /// Identifies the measurements for one class of requests at one actor.
   ///
@@ -92,7 +92,8 @@ final class LoadShedder {
   LoadShedder(LocalSystem system) {
     this.system = system;
     this.ticker =
-        new Ticker(Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::onTick);
+        new OnDemandPeriodicTask(
+            Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::onTick);
   }
 
   /// Decides whether an actor may handle a request that it has reached in its mailbox.
@@ -243,7 +244,7 @@ final class LoadShedder {
         && request.pending.isLate
         && !cell.blueprint().ownAskTimeouts()
         && request.nanosLeft() == 0
-        && TimeoutCauses.ofAsk(thrown).isPresent();
+        && TimeoutCauseFinder.ofAsk(thrown).isPresent();
   }
 
   /// Fails the current request with a timeout if [its lateness has caused the

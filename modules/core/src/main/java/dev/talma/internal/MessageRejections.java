@@ -152,13 +152,13 @@ public final class MessageRejections {
     reportDeadLetter(
         target, envelope, fate); // first: the asker may read the counters when its ask fails
     switch (envelope) {
-      case DurableRequestWork ask -> ask.endHandling(ask.notTaken(target, failure));
+      case DurableRequestEnvelope ask -> ask.endHandling(ask.notTaken(target, failure));
       case AskEnvelope ask -> ask.endHandling(failure);
-      case DurableMessageWork stored when fate == DeadLetter.Reason.NOT_UNDERSTOOD ->
+      case DurableMessageEnvelope stored when fate == DeadLetter.Reason.NOT_UNDERSTOOD ->
           stored.work.reject(
               new IllegalArgumentException(
                   target + " does not understand " + stored.messageType()));
-      case DurableMessageWork stored ->
+      case DurableMessageEnvelope stored ->
           stored.work.giveBack(target, "it has ended, or cannot take the message now");
       default -> {}
     }
@@ -170,7 +170,7 @@ public final class MessageRejections {
       AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate) {
     if (envelope.isCounted()) {
       envelope.onTaken();
-      if (!(envelope instanceof DurableMessageWork
+      if (!(envelope instanceof DurableMessageEnvelope
           || envelope instanceof DeliveryProbe.InMailbox)) {
         target.system.reportDeadLetter(target, envelope, fate);
       }

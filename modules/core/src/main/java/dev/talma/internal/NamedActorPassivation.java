@@ -44,7 +44,7 @@ public final class NamedActorPassivation {
 
   /// Tracks an actor whose initialization code has not succeeded yet. Null if the actor has started
   /// once, has moved here, or never restarts.
-  private volatile @Nullable NamedStartFailures namedStartFailures;
+  private volatile @Nullable NamedFailedStartPassivation namedStartFailures;
 
   @GuardedBy("this")
   private boolean cancelled;
@@ -62,7 +62,7 @@ public final class NamedActorPassivation {
   static void begin(ActorCell<?> cell, Duration limit, boolean hasMoved) {
     NamedActorPassivation made = new NamedActorPassivation(cell, Nanos.of(limit));
     if (!hasMoved && !(cell.supervision() instanceof Supervision.Plain)) {
-      made.namedStartFailures = new NamedStartFailures();
+      made.namedStartFailures = new NamedFailedStartPassivation();
     }
     cell.resources().passivation = made;
     made.scheduleCheckAtTimeout();
@@ -161,11 +161,12 @@ public final class NamedActorPassivation {
     }
   }
 
-  /// Reports an abandoned ask that was removed from the mailbox to the [NamedStartFailures], if the
-  /// actor has never started. Any thread may call this.
+  /// Reports an abandoned ask that was removed from the mailbox to the
+  /// [NamedFailedStartPassivation], if the actor has never started. Any thread may call this.
   static void onAskExpired(ActorCell<?> cell, AskEnvelope ask) {
     NamedActorPassivation passivation = of(cell);
-    NamedStartFailures starts = passivation == null ? null : passivation.namedStartFailures;
+    NamedFailedStartPassivation starts =
+        passivation == null ? null : passivation.namedStartFailures;
     if (starts != null) {
       starts.onAskExpired(ask);
     }
@@ -179,10 +180,11 @@ public final class NamedActorPassivation {
   }
 
   /// {@return why an actor ends instead of its restart; null if it restarts} See
-  /// [NamedStartFailures].
+  /// [NamedFailedStartPassivation].
   static @Nullable ExitReason endBeforeRestart(ActorRuntime<?> cell) {
     NamedActorPassivation passivation = of(cell);
-    NamedStartFailures starts = passivation == null ? null : passivation.namedStartFailures;
+    NamedFailedStartPassivation starts =
+        passivation == null ? null : passivation.namedStartFailures;
     if (passivation == null || starts == null || !starts.isIdle(cell, passivation.limit)) {
       return null;
     }

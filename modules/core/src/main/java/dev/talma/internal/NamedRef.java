@@ -152,7 +152,7 @@ public final class NamedRef<M> extends AbstractActorRef<M> {
         SystemStorage storage = system.storageIfAny();
         if (storage != null
             && storage
-                .instanceWatcher
+                .instanceFailoverMonitor
                 .filter(it -> it.relay.takesUnknown(id, envelope))
                 .isPresent()) {
           return null;

@@ -1,8 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.AskException;
+import dev.talma.internal.observe.CausalMessageChain;
 import dev.talma.internal.observe.LoadByType;
-import dev.talma.internal.observe.MessageHistory;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.remote.AskFailure;
@@ -93,7 +93,7 @@ public abstract class PendingAsk implements PendingReply {
 
   // These plain fields serve estimates, so another thread may miss their values.
   LoadShedder.@Nullable Sample sample;
-  @Nullable AskProgressCheck progressCheck;
+  @Nullable AskTimeoutDiagnosis timeoutDiagnosis;
 
   /// The last blocking ask of the actor that handles the request.
   @Nullable PendingAsk inner;
@@ -129,7 +129,7 @@ public abstract class PendingAsk implements PendingReply {
     }
     isMeasured = system.diagnostics.load() != null && timeoutNanos < LONGEST_NANOS;
     if (system.recordsHistory) {
-      trace = MessageHistory.onward(trace);
+      trace = CausalMessageChain.onward(trace);
     }
   }
 

@@ -7,8 +7,8 @@ import dev.talma.internal.stored.DurableSystemHost;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
 
-/// Asks another node whether an actor works through a queue: see [AskProgressCheck]. A node of an
-/// older release fails this request.
+/// Asks another node whether an actor works through a queue: see [AskTimeoutDiagnosis]. A node of
+/// an older release fails this request.
 ///
 /// @param nanos how long the node watches the actor before it replies
 public record ProgressProbe(long nanos)
@@ -54,7 +54,7 @@ public record ProgressProbe(long nanos)
     @Override
     boolean deliverLocally(ActorCell<?> cell, boolean atOnce) {
       onTaken();
-      var progressCheck = new AskProgressCheck(cell);
+      var progressCheck = new AskTimeoutDiagnosis(cell);
       Runnable reply =
           () -> {
             boolean _ = pending.complete(progressCheck.hasSeenProgress() && cell.waiting() > 0);

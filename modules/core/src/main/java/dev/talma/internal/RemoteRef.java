@@ -163,7 +163,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   }
 
   @Override
-  synchronized boolean addMonitor(DeathWatchMonitor watch) {
+  synchronized boolean addMonitor(DeathWatchSubscription watch) {
     if (ended != null || !relations().watch(watch)) {
       return false;
     }
@@ -172,7 +172,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   }
 
   @Override
-  synchronized void removeMonitor(DeathWatchMonitor watch) {
+  synchronized void removeMonitor(DeathWatchSubscription watch) {
     relations().unwatch(watch);
     endWatch();
   }

@@ -44,12 +44,12 @@ final class Replies {
       case AskEnvelope ask -> {
         ask.duty = AskEnvelope.Duty.DEFERRED;
         cell.resources().addDeferred(ask.pending);
-        if (ask instanceof DurableRequestWork once) {
+        if (ask instanceof DurableRequestEnvelope once) {
           DurableWorkDispatcher.onReplyDeferred(cell, once);
         }
-        yield new DeferredReply<>(ask.pending, cell.gate != null ? cell : null);
+        yield new AskReplyToHandle<>(ask.pending, cell.gate != null ? cell : null);
       }
-      default -> new DeferredReply.Unasked<>(cell.system.systemCounters());
+      default -> new AskReplyToHandle.Unasked<>(cell.system.systemCounters());
     };
   }
 
@@ -85,7 +85,7 @@ final class Replies {
     RequestTypeArguments.of(request).check(request);
     ask.pending.addResponsibleActor();
     PendingAsk replies =
-        ask instanceof DurableRequestWork once
+        ask instanceof DurableRequestEnvelope once
             ? DurableWorkDispatcher.forward(cell, once, message, to)
             : ask.pending;
     try {

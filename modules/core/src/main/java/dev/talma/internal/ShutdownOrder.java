@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Chooses which top-level actors a shutdown stops next. These actors stop in the reverse order of
 /// their start, with two exceptions: the actors of topics and streams come last (see
-/// [ShutdownStreamFlush]), and the named actors of one type stop in batches if the [ShutdownPace]
-/// demands it. Programs rely on the order, so named actors stop in batches only if they would
-/// otherwise need more than 90 % of the timeout.
+/// [ShutdownStreamFlush]), and the named actors of one type stop in batches if the
+/// [ShutdownBatchSizer] demands it. Programs rely on the order, so named actors stop in batches
+/// only if they would otherwise need more than 90 % of the timeout.
 ///
 /// *Invariant*: a batch never moves a named actor ahead of a spawned actor.
 ///
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: one thread at a time.
 final class ShutdownOrder {
   final ShutdownStreamFlush streamFlush;
-  final ShutdownRestarts restarts;
-  final ShutdownStarts shutdownStarts;
+  final ShutdownRestartBudget restarts;
+  final ShutdownStartPolicy shutdownStartPolicy;
   final ActorCell<?> top;
-  private final ShutdownPace pace;
+  private final ShutdownBatchSizer pace;
   private final long begin = System.nanoTime();
 
   /// The actors that have not been told to stop yet, in the order in which they stop.
@@ -46,9 +46,9 @@ final class ShutdownOrder {
   /// @param timeout the nanoseconds until the system is killed
   ShutdownOrder(ActorCell<?> top, long timeout) {
     this.top = top;
-    this.shutdownStarts = new ShutdownStarts(top);
-    this.restarts = new ShutdownRestarts(top.system);
-    this.pace = new ShutdownPace(timeout);
+    this.shutdownStartPolicy = new ShutdownStartPolicy(top);
+    this.restarts = new ShutdownRestartBudget(top.system);
+    this.pace = new ShutdownBatchSizer(timeout);
     this.streamFlush =
         new ShutdownStreamFlush(
             top, Math.min(timeout, Nanos.of(top.system.settings().shutdownTimeout())) / 4);
@@ -85,7 +85,7 @@ final class ShutdownOrder {
     List<ActorCell<?>> next = takeBatch(type, pace.batch(type, now));
     pace.add(type, -next.size());
     stoppingType = type;
-    next.forEach(shutdownStarts::onStopping);
+    next.forEach(shutdownStartPolicy::onStopping);
     return next;
   }
 

@@ -16,7 +16,7 @@ final class ShutdownWaiter {
   private ShutdownWaiter() {}
 
   /// Waits until an actor has ended. Kills the actor when the timeout and a possible
-  /// [ShutdownGracePeriod] are over, or when the caller is interrupted. After the kill, waits as
+  /// [ShutdownOvertime] are over, or when the caller is interrupted. After the kill, waits as
   /// long as actors of the system keep ending. Restores the interrupt status of the caller.
   ///
   /// @param nanos the timeout in nanoseconds
@@ -26,11 +26,11 @@ final class ShutdownWaiter {
       if (cell.awaitTermination(Duration.ofNanos(nanos))) {
         return;
       }
-      ShutdownGracePeriod.give(cell.system);
+      ShutdownOvertime.give(cell.system);
     } catch (InterruptedException e) {
       interrupted = true;
     }
-    List<ActorCell<?>> late = interrupted ? List.of() : liveDescendants(cell);
+    List<ActorCell<?>> late = interrupted ? List.of() : unkilledDescendants(cell);
     cell.killHere();
     if (!late.isEmpty()) {
       RuntimeLog.logKillAll(late, "the shutdown timeout");
@@ -56,7 +56,7 @@ final class ShutdownWaiter {
 
   /// {@return the descendants of an actor that have not been killed yet, without scopes and
   /// adapters}
-  private static List<ActorCell<?>> liveDescendants(ActorCell<?> root) {
+  private static List<ActorCell<?>> unkilledDescendants(ActorCell<?> root) {
     List<ActorCell<?>> all = new ArrayList<>(root.childList());
     for (int i = 0; i < all.size(); i++) {
       all.addAll(all.get(i).childList());

@@ -78,10 +78,10 @@ public abstract sealed class SignalEnvelope extends Envelope {
 
   /// A watched actor has ended.
   static final class WatchDown extends SignalEnvelope {
-    final DeathWatchMonitor watch;
+    final DeathWatchSubscription watch;
     final ExitReason reason;
 
-    WatchDown(DeathWatchMonitor watch, ExitReason reason) {
+    WatchDown(DeathWatchSubscription watch, ExitReason reason) {
       this.watch = watch;
       this.reason = reason;
     }

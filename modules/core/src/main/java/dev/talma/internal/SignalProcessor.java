@@ -120,7 +120,7 @@ final class SignalProcessor {
   /// actor's signal handler.
   private static @Nullable Envelope onWatchDown(
       ActorRuntime<?> cell, SignalEnvelope.WatchDown signal) {
-    DeathWatchMonitor watch = signal.watch;
+    DeathWatchSubscription watch = signal.watch;
     watch.over = true;
     cell.resources().watches.remove(watch);
     Down notice = new Down(AbstractActorRef.shown(watch.watched), signal.reason);

@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
-import dev.talma.internal.observe.OpenStreams;
+import dev.talma.internal.observe.OpenStreamGauges;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.RoomClaim;
 import dev.talma.spi.Tracing.Trace;
@@ -68,8 +68,8 @@ public final class StreamOutlet<E> {
     this.to = to;
     this.gapMark = gapMark;
     this.claim =
-        to instanceof RemoteRef<E> remote && OpenStreams.isFollower(remote)
-            ? remote.route().newRoomClaim(OpenStreams.dropsEvents(remote))
+        to instanceof RemoteRef<E> remote && OpenStreamGauges.isFollower(remote)
+            ? remote.route().newRoomClaim(OpenStreamGauges.dropsEvents(remote))
             : null;
   }
 
@@ -106,7 +106,7 @@ public final class StreamOutlet<E> {
     if (held != null && offerInTurn(held)) {
       held = null;
     }
-    return !isBroken && (held == null || OpenStreams.takesGapMarks(to));
+    return !isBroken && (held == null || OpenStreamGauges.takesGapMarks(to));
   }
 
   /// Sends the held event even without room, before the subscription ends. {@return as for [#send]}
@@ -162,13 +162,13 @@ public final class StreamOutlet<E> {
       AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason reason) {
     boolean hasLeft = reason == DeadLetter.Reason.NO_PROCESS || reason == DeadLetter.Reason.STOPPED;
     return (hasLeft || reason == DeadLetter.Reason.OVERFLOW)
-        && (OpenStreams.isFollower(target) || isFromOutlet(envelope));
+        && (OpenStreamGauges.isFollower(target) || isFromOutlet(envelope));
   }
 
   private static boolean isFromOutlet(Envelope envelope) {
     return envelope instanceof Envelope.Received
         && envelope.sender instanceof AbstractActorRef<?> sender
-        && OpenStreams.isFollower(sender);
+        && OpenStreamGauges.isFollower(sender);
   }
 
   /// An event for a follower on another node. It names the follower as its sender, because a frame

@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.SystemSettings;
 import dev.talma.internal.mailbox.Inbox;
-import dev.talma.internal.observe.MessageHistory;
+import dev.talma.internal.observe.CausalMessageChain;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.ActorNames;
 import dev.talma.internal.support.SharedThread;
@@ -193,11 +193,11 @@ public final class Telemetry {
   static Trace current(LocalSystem system) {
     Telemetry telemetry = system.telemetry;
     Trace traced = telemetry == null ? Trace.NONE : telemetry.current();
-    return system.recordsHistory ? MessageHistory.onward(traced) : traced;
+    return system.recordsHistory ? CausalMessageChain.onward(traced) : traced;
   }
 
-  /// {@return the trace of the code that starts an actor} This trace has no [MessageHistory], because it
-  /// would need memory in each actor.
+  /// {@return the trace of the code that starts an actor} This trace has no [CausalMessageChain],
+  /// because it would need memory in each actor.
   static Trace ofStart(LocalSystem system) {
     Telemetry telemetry = system.telemetry;
     return telemetry == null ? Trace.NONE : telemetry.current();
@@ -217,18 +217,18 @@ public final class Telemetry {
         telemetry == null || telemetry.tracing == null
             ? Trace.NONE
             : telemetry.call(() -> telemetry.tracing.read(fields), Trace.NONE);
-    return system.recordsHistory ? MessageHistory.read(traced, fields) : traced;
+    return system.recordsHistory ? CausalMessageChain.read(traced, fields) : traced;
   }
 
   /// {@return a trace as text, for a message to another node}
   static Map<String, String> fields(LocalSystem system, Trace trace) {
     Telemetry telemetry = system.telemetry;
-    Trace traced = MessageHistory.traced(trace);
+    Trace traced = CausalMessageChain.traced(trace);
     Map<String, String> fields =
         telemetry == null || traced == Trace.NONE
             ? Map.of()
             : telemetry.call(() -> Map.copyOf(traced.fields()), Map.of());
-    return trace instanceof MessageHistory history ? history.write(fields) : fields;
+    return trace instanceof CausalMessageChain history ? history.write(fields) : fields;
   }
 
   /// {@return the trace of a new ask}
@@ -286,7 +286,7 @@ public final class Telemetry {
   /// {@return the span of an actor that begins to handle a message} The caller must call
   /// [#end(Span, Throwable)] on the same thread.
   Span handle(ActorCell<?> cell, Envelope envelope) {
-    Trace trace = MessageHistory.traced(envelope.trace());
+    Trace trace = CausalMessageChain.traced(envelope.trace());
     return trace == Trace.NONE
         ? Span.NONE
         : call(() -> trace.handle(typeOf(cell), cell, carried(envelope.message)), Span.NONE);

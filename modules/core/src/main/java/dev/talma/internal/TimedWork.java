@@ -33,7 +33,7 @@ final class TimedWork<R> {
   private boolean isTimedOut;
 
   /// Only the actor uses these two fields.
-  private @Nullable DeathWatchMonitor monitor;
+  private @Nullable DeathWatchSubscription monitor;
 
   private Cancellable timer = () -> {};
 
@@ -59,11 +59,11 @@ final class TimedWork<R> {
             null,
             code.stopTimeout(Duration.ZERO), // the worker reads no mailbox, so no stop reaches it
             child -> {
-              monitor = new DeathWatchMonitor(cell, child, toMessage);
+              monitor = new DeathWatchSubscription(cell, child, toMessage);
               monitor.begin();
             });
     tracked.onStarted(worker);
-    DeathWatchMonitor watch = Objects.requireNonNull(monitor);
+    DeathWatchSubscription watch = Objects.requireNonNull(monitor);
     timer = cell.system.time().scheduleAt(due, () -> expire(watch));
     var _ = worker.onExit().thenRun(timer::cancel);
     return worker;
@@ -75,7 +75,7 @@ final class TimedWork<R> {
     }
   }
 
-  private void expire(DeathWatchMonitor watch) {
+  private void expire(DeathWatchSubscription watch) {
     synchronized (this) {
       if (result != null || !watch.watched.isAlive()) {
         return;

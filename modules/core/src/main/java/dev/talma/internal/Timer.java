@@ -98,7 +98,7 @@ final class Timer implements Cancellable {
     this.run = cell.restarts();
     this.key = key;
     this.origin =
-        cell instanceof ActorRuntime<?> actor && actor.moveStage == HandoffLossChecks.STARTING
+        cell instanceof ActorRuntime<?> actor && actor.moveStage == HandoffUnmovableChecks.STARTING
             ? Origin.START
             : Origin.MESSAGE;
     this.replies = replies;
@@ -205,8 +205,8 @@ final class Timer implements Cancellable {
     StackReserve.require(2);
     setForNanos = delayNanos;
     if (key == null) {
-      HandoffLossChecks.onCreated(cell, HandoffLoss.TIMER);
-      HandoffLossChecks.onCreated(cell, HandoffLoss.TIMEOUT);
+      HandoffUnmovableChecks.onCreated(cell, HandoffUnmovableResource.TIMER);
+      HandoffUnmovableChecks.onCreated(cell, HandoffUnmovableResource.TIMEOUT);
     }
     due = cell.system.time().nanoTime() + delayNanos;
     cell.resources().timers.add(this);

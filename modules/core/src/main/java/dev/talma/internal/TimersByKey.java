@@ -46,8 +46,8 @@ final class TimersByKey<M> implements Context.Timers<M> {
     Objects.requireNonNull(key, "key");
     StackReserve.require(4); // an overflow halfway could leave a timer without its key
     ActorResources has = cell.resources();
-    HandoffState handoff = has.handoffIfAny();
-    if (handoff != null && handoff.keysOfStartCode != null) {
+    HandoffBookkeeping handoff = has.handoffIfAny();
+    if (handoff != null && handoff.keysOfInitialization != null) {
       TimerKeyEncoder.text(key)
           .map(text -> has.keyedTimers().remove(new TimerKeyEncoder.Moved(text)))
           .ifPresent(timer -> has.keyedTimers().put(key, timer.withKey(key)));
@@ -66,16 +66,16 @@ final class TimersByKey<M> implements Context.Timers<M> {
   /// Starts a timer that has moved with an actor, unless the start code has set one with the same key.
   static void resume(ActorRuntime<?> cell, MovedTimer<?> moved) {
     ActorResources has = cell.resources();
-    HandoffState handoff = has.handoff();
-    if (handoff.keysOfStartCode == null) {
+    HandoffBookkeeping handoff = has.handoff();
+    if (handoff.keysOfInitialization == null) {
       Map<String, Timer> set = new HashMap<>();
       has.keyedTimers()
           .forEach((key, timer) -> TimerKeyEncoder.text(key).ifPresent(it -> set.put(it, timer)));
-      handoff.keysOfStartCode = set;
+      handoff.keysOfInitialization = set;
     }
-    Timer replacement = handoff.keysOfStartCode.get(moved.key());
+    Timer replacement = handoff.keysOfInitialization.get(moved.key());
     if (replacement != null && !replacement.matches(moved)) {
-      HandoffLossChecks.onMovedTimerReplaced(cell, moved);
+      HandoffUnmovableChecks.onMovedTimerReplaced(cell, moved);
     } else if (replacement == null) {
       var key = new TimerKeyEncoder.Moved(moved.key());
       // A test may advance its clock during a trial move, which must not delay the timer.
@@ -97,10 +97,10 @@ final class TimersByKey<M> implements Context.Timers<M> {
     }
     Timer _ = next.start(nanos);
     if (cell instanceof ActorRuntime<?> actor
-        && actor.moveStage != HandoffLossChecks.UNWATCHED
+        && actor.moveStage != HandoffUnmovableChecks.UNWATCHED
         && !(key instanceof String)
         && TimerKeyEncoder.text(key).isEmpty()) {
-      HandoffLossChecks.onCreated(cell, HandoffLoss.KEY);
+      HandoffUnmovableChecks.onCreated(cell, HandoffUnmovableResource.KEY);
     }
   }
 

@@ -19,13 +19,13 @@
 /// | children | [ChildrenContainer] | `Child*` |
 /// | monitors and links | [DeathWatch] | `DeathWatch*` |
 /// | messages and signals | [Envelope] | `Envelope`, `Message*`, `Signal*` |
-/// | asks and replies | [PendingAsk] | `Ask*`, `*Ask`, `OpenAsks`, `Request*`, `Replies`, `DeferredReply` |
+/// | asks and replies | [PendingAsk] | `Ask*`, `*Ask`, `OpenAsks`, `Request*`, `Replies`, `AskReplyToHandle` |
 /// | load shedding | [LoadShedder] | `LoadShed*` |
 /// | timers | [Timer] | `Time*` |
-/// | streams and topics | [StreamOutlet] | `Stream*`, `TopicDelivery` |
-/// | named actors | [NamedActorSetup] | `Named*` |
+/// | streams and topics | [StreamOutlet] | `Stream*`, `StreamTopicRelay` |
+/// | named actors | [NamedActorInitializer] | `Named*` |
 /// | durable actors | [EffectGate], [DurableEffectGate] | `Durable*`, `EffectGate` |
-/// | instances without a cluster | [InstanceWatcher] | `Instance*` |
+/// | instances without a cluster | [InstanceFailoverMonitor] | `Instance*` |
 /// | other nodes | [ClusterGateway] | `Cluster*`, `RemoteRef` |
 /// | handoffs: the moves of named actors | [Handoff] | `Handoff*` |
 /// | the system | [LocalSystem] | `LocalSystem`, `System*`, `ClassInitializer` |

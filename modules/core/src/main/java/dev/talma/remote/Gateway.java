@@ -259,7 +259,8 @@ public interface Gateway {
   /// @param detail the detail of the actor's exit reason; this reason is a `Shutdown`
   /// @param continues false if the actor ends because it was idle. Otherwise, the successor also gets the
   ///   timers with a key
-  /// @param askWait how long a closing node lets the actor [stay][Stay]; zero if it may not stay
+  /// @param handoffDelay how long a closing node lets the actor [stay][Stay]; zero if it may not
+  ///   stay
   /// @param onState gets the saved state of the actor, before the first message is sent; not called
   ///   if the actor had ended already
   void depart(
@@ -268,7 +269,7 @@ public interface Gateway {
       ActorRef<?> heir,
       String detail,
       boolean continues,
-      Duration askWait,
+      Duration handoffDelay,
       Consumer<? super Optional<Object>> onState);
 
   /// {@return the stay of an actor after [#depart]; empty if it may not stay}

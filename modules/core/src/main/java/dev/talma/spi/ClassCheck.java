@@ -1,6 +1,6 @@
 package dev.talma.spi;
 
-import dev.talma.internal.SystemStartChecks;
+import dev.talma.internal.SystemSerializabilityCheck;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +43,6 @@ public interface ClassCheck {
   /// @param type the type of the values
   /// @param place as for [#check]
   static void report(Type type, String place) {
-    SystemStartChecks.report(type, place);
+    SystemSerializabilityCheck.report(type, place);
   }
 }

@@ -3,7 +3,7 @@ package dev.talma.spi;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
-import dev.talma.internal.support.SystemTime;
+import dev.talma.internal.support.UserCodeTimers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -93,6 +93,6 @@ public interface TimeSource {
   /// {@return the machine's clock} Each task runs on its own virtual thread, so a slow task does
   /// not delay any timer.
   static TimeSource system() {
-    return SystemTime.INSTANCE;
+    return UserCodeTimers.INSTANCE;
   }
 }

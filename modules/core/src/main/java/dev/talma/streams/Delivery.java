@@ -9,7 +9,7 @@ import dev.talma.Overflow;
 import dev.talma.SystemClosedException;
 import dev.talma.internal.ShutdownStreamFlush;
 import dev.talma.internal.StreamInbox;
-import dev.talma.internal.observe.OpenStreams;
+import dev.talma.internal.observe.OpenStreamGauges;
 import dev.talma.spi.DirectSubscriber;
 import dev.talma.spi.TimeSource;
 import java.util.Objects;
@@ -80,8 +80,8 @@ final class Delivery<E> implements Flow.Subscription {
         Actor.<Object>handler(() -> code.apply(this))
             .bounded(buffer.mailboxCapacity(), Overflow.DROP_OLDEST);
     try {
-      ActorRef<?> started = owner.spawn(OpenStreams.newFollowerName(buffer.drops()), actor);
-      Runnable uncount = OpenStreams.add(started, type, this::isSlow);
+      ActorRef<?> started = owner.spawn(OpenStreamGauges.newFollowerName(buffer.drops()), actor);
+      Runnable uncount = OpenStreamGauges.add(started, type, this::isSlow);
       // if the follower has not ended the stream, something else has ended the follower
       var _ =
           started

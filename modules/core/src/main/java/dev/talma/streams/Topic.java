@@ -8,7 +8,7 @@ import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.internal.ShutdownStreamFlush;
-import dev.talma.internal.TopicDelivery;
+import dev.talma.internal.StreamTopicRelay;
 import dev.talma.internal.TopicMessages.Published;
 import dev.talma.spi.SystemMessages;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class Topic<E> {
   public <M> Cancellable subscribe(Context<M> ctx, Function<? super E, ? extends M> toMessage) {
     Objects.requireNonNull(toMessage, "toMessage");
     ActorRef<?> _ = actor(); // a cluster refuses an unknown type
-    Consumer<M> self = TopicDelivery.to(ctx);
+    Consumer<M> self = StreamTopicRelay.to(ctx);
     Consumer<E> pass = message -> self.accept(toMessage.apply(message));
     ActorRef<Object> child = ctx.spawn(Actor.handler(() -> new TopicSubscriber<>(this, pass)));
     try {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.talma.internal.named.EvictionRule;
+import dev.talma.internal.named.HeapPressureEvictionRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests [LoadSheddingPolicy] and [EvictionRule].
+/// Tests [LoadSheddingPolicy] and [HeapPressureEvictionRule].
 class OverloadRulesTest {
   private static final long MB = 1 << 20;
   private static final long SECOND = 1_000_000_000L;
@@ -69,7 +69,8 @@ class OverloadRulesTest {
   @Tag("DU-16")
   void fewSmallActorsStayInAHeapThatIsFullOfOtherData(int percent) {
     assertEquals(
-        Optional.empty(), new EvictionRule(100 * MB, percent * MB, 10, 30_000, true).unusedFor());
+        Optional.empty(),
+        new HeapPressureEvictionRule(100 * MB, percent * MB, 10, 30_000, true).unusedFor());
   }
 
   @Test
@@ -79,7 +80,7 @@ class OverloadRulesTest {
         Stream.of(2, 10, 60)
             .map(
                 own ->
-                    new EvictionRule(100 * MB, 80 * MB, 1_000, own * MB, true)
+                    new HeapPressureEvictionRule(100 * MB, 80 * MB, 1_000, own * MB, true)
                         .unusedFor()
                         .orElseThrow()
                         .toSeconds())
@@ -89,8 +90,11 @@ class OverloadRulesTest {
 
   @Test
   void unseenMemoryCountsOnlyInAnEmergency() {
-    assertTrue(new EvictionRule(100 * MB, 83 * MB, 500, MB, true).unusedFor().isEmpty());
-    assertTrue(new EvictionRule(100 * MB, 90 * MB, 500, MB, false).unusedFor().isEmpty());
-    assertTrue(new EvictionRule(100 * MB, 90 * MB, 500, MB, true).unusedFor().isPresent());
+    assertTrue(
+        new HeapPressureEvictionRule(100 * MB, 83 * MB, 500, MB, true).unusedFor().isEmpty());
+    assertTrue(
+        new HeapPressureEvictionRule(100 * MB, 90 * MB, 500, MB, false).unusedFor().isEmpty());
+    assertTrue(
+        new HeapPressureEvictionRule(100 * MB, 90 * MB, 500, MB, true).unusedFor().isPresent());
   }
 }

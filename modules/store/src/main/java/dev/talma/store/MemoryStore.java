@@ -36,9 +36,9 @@ import dev.talma.store.internal.memory.MemoryErasure;
 import dev.talma.store.internal.memory.MemoryEvents;
 import dev.talma.store.internal.memory.MemoryInbox;
 import dev.talma.store.internal.memory.MemoryIndexes;
-import dev.talma.store.internal.memory.MemoryRowStore;
-import dev.talma.store.internal.sql.tables.ActionOwnerCheck;
+import dev.talma.store.internal.memory.MemoryStoredMaps;
 import dev.talma.store.internal.sql.tables.SizeLimits;
+import dev.talma.store.internal.sql.tables.StaleOperatorActionCheck;
 import dev.talma.store.internal.sql.tables.TypeSchemaRows;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,10 +81,10 @@ public final class MemoryStore implements Store {
   private final MemoryEvents events = new MemoryEvents(this::call);
   private final CrashMarks crashMarks = new MemoryCrashMarks(this::call);
   private final MemoryInbox inbox = new MemoryInbox(this::call);
-  private final MemoryRowStore maps = new MemoryRowStore(this::call, entries, this::compared);
+  private final MemoryStoredMaps maps = new MemoryStoredMaps(this::call, entries, this::compared);
   private final MemoryErasure erasure =
       new MemoryErasure(entries, failures, events, inbox, new MemoryActionLog(this::call));
-  private final ActionOwnerCheck actionOwnerCheck = new ActionOwnerCheck();
+  private final StaleOperatorActionCheck actionOwnerCheck = new StaleOperatorActionCheck();
   private long epoch;
   private int commits;
   private int waiting;

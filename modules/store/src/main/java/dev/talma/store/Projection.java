@@ -13,7 +13,7 @@ import dev.talma.store.internal.projection.EventFeed;
 import dev.talma.store.internal.projection.ProjectionActors;
 import dev.talma.store.internal.projection.ProjectionCommand;
 import dev.talma.store.internal.projection.ProjectionPosition;
-import dev.talma.store.internal.projection.ProjectionRewindCheck;
+import dev.talma.store.internal.projection.ProjectionPositionValidator;
 import dev.talma.store.internal.projection.ProjectionTarget;
 import dev.talma.store.internal.projection.SendingTarget;
 import dev.talma.store.internal.projection.SqlTarget;
@@ -229,7 +229,7 @@ public final class Projection {
     Optional<Failure> failure = driver(system).ask(new ProjectionCommand.ShowFailure()).failure();
     ProjectionPosition at = projectionPosition(system);
     long position = at.position();
-    ProjectionRewindCheck.Conflict conflict = feed.history(system).conflict(at).orElse(null);
+    ProjectionPositionValidator.Conflict conflict = feed.history(system).conflict(at).orElse(null);
     if (conflict != null) {
       return new Status(
           position,

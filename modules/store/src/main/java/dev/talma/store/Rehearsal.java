@@ -7,7 +7,7 @@ import dev.talma.durable.StoreException;
 import dev.talma.store.internal.rehearsal.RehearsalChecks;
 import dev.talma.store.internal.rehearsal.RehearsalRows;
 import dev.talma.store.internal.rehearsal.RehearsalRows.Table;
-import dev.talma.store.internal.rehearsal.RehearsalStore;
+import dev.talma.store.internal.rehearsal.SchemaCheckingStubStore;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.postgres.PostgresDialect;
@@ -131,10 +131,10 @@ public final class Rehearsal {
   /// {@return a new system that gives references, but has no actors and no database} Give it to
   /// objects of the program that need a system during the rehearsal, and close it afterwards.
   public ActorSystem idleSystem() {
-    return system(RehearsalStore.empty());
+    return system(SchemaCheckingStubStore.empty());
   }
 
-  private ActorSystem system(RehearsalStore store) {
+  private ActorSystem system(SchemaCheckingStubStore store) {
     return ActorSystem.create("rehearsal", _ -> settings.withStore(store));
   }
 
@@ -171,7 +171,7 @@ public final class Rehearsal {
                   .filter(ActorType::isDurable)
                   .map(ActorType::name)
                   .collect(Collectors.toSet()));
-      RehearsalStore schemas = rows.schemas();
+      SchemaCheckingStubStore schemas = rows.schemas();
       try (ActorSystem system = system(schemas);
           var checks = new RehearsalChecks(system, schemas, rows, ignored, TIMEOUT)) {
         settings.types().forEach(checks::checkClasses);

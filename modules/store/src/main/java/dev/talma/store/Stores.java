@@ -3,7 +3,7 @@ package dev.talma.store;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
-import dev.talma.store.internal.rehearsal.RehearsalStore;
+import dev.talma.store.internal.rehearsal.SchemaCheckingStubStore;
 import dev.talma.store.internal.sql.JdbcAdmin;
 import dev.talma.store.internal.sql.JdbcStore;
 import dev.talma.store.internal.sql.postgres.PostgresDialect;
@@ -86,7 +86,7 @@ public final class Stores {
   private static Store open(Path file, boolean shared, boolean flushes) {
     requireSqlite(file);
     if (Rehearsal.PREPARING.isBound()) {
-      return RehearsalStore.empty();
+      return SchemaCheckingStubStore.empty();
     }
     JdbcStore store = new JdbcStore(new SqliteDialect(file, shared, flushes));
     try {

@@ -1,7 +1,7 @@
 package dev.talma.workflow;
 
 import dev.talma.durable.ValueType;
-import dev.talma.workflow.internal.run.RunningAttempt;
+import dev.talma.workflow.internal.run.StepAttemptContext;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -9,9 +9,9 @@ import java.util.Optional;
 ///
 /// *Threading*: any thread, until the attempt ends.
 public final class Attempt {
-  private final RunningAttempt attempt;
+  private final StepAttemptContext attempt;
 
-  Attempt(RunningAttempt attempt) {
+  Attempt(StepAttemptContext attempt) {
     this.attempt = attempt;
   }
 

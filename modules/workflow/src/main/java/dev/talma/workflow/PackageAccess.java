@@ -4,7 +4,7 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.StepRules;
 import dev.talma.workflow.internal.run.ApiAccess;
-import dev.talma.workflow.internal.run.RunningAttempt;
+import dev.talma.workflow.internal.run.StepAttemptContext;
 import dev.talma.workflow.internal.type.WorkflowDefinition;
 
 /// Gives the engine the members of this package that are no API.
@@ -20,7 +20,7 @@ final class PackageAccess extends ApiAccess {
   }
 
   @Override
-  protected Attempt attempt(RunningAttempt attempt) {
+  protected Attempt attempt(StepAttemptContext attempt) {
     return new Attempt(attempt);
   }
 

@@ -15,8 +15,8 @@ import dev.talma.spi.ClassCheck;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.actor.DurableActorSignals;
 import dev.talma.workflow.internal.actor.WorkflowActor;
-import dev.talma.workflow.internal.actor.WorkflowCompanion;
 import dev.talma.workflow.internal.actor.WorkflowInterventions;
+import dev.talma.workflow.internal.actor.WorkflowTypeRuntime;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.LimitUse;
@@ -24,7 +24,7 @@ import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.StorableDurations;
 import dev.talma.workflow.internal.run.ApiAccess;
-import dev.talma.workflow.internal.type.OperatorMessages;
+import dev.talma.workflow.internal.type.OperatorMessageAllowlist;
 import dev.talma.workflow.internal.type.OutcomeMessages;
 import dev.talma.workflow.internal.type.WorkflowDefinition;
 import dev.talma.workflow.internal.type.WorkflowRef;
@@ -101,7 +101,7 @@ public final class WorkflowType<I, R> {
             result,
             body,
             options.messages,
-            OperatorMessages.of(name, options.messages.values(), options.operatorMessages),
+            OperatorMessageAllowlist.of(name, options.messages.values(), options.operatorMessages),
             options.progress,
             options.indexes,
             options.limit,
@@ -143,7 +143,7 @@ public final class WorkflowType<I, R> {
     ClassCheck.report(result.type(), "the result" + of);
     options.messages.values().forEach(it -> ClassCheck.report(it, "a message" + of));
     options.progress.ifPresent(it -> ClassCheck.report(it, "the progress" + of));
-    return new WorkflowCompanion(definition, system);
+    return new WorkflowTypeRuntime(definition, system);
   }
 
   private Actor<Command> actor(String workflow) {

@@ -118,12 +118,12 @@ public final class PendingAskStress {
 
     @Actor
     public void one() {
-      new DeferredReply<String>(ask).reply("one");
+      new AskReplyToHandle<String>(ask).reply("one");
     }
 
     @Actor
     public void other() {
-      new DeferredReply<String>(ask).reply("other");
+      new AskReplyToHandle<String>(ask).reply("other");
     }
 
     @Arbiter
@@ -147,7 +147,7 @@ public final class PendingAskStress {
 
     @Actor
     public void helper() {
-      new DeferredReply<String>(ask).reply("answer");
+      new AskReplyToHandle<String>(ask).reply("answer");
     }
 
     @Actor

@@ -9,7 +9,7 @@ import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.ModuleAccess;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.attribute.ModuleAttribute;
@@ -88,7 +88,7 @@ class AccessTest {
   }
 
   private static void goesThrough(Class<?> item) {
-    WireSchema schema = WireSchema.of(List.of(item));
+    SerializableTypeRegistry schema = SerializableTypeRegistry.of(List.of(item));
     PeerCodec peer = schema.peer(schema.table(), "node-2");
     int number = schema.byName().get("shop.Item").number;
     NamedRefs refs = new NamedRefs();
@@ -123,7 +123,8 @@ class AccessTest {
     Class<?> item = item(ClassFile.ACC_PUBLIC, _ -> {});
     String self = self();
     IllegalArgumentException e =
-        assertThrows(IllegalArgumentException.class, () -> WireSchema.of(List.of(item)));
+        assertThrows(
+            IllegalArgumentException.class, () -> SerializableTypeRegistry.of(List.of(item)));
     assertEquals(
         "shop.Item is not visible to the codec. Write `opens shop to "
             + self

@@ -10,7 +10,7 @@ import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +26,14 @@ class EvolutionTest {
   private static final String SHOP = "dev.talma.codec.format.V$Shop$";
 
   private final NamedRefs refs = new NamedRefs();
-  private final WireSchema first = schema(V1.Shop.class);
-  private final WireSchema second = schema(V2.Shop.class);
+  private final SerializableTypeRegistry first = schema(V1.Shop.class);
+  private final SerializableTypeRegistry second = schema(V2.Shop.class);
   private final PeerCodec atFirst = first.peer(second.table(), "node-2");
   private final PeerCodec atSecond = second.peer(first.table(), "node-1");
 
-  static WireSchema schema(Class<?> root) {
-    return WireSchema.of(List.of(root), name -> name.replaceAll("\\.V[12]\\$", ".V\\$"));
+  static SerializableTypeRegistry schema(Class<?> root) {
+    return SerializableTypeRegistry.of(
+        List.of(root), name -> name.replaceAll("\\.V[12]\\$", ".V\\$"));
   }
 
   private Object send(PeerCodec from, PeerCodec to, Object value) {

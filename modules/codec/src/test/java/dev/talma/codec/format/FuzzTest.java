@@ -7,7 +7,7 @@ import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -28,7 +28,7 @@ class FuzzTest {
   private final long seed = Long.getLong("talma.seed", System.nanoTime());
   private final Random random = new Random(seed);
   private final NamedRefs refs = new NamedRefs();
-  private final WireSchema schema = WireSchema.of(Samples.ROOTS);
+  private final SerializableTypeRegistry schema = SerializableTypeRegistry.of(Samples.ROOTS);
   private final PeerCodec peer = schema.peer(schema.table(), "node-2");
 
   private List<byte[]> corpus(int count) {
@@ -115,8 +115,8 @@ class FuzzTest {
 
   @Test
   void brokenValuesOfOtherVersionGiveOnlyMalformedException() {
-    WireSchema old = EvolutionTest.schema(V1.Shop.class);
-    WireSchema current = EvolutionTest.schema(V2.Shop.class);
+    SerializableTypeRegistry old = EvolutionTest.schema(V1.Shop.class);
+    SerializableTypeRegistry current = EvolutionTest.schema(V2.Shop.class);
     PeerCodec writer = old.peer(current.table(), "node-2");
     PeerCodec reader = current.peer(old.table(), "node-1");
     RandomValues values = new RandomValues(random, old.byName(), refs);
@@ -155,7 +155,9 @@ class FuzzTest {
     byte[] table = schema.table();
     List<byte[]> tables =
         List.of(
-            table, WireSchema.of(List.of(Counter.class)).table(), WireSchema.of(List.of()).table());
+            table,
+            SerializableTypeRegistry.of(List.of(Counter.class)).table(),
+            SerializableTypeRegistry.of(List.of()).table());
     List<byte[]> corpus = corpus(50);
     for (int i = 0; i < COUNT / 50; i++) {
       byte[] bytes = mutated(tables.get(i % tables.size()), tables);

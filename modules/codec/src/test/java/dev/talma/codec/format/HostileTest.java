@@ -12,8 +12,8 @@ import dev.talma.codec.format.types.TypeDescriptor;
 import dev.talma.codec.format.types.TypeTable;
 import dev.talma.codec.format.types.WireType;
 import dev.talma.codec.format.wire.PeerCodec;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.codec.format.wire.TableFormat;
-import dev.talma.codec.format.wire.WireSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,8 @@ class HostileTest {
   record Sets(Set<String> set, Map<String, Integer> map, int[] ints, String text) {}
 
   private final NamedRefs refs = new NamedRefs();
-  private final WireSchema schema = WireSchema.of(List.of(Open.class, Sets.class));
+  private final SerializableTypeRegistry schema =
+      SerializableTypeRegistry.of(List.of(Open.class, Sets.class));
 
   private String refused(PeerCodec peer, byte[] bytes) {
     return assertThrows(MalformedException.class, () -> peer.read(ByteInput.of(bytes), refs))

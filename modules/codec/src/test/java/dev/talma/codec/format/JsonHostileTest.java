@@ -9,7 +9,7 @@ import dev.talma.codec.format.Samples.All;
 import dev.talma.codec.format.Samples.Counter;
 import dev.talma.codec.format.Samples.Pair;
 import dev.talma.codec.format.Samples.Tree;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.durable.UnreadableStateException;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,7 +110,8 @@ class JsonHostileTest {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     Random random = new Random(seed);
     RandomValues values =
-        new RandomValues(random, WireSchema.of(Samples.ROOTS).byName(), actors.refs());
+        new RandomValues(
+            random, SerializableTypeRegistry.of(Samples.ROOTS).byName(), actors.refs());
     JsonTranslator translator = actors.translator(All.class, Counter.class);
     List<String> corpus = new ArrayList<>();
     while (corpus.size() < 300) {

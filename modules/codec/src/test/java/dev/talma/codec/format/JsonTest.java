@@ -13,7 +13,7 @@ import dev.talma.codec.format.Samples.All;
 import dev.talma.codec.format.Samples.Color;
 import dev.talma.codec.format.Samples.Counter;
 import dev.talma.codec.format.Samples.Pair;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -155,7 +155,8 @@ class JsonTest {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     Random random = new Random(seed);
     RandomValues values =
-        new RandomValues(random, WireSchema.of(Samples.ROOTS).byName(), actors.refs());
+        new RandomValues(
+            random, SerializableTypeRegistry.of(Samples.ROOTS).byName(), actors.refs());
     Map<Class<?>, Integer> roots =
         Map.of(All.class, 1_000, Samples.Arrays.class, 500, Samples.Failure.class, 10);
     for (Class<?> root : roots.keySet()) {

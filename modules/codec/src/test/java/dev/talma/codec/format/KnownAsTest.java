@@ -7,7 +7,7 @@ import dev.talma.codec.KnownAs;
 import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,8 +47,8 @@ class KnownAsTest {
 
   @Test
   void nodesWithOldAndNewNamesUnderstandEachOther() {
-    WireSchema before = WireSchema.of(List.of(Old.Bank.class));
-    WireSchema now = WireSchema.of(List.of(New.Account.class));
+    SerializableTypeRegistry before = SerializableTypeRegistry.of(List.of(Old.Bank.class));
+    SerializableTypeRegistry now = SerializableTypeRegistry.of(List.of(New.Account.class));
     PeerCodec older = before.peer(now.table(), "node-2");
     PeerCodec newer = now.peer(before.table(), "node-1");
     Object old = new Old.Bank.Deposit(5, Old.Status.CLOSED);
@@ -67,11 +67,12 @@ class KnownAsTest {
   void nameOfClassBeginsWithThatOfOuterClass() {
     assertEquals(
         "dev.talma.codec.format.KnownAsTest$Old$Bank$Deposit",
-        WireSchema.nameOf(New.Account.PayIn.class));
+        SerializableTypeRegistry.nameOf(New.Account.PayIn.class));
   }
 
   @Test
   void twoComponentsOfOneNameAreRefused() {
-    assertThrows(IllegalArgumentException.class, () -> WireSchema.of(List.of(Twice.class)));
+    assertThrows(
+        IllegalArgumentException.class, () -> SerializableTypeRegistry.of(List.of(Twice.class)));
   }
 }

@@ -12,7 +12,7 @@ import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.durable.UnreadableStateException;
 import java.util.Collections;
 import java.util.Currency;
@@ -122,7 +122,7 @@ class NullTest {
                     + "657874090a636f756e74050a6e616d657365690301030001020001084e616d650108746578740901010000");
     byte[] value = HexFormat.of().parseHex("0202610a010262");
     Note note = new Note("a", 5, List.of(new Name("b")));
-    WireSchema schema = schema(Note.class);
+    SerializableTypeRegistry schema = schema(Note.class);
     assertEquals(HexFormat.of().formatHex(table), HexFormat.of().formatHex(schema.table(2)));
     PeerCodec peer = schema.peer(table, "node-2", 2);
     assertEquals(note, peer.read(ByteInput.of(value), new NamedRefs()));

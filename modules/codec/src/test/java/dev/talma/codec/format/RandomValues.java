@@ -13,7 +13,7 @@ import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
-import dev.talma.codec.format.types.LocalValue;
+import dev.talma.codec.format.types.LocalValueDescriptor;
 import dev.talma.codec.format.types.Scalar;
 import dev.talma.codec.format.types.TypeDescriptor;
 import java.lang.reflect.Array;
@@ -118,7 +118,7 @@ final class RandomValues {
                 .toList();
         yield ofNamedType(choice.get(random.nextInt(choice.size())), depth);
       }
-      case LocalValue value -> of(value.javaType(), depth);
+      case LocalValueDescriptor value -> of(value.javaType(), depth);
     };
   }
 

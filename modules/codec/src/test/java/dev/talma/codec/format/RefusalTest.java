@@ -12,7 +12,7 @@ import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,7 +113,8 @@ class RefusalTest {
     String here = RefusalTest.class.getName() + "$";
     Class<?> type = Class.forName(here + "Bad$" + name);
     IllegalArgumentException e =
-        assertThrows(IllegalArgumentException.class, () -> WireSchema.of(List.of(type)));
+        assertThrows(
+            IllegalArgumentException.class, () -> SerializableTypeRegistry.of(List.of(type)));
     String start = sentence.replace("@", here + "Bad$").replace("#", here);
     assertTrue(e.getMessage().startsWith(start), e::getMessage);
   }
@@ -156,8 +157,8 @@ class RefusalTest {
 
   record Big(byte[] bytes) {}
 
-  private final WireSchema schema =
-      WireSchema.of(
+  private final SerializableTypeRegistry schema =
+      SerializableTypeRegistry.of(
           List.of(
               Text.class,
               Sorted.class,

@@ -19,7 +19,7 @@ import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.TypeTable;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -34,7 +34,7 @@ class RoundTripTest {
 
   private final long seed = Long.getLong("talma.seed", System.nanoTime());
   private final NamedRefs refs = new NamedRefs();
-  private final WireSchema schema = WireSchema.of(Samples.ROOTS);
+  private final SerializableTypeRegistry schema = SerializableTypeRegistry.of(Samples.ROOTS);
   private final PeerCodec peer = schema.peer(schema.table(), "node-2");
 
   private byte[] bytes(Object value) {
@@ -97,7 +97,7 @@ class RoundTripTest {
   @Test
   void genericRootTypesWork() throws NoSuchFieldException {
     Type root = Fields.class.getDeclaredField("trees").getGenericType();
-    WireSchema generic = WireSchema.of(List.of(root, Counter.class));
+    SerializableTypeRegistry generic = SerializableTypeRegistry.of(List.of(root, Counter.class));
     PeerCodec other = generic.peer(generic.table(), "node-2");
     List<Tree<Integer>> value =
         List.of(new Tree.Leaf<>(1), new Tree.Node<>(new Tree.Leaf<>(2), new Tree.Leaf<>(-1 << 31)));
@@ -221,10 +221,10 @@ class RoundTripTest {
 
   @Test
   void moreRootTypesKeepNumbersOfEarlierTypes() {
-    WireSchema first = WireSchema.of(List.of(Counter.class));
+    SerializableTypeRegistry first = SerializableTypeRegistry.of(List.of(Counter.class));
     List<Type> roots = new ArrayList<>(List.of(Counter.class));
     roots.addAll(List.of(All.class, Samples.Arrays.class));
-    WireSchema second = WireSchema.of(roots);
+    SerializableTypeRegistry second = SerializableTypeRegistry.of(roots);
     for (int i = 0; i < first.typeTable(TypeTable.VERSION_WITH_NULLS).size(); i++) {
       assertEquals(
           first.typeTable(TypeTable.VERSION_WITH_NULLS).descriptor(i),

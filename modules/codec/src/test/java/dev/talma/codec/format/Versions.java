@@ -9,7 +9,7 @@ import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.TypeNormalizer;
 import dev.talma.codec.format.types.TypeTable;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +50,8 @@ final class Versions {
 
   /// {@return a value as a node with another class reads it}
   static Object sent(Object value, Class<?> other, int version) {
-    WireSchema from = schema(value.getClass());
-    WireSchema to = schema(other);
+    SerializableTypeRegistry from = schema(value.getClass());
+    SerializableTypeRegistry to = schema(other);
     ByteOutput out = new ByteOutput(100_000);
     from.peer(to.table(version), "node-2", version).write(value, out, new NamedRefs());
     ByteInput in = ByteInput.of(out.toBytes());
@@ -61,8 +61,8 @@ final class Versions {
   }
 
   /// The root is `Root`, and each other class has its simple name, so that versions have one name.
-  static WireSchema schema(Class<?> root) {
-    return WireSchema.of(
+  static SerializableTypeRegistry schema(Class<?> root) {
+    return SerializableTypeRegistry.of(
         List.of(root), name -> name.equals(root.getName()) ? "Root" : TypeNormalizer.simple(name));
   }
 

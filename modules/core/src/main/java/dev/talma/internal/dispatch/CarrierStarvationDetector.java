@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// prefers the threads that it has woken itself, so busy loops can keep all others waiting for ever.
 ///
 /// While threads wait, the next actor after each look of the [BlockedWorkerMonitor]
-/// [admits][CarrierQueues] them. That covers actors that wake each other, and so never use up a
-/// [TimeSlice].
+/// [admits][VirtualThreadStarvationGuard] them. That covers actors that wake each other, and so
+/// never use up a [TimeSlice].
 ///
 /// The monitor also starts an empty virtual thread, the *probe*. While the probe is late, the monitor
 /// admits the waiting threads itself. With an unknown scheduler, actors wait for the probe between two
@@ -33,7 +33,7 @@ final class CarrierStarvationDetector {
   /// After so many replaced probes in a row, the listener is told.
   private static final int REPORT_AT = 3;
 
-  final CarrierQueues queues = new CarrierQueues();
+  final VirtualThreadStarvationGuard queues = new VirtualThreadStarvationGuard();
 
   /// Whether the next actor has to call [#giveWay].
   volatile boolean isWanted;

@@ -15,11 +15,11 @@ import dev.talma.internal.durable.delivery.OutputBuffer;
 import dev.talma.internal.durable.delivery.StoredFailureFactory;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.Committer;
-import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.durable.io.WakeUpIntervals;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.AfterCommit;
-import dev.talma.internal.work.CommitCondition;
 import dev.talma.internal.work.CommitHooks;
+import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.FinalRefusal;
 import java.time.Duration;
@@ -54,7 +54,7 @@ public final class DurableActor implements CommitHooks {
   private @Nullable ActorData data;
 
   /// Null unless this is the actor of a cron job, and has read its data.
-  private @Nullable CronJobControl job;
+  private @Nullable CronReminderAdjuster job;
 
   /// Whether the run has not begun to take messages.
   private boolean isStarting;
@@ -106,12 +106,12 @@ public final class DurableActor implements CommitHooks {
   // --- waiting for the store; any thread may call these methods
 
   @Override
-  public boolean has(CommitCondition condition) {
+  public boolean has(DurableActorWaitCondition condition) {
     return committer().has(condition);
   }
 
   @Override
-  public void await(CommitCondition condition, Runnable callback) {
+  public void await(DurableActorWaitCondition condition, Runnable callback) {
     committer().await(condition, callback);
   }
 
@@ -164,7 +164,7 @@ public final class DurableActor implements CommitHooks {
       gate().started(id.name());
       committer().forgetLoaded();
       if (JobType.isJob(type)) {
-        job = new CronJobControl(system, type, components, data.reminders);
+        job = new CronReminderAdjuster(system, type, components, data.reminders);
         job.update();
       }
     }
@@ -277,7 +277,9 @@ public final class DurableActor implements CommitHooks {
 
   @Override
   public boolean isAtRest() {
-    return !components.outbox.hasStored() && !data().hasWork() && !isDueWithin(WakeUpTimes.PERIOD);
+    return !components.outbox.hasStored()
+        && !data().hasWork()
+        && !isDueWithin(WakeUpIntervals.PERIOD);
   }
 
   @Override
@@ -328,7 +330,7 @@ public final class DurableActor implements CommitHooks {
     }
     if (!lanes().ringInvited()
         && !components.outbox.hasStored()
-        && !isDueWithin(WakeUpTimes.AFTER_CRASH)
+        && !isDueWithin(WakeUpIntervals.AFTER_CRASH)
         && !committer().isBusy()) {
       UnitOfWork internal = new UnitOfWork();
       internal.isForced = true;
@@ -370,7 +372,7 @@ public final class DurableActor implements CommitHooks {
     committer().addInternal(internal);
   }
 
-  /// See `StoredState.detached`.
+  /// See `StateChangeTracker.detached`.
   public Object detached(Object request, Object reply) {
     return data == null ? reply : data.state.detached(request, reply);
   }

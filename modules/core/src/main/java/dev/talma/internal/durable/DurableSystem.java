@@ -15,8 +15,8 @@ import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreCapabilities;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
-import dev.talma.internal.durable.jobs.MaintenanceScheduler;
-import dev.talma.internal.support.AlteredStateCheck;
+import dev.talma.internal.durable.jobs.StorePollingScheduler;
+import dev.talma.internal.support.LossySerializationCheck;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +30,7 @@ import java.util.function.Function;
 public final class DurableSystem {
 
   public final StoreWriter writer;
-  public final MaintenanceScheduler jobs;
+  public final StorePollingScheduler jobs;
   public final AdmissionControl admission;
   public final SqlCatalogPublisher sql;
   final SystemHost host;
@@ -58,7 +58,7 @@ public final class DurableSystem {
     this.sql = new SqlCatalogPublisher(writer, host, log);
     this.reminderProblems = new ReminderProblems(host);
     this.jobs =
-        new MaintenanceScheduler(writer, host, log, outboxes, admission, reminderProblems, served);
+        new StorePollingScheduler(writer, host, log, outboxes, admission, reminderProblems, served);
   }
 
   /// Tells the store of a type. Refuses a type with settings that the store cannot keep.
@@ -127,7 +127,7 @@ public final class DurableSystem {
     return checks.computeIfAbsent(
         map.isEmpty() ? type.name() : type.name() + ", rows " + map,
         subject -> {
-          var check = new AlteredStateCheck(subject, declared);
+          var check = new LossySerializationCheck(subject, declared);
           return value -> {
             if (check.isDue()) {
               check.check(value);

@@ -5,16 +5,16 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.actor.ActorData;
+import dev.talma.internal.durable.actor.DurableActorDependencies;
 import dev.talma.internal.durable.actor.EmittedEvents;
 import dev.talma.internal.durable.actor.ForwardedRequestFormat;
 import dev.talma.internal.durable.actor.IdempotentRequests;
-import dev.talma.internal.durable.actor.InputIndexKeys;
-import dev.talma.internal.durable.actor.LoadedActorInfo;
 import dev.talma.internal.durable.actor.ReminderRetries;
 import dev.talma.internal.durable.actor.Reminders;
+import dev.talma.internal.durable.actor.StateChangeTracker;
 import dev.talma.internal.durable.actor.StoredJournal;
 import dev.talma.internal.durable.actor.StoredRows;
-import dev.talma.internal.durable.actor.StoredState;
+import dev.talma.internal.durable.actor.WorkflowInputSearchKeys;
 import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.delivery.Deduplicator;
 import dev.talma.internal.durable.delivery.HandledIds;
@@ -61,10 +61,10 @@ final class LoadedActorComponents implements Committer.Owner {
   /// messages. Only the actor calls this.
   ActorData read() {
     StoreWriter.Data data = committer.loaded();
-    var self = new LoadedActorInfo(id, type, actor, data.translator(), system.host.time());
+    var self = new DurableActorDependencies(id, type, actor, data.translator(), system.host.time());
     var loaded = data.stored().state().map(text -> load(data.translator(), text)).orElse(null);
     var state =
-        new StoredState(
+        new StateChangeTracker(
             type,
             id,
             data.translator(),
@@ -96,7 +96,7 @@ final class LoadedActorComponents implements Committer.Owner {
                     id,
                     reader,
                     data.journal(),
-                    new InputIndexKeys(
+                    new WorkflowInputSearchKeys(
                         type,
                         system.writer.capabilities.inputIndexes(type),
                         system.host,

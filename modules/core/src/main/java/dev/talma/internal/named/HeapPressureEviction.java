@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Evicts the least recently used durable actors when the heap is nearly full, as far as the
-/// [EvictionRule] allows. Each actor decides itself whether it would lose anything: see
+/// [HeapPressureEvictionRule] allows. Each actor decides itself whether it would lose anything: see
 /// [NamedActorPassivation#tryEvict].
 ///
 /// A default idle timeout would also end the actors of programs that fit into their heap. A limit
@@ -113,7 +113,7 @@ public final class HeapPressureEviction {
     oldest.removeIf(each -> !NamedActorPassivation.isEvictable(each.cell));
     long size = oldest.stream().mapToLong(each -> each.cell.commitHooks().size()).sum();
     var rule =
-        new EvictionRule(
+        new HeapPressureEvictionRule(
             Runtime.getRuntime().maxMemory(),
             heap.used(),
             oldest.size(),

@@ -13,15 +13,15 @@ import dev.talma.internal.ActorCell;
 import dev.talma.internal.ActorRuntime;
 import dev.talma.internal.ActorThreadLookup;
 import dev.talma.internal.Envelope;
-import dev.talma.internal.HandoffLossChecks;
+import dev.talma.internal.HandoffUnmovableChecks;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.MessageRejections;
+import dev.talma.internal.NamedActorInitializer;
 import dev.talma.internal.NamedActorPassivation;
-import dev.talma.internal.NamedActorSetup;
 import dev.talma.internal.NamedRef;
 import dev.talma.internal.SignalEnvelope;
 import dev.talma.internal.SystemMessageSender;
-import dev.talma.internal.SystemStartChecks;
+import dev.talma.internal.SystemSerializabilityCheck;
 import dev.talma.internal.WakeUp;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.stored.SystemStorage;
@@ -65,7 +65,7 @@ public final class NamedActorRegistry {
 
   public final StateLossWarnings stateLossWarnings = new StateLossWarnings(this);
 
-  public final HandoffLossChecks lossChecks = new HandoffLossChecks(this);
+  public final HandoffUnmovableChecks lossChecks = new HandoffUnmovableChecks(this);
 
   public final SharedHandlerCheck sharedHandlerCheck = new SharedHandlerCheck();
 
@@ -94,7 +94,7 @@ public final class NamedActorRegistry {
     }
     system.settings().types().forEach(this::learn); // all types before the first actor
     if (!runsNone) {
-      SystemStartChecks.run(system);
+      SystemSerializabilityCheck.run(system);
     }
     begun = true;
     types.values().forEach(this::startThoseWithWork);
@@ -209,7 +209,7 @@ public final class NamedActorRegistry {
       ActorType<M> chosen = choose(type);
       try {
         return system.start(
-            owner, key, createActor(chosen, name), new NamedActorSetup(chosen, name, state));
+            owner, key, createActor(chosen, name), new NamedActorInitializer(chosen, name, state));
       } catch (NameTakenException takenMeanwhile) {
         Thread.onSpinWait();
       }
@@ -332,7 +332,8 @@ public final class NamedActorRegistry {
               next.inherit(messages);
               return true;
             });
-    system.begin(next, new NamedActorSetup(forSuccessor.type, forSuccessor.name, Optional.empty()));
+    system.begin(
+        next, new NamedActorInitializer(forSuccessor.type, forSuccessor.name, Optional.empty()));
   }
 
   /// {@return the type and name of an actor; empty if the actor is not a named actor}

@@ -22,7 +22,7 @@ public final class DiagnosticsRecorder {
   /// A path costs time in proportion to its depth, and a deep tree can crash as a whole.
   private static final int CRASHES_PER_SECOND = 10;
 
-  final OpenStreams streams = new OpenStreams();
+  final OpenStreamGauges streams = new OpenStreamGauges();
 
   /// Null while no tool records the load. Other threads may see an older value for a moment, which
   /// does no harm.

@@ -6,8 +6,8 @@ import dev.talma.internal.LocalSystem;
 import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.BackgroundWorkClock;
 import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.OnDemandPeriodicTask;
 import dev.talma.internal.support.SafeToString;
-import dev.talma.internal.support.Ticker;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
 import java.time.Duration;
@@ -34,7 +34,7 @@ public final class OverloadReport {
 
   private final LocalSystem system;
   private final Map<String, Period> periods = new ConcurrentHashMap<>();
-  private final Ticker ticker;
+  private final OnDemandPeriodicTask ticker;
 
   /// For each type, the back-off that ends last.
   private final Map<String, Delay> backoffs = new ConcurrentHashMap<>();
@@ -49,7 +49,8 @@ public final class OverloadReport {
   public OverloadReport(LocalSystem system) {
     this.system = system;
     this.ticker =
-        new Ticker(Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::clear);
+        new OnDemandPeriodicTask(
+            Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::clear);
   }
 
   /// Called for each request or message of a type that was late.

@@ -3,7 +3,7 @@ package dev.talma.internal.observe;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.support.BackgroundWorkClock;
-import dev.talma.internal.support.Ticker;
+import dev.talma.internal.support.OnDemandPeriodicTask;
 import dev.talma.observation.Problem;
 import java.time.Duration;
 import java.util.Map;
@@ -17,7 +17,7 @@ public final class RejectedCommitReporter {
   private static final long QUIET_NANOS = Duration.ofMinutes(5).toNanos();
 
   private final LocalSystem system;
-  private final Ticker ticker;
+  private final OnDemandPeriodicTask ticker;
 
   /// The time of the last rejection, by type.
   private final Map<String, Long> latest = new ConcurrentHashMap<>();
@@ -25,7 +25,8 @@ public final class RejectedCommitReporter {
   public RejectedCommitReporter(LocalSystem system) {
     this.system = system;
     this.ticker =
-        new Ticker(Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::clear);
+        new OnDemandPeriodicTask(
+            Duration.ofSeconds(1), new BackgroundWorkClock(system.time()), this::clear);
   }
 
   public void report(ActorId actor, String why) {

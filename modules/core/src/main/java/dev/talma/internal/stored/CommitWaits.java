@@ -4,8 +4,8 @@ import dev.talma.internal.ActorCell;
 import dev.talma.internal.PendingAsk;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.support.DeadlineParking;
-import dev.talma.internal.work.CommitCondition;
 import dev.talma.internal.work.CommitHooks;
+import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.spi.TimeSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -21,10 +21,10 @@ public final class CommitWaits {
   /// @return false if the timeout is over or the thread is interrupted
   public static boolean awaitSettled(ActorCell<?> cell, @Nullable PendingAsk ask) {
     CommitHooks commitHooks = cell.commitHooks();
-    if (commitHooks.has(CommitCondition.SETTLED)) {
+    if (commitHooks.has(DurableActorWaitCondition.SETTLED)) {
       return true;
     }
-    AtomicBoolean isOver = unparkWhen(commitHooks, CommitCondition.SETTLED);
+    AtomicBoolean isOver = unparkWhen(commitHooks, DurableActorWaitCondition.SETTLED);
     TimeSource time = cell.system().time();
     DeadlineParking wait =
         DeadlineParking.until(
@@ -42,7 +42,7 @@ public final class CommitWaits {
   }
 
   /// An interrupt does not end this wait.
-  public static void await(CommitHooks commitHooks, CommitCondition condition) {
+  public static void await(CommitHooks commitHooks, DurableActorWaitCondition condition) {
     if (commitHooks.has(condition)) {
       return;
     }
@@ -59,7 +59,8 @@ public final class CommitWaits {
 
   /// {@return whether the condition has been true} The waiting thread must not check the condition
   /// again: a confirmation can make it false at any time, and no second call would follow.
-  public static AtomicBoolean unparkWhen(CommitHooks commitHooks, CommitCondition condition) {
+  public static AtomicBoolean unparkWhen(
+      CommitHooks commitHooks, DurableActorWaitCondition condition) {
     Dispatcher.prepareToBlock();
     Thread waiter = Thread.currentThread();
     AtomicBoolean isOver = new AtomicBoolean();

@@ -9,7 +9,7 @@ import dev.talma.internal.AbstractActorRef;
 import dev.talma.internal.ActorCell;
 import dev.talma.internal.AskEnvelope;
 import dev.talma.internal.Asks;
-import dev.talma.internal.DurableRequestWork;
+import dev.talma.internal.DurableRequestEnvelope;
 import dev.talma.internal.PendingAsk;
 import dev.talma.internal.RepeatableRequest;
 import dev.talma.internal.RequestTypeArguments;
@@ -100,7 +100,7 @@ public final class RetryingAsk {
   private AskEnvelope envelope(Object request, @Nullable ActorCell<?> asker, PendingAsk ask) {
     boolean repeated = id.isRepeated() || last != null;
     last = ask;
-    return new DurableRequestWork(
+    return new DurableRequestEnvelope(
         new RepeatableRequest<>(id.text(), repeated, request, isNested), asker, ask);
   }
 

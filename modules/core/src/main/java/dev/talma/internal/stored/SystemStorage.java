@@ -24,7 +24,7 @@ import dev.talma.internal.DurableActorHost;
 import dev.talma.internal.DurableEffectGate;
 import dev.talma.internal.EffectGate;
 import dev.talma.internal.Envelope;
-import dev.talma.internal.InstanceWatcher;
+import dev.talma.internal.InstanceFailoverMonitor;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.DurableActor;
@@ -66,7 +66,7 @@ public final class SystemStorage implements Storage {
   final StoreQueries queries;
   final HeapPressureEviction eviction;
   final RejectedCommitReporter rejectedCommits;
-  public final Optional<InstanceWatcher> instanceWatcher;
+  public final Optional<InstanceFailoverMonitor> instanceFailoverMonitor;
   private final Optional<Instances> instances;
 
   /// The codecs, and the calls that still wait for one. A codec that the store has rejected is
@@ -87,7 +87,8 @@ public final class SystemStorage implements Storage {
     this.openedAt = system.time().now();
     this.queries = new StoreQueries(system, store, this);
     this.instances = Instances.of(store);
-    this.instanceWatcher = instances.map(it -> new InstanceWatcher(system, this, it));
+    this.instanceFailoverMonitor =
+        instances.map(it -> new InstanceFailoverMonitor(system, this, it));
   }
 
   /// {@return the instances of a system's store} Does not call the store, which may be down.
@@ -264,10 +265,10 @@ public final class SystemStorage implements Storage {
     return DurableEffectGate.of(sender) != null;
   }
 
-  /// Registers a durable type with the store. Before that, starts the [InstanceWatcher], if there
-  /// is one.
+  /// Registers a durable type with the store. Before that, starts the [InstanceFailoverMonitor], if
+  /// there is one.
   public void learn(ActorType<?> type) {
-    instanceWatcher.ifPresent(InstanceWatcher::begin);
+    instanceFailoverMonitor.ifPresent(InstanceFailoverMonitor::begin);
     durable.learn(type);
   }
 
@@ -340,7 +341,7 @@ public final class SystemStorage implements Storage {
   /// that holds the actor.
   public static void relay(ActorCell<?> cell, @Nullable Envelope messages) {
     Objects.requireNonNull(cell.system().storageIfAny())
-        .instanceWatcher
+        .instanceFailoverMonitor
         .orElseThrow()
         .relay
         .add(Objects.requireNonNull(cell.id()), messages);
@@ -348,7 +349,7 @@ public final class SystemStorage implements Storage {
 
   /// Whether another instance holds an actor. May wait for the store.
   public boolean isHeldElsewhere(ActorId actor) {
-    return instanceWatcher.filter(InstanceWatcher::isInstance).isPresent()
+    return instanceFailoverMonitor.filter(InstanceFailoverMonitor::isInstance).isPresent()
         && durable
             .writer
             .insist(null, it -> instances.orElseThrow().holders(List.of(actor)))
@@ -387,7 +388,7 @@ public final class SystemStorage implements Storage {
 
   /// Begins to close the store. See [#awaitClosed].
   public void close() {
-    instanceWatcher.ifPresent(InstanceWatcher::close);
+    instanceFailoverMonitor.ifPresent(InstanceFailoverMonitor::close);
     durable.close();
   }
 

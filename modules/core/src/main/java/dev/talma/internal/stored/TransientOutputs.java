@@ -6,7 +6,7 @@ import dev.talma.internal.AbstractActorRef;
 import dev.talma.internal.ActorCell;
 import dev.talma.internal.AskEnvelope;
 import dev.talma.internal.BlockingAsk;
-import dev.talma.internal.DurableRequestWork;
+import dev.talma.internal.DurableRequestEnvelope;
 import dev.talma.internal.Envelope;
 import dev.talma.internal.MessageRejections;
 import dev.talma.internal.PendingAsk;
@@ -52,7 +52,7 @@ public final class TransientOutputs {
 
     @Override
     public boolean isRepeatable() {
-      return envelope instanceof DurableRequestWork
+      return envelope instanceof DurableRequestEnvelope
           && target.system().registry().durableId(target) != null;
     }
   }

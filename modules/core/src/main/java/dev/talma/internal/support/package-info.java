@@ -3,7 +3,7 @@
 ///
 /// | concern | classes |
 /// |---|---|
-/// | time | [RuntimeTimers] for the runtime, [SystemTime] for users, [BackgroundWorkClock], [DeadlineParking], [Nanos] |
+/// | time | [RuntimeTimers] for the runtime, [UserCodeTimers] for users, [BackgroundWorkClock], [DeadlineParking], [Nanos] |
 /// | threads | [SharedThread], [VirtualThreads], [Spinner], [StackReserve], [OutOfMemoryRetry], [GuardedBy] |
 /// | the log | [SafeLog] |
 /// | texts and types | [ActorNames], [SafeToString], [GenericType] |

@@ -17,12 +17,12 @@ public interface CommitHooks {
   // --- any thread may call these methods
 
   /// Whether a condition is true, or the actor must not wait for it any more.
-  default boolean has(CommitCondition condition) {
+  default boolean has(DurableActorWaitCondition condition) {
     return true;
   }
 
   /// Calls a function when [#has] is true; perhaps at once.
-  default void await(CommitCondition condition, Runnable callback) {
+  default void await(DurableActorWaitCondition condition, Runnable callback) {
     callback.run();
   }
 
@@ -49,7 +49,7 @@ public interface CommitHooks {
 
   // --- the life of an actor, in its order
 
-  /// Called before the code of the actor begins, when [CommitCondition#LOADED] is true.
+  /// Called before the code of the actor begins, when [DurableActorWaitCondition#LOADED] is true.
   default void beginRun() {}
 
   /// Called when the actor begins to take messages, and perhaps before each further one.

@@ -6,7 +6,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.StepInProgress;
-import dev.talma.workflow.internal.type.RunningTypeQueries;
+import dev.talma.workflow.internal.type.WorkflowTypeAdminQueries;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -48,10 +48,10 @@ public record LiveStep(
         .toList();
   }
 
-  private static Stream<RunningTypeQueries> types(ActorSystem system) {
+  private static Stream<WorkflowTypeAdminQueries> types(ActorSystem system) {
     return Operable.in(system).values().stream()
-        .filter(RunningTypeQueries.class::isInstance)
-        .map(RunningTypeQueries.class::cast);
+        .filter(WorkflowTypeAdminQueries.class::isInstance)
+        .map(WorkflowTypeAdminQueries.class::cast);
   }
 
   static LiveStep of(StepInProgress live, int attempt) {

@@ -6,7 +6,7 @@ import dev.talma.admin.Operation;
 import dev.talma.durable.Intervention;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Forecast;
-import dev.talma.workflow.internal.type.RunningTypeQueries;
+import dev.talma.workflow.internal.type.WorkflowTypeAdminQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -31,7 +31,7 @@ public record Preview(
   /// {@return the preview of a restart or a fork} The exceptions are those of [Intervention#attempt].
   public static Preview of(Intervention rerun, ActorSystem system) {
     Operation operation = Operation.of(rerun.asPreview()).orElseThrow();
-    if (!(Operable.in(system).get(rerun.type()) instanceof RunningTypeQueries type)) {
+    if (!(Operable.in(system).get(rerun.type()) instanceof WorkflowTypeAdminQueries type)) {
       throw operation.notFor(rerun.type());
     }
     Command.Answer answer = type.answer(system, operation);

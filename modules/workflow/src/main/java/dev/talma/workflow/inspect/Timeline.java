@@ -9,7 +9,7 @@ import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.model.StepFailures;
+import dev.talma.workflow.internal.model.StepFailureCompactor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +48,7 @@ public record Timeline(
             .filter(it -> steps.get(it).outcome().equals("open"))
             .collect(Collectors.groupingBy(it -> steps.get(it).name()));
     for (Branch.Stored each :
-        new TreeMap<>(StepFailures.restore(state.parts().branches())).values()) {
+        new TreeMap<>(StepFailureCompactor.restore(state.parts().branches())).values()) {
       Step branch = Step.of(0, each.pending(), isStuck);
       List<Integer> places = starts.getOrDefault(branch.name(), List.of());
       if (places.size() == 1) {

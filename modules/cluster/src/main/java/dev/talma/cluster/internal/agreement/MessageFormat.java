@@ -18,7 +18,7 @@ public final class MessageFormat {
   private MessageFormat() {}
 
   public static byte[] bytes(AgreementMessage message) {
-    AgreementWriter out = new AgreementWriter();
+    AgreementEncoder out = new AgreementEncoder();
     switch (message) {
       case AgreementMessage.Hello(long time, FoundingStatus foundingStatus) ->
           foundingStatus(foundingStatus, out.kind(1).time(time));
@@ -50,10 +50,10 @@ public final class MessageFormat {
   ///
   /// @throws MalformedException if the bytes are malformed
   public static AgreementMessage read(byte[] bytes) {
-    return AgreementReader.read(bytes, MessageFormat::message);
+    return AgreementDecoder.read(bytes, MessageFormat::message);
   }
 
-  private static AgreementMessage message(AgreementReader in) {
+  private static AgreementMessage message(AgreementDecoder in) {
     int kind = in.kind();
     return switch (kind) {
       case 1 -> new AgreementMessage.Hello(in.time(), foundingStatus(in));
@@ -66,22 +66,22 @@ public final class MessageFormat {
       case 8 -> new AgreementMessage.Found(in.identity(), voters(in), in.flag());
       case 9 -> new AgreementMessage.Raft(in.identity(), in.bytes());
       case 10 -> new AgreementMessage.OtherEngine();
-      default -> throw AgreementReader.unknown("message about views", kind);
+      default -> throw AgreementDecoder.unknown("message about views", kind);
     };
   }
 
-  private static void renewed(AgreementMessage.Renewed answer, AgreementWriter out) {
+  private static void renewed(AgreementMessage.Renewed answer, AgreementEncoder out) {
     out.time(answer.time())
         .identity(answer.identity())
         .flag(answer.granted())
         .optional(answer.view(), out::view);
   }
 
-  private static AgreementMessage.Renewed renewed(AgreementReader in) {
+  private static AgreementMessage.Renewed renewed(AgreementDecoder in) {
     return new AgreementMessage.Renewed(in.time(), in.identity(), in.flag(), in.optional(in::view));
   }
 
-  private static void foundingStatus(FoundingStatus foundingStatus, AgreementWriter out) {
+  private static void foundingStatus(FoundingStatus foundingStatus, AgreementEncoder out) {
     voter(foundingStatus.self(), out)
         .kind(STATES.indexOf(foundingStatus.state()))
         .optional(
@@ -91,7 +91,7 @@ public final class MessageFormat {
         .all(foundingStatus.attempts(), (List<FoundingStatus.Voter> each) -> voters(each, out));
   }
 
-  private static FoundingStatus foundingStatus(AgreementReader in) {
+  private static FoundingStatus foundingStatus(AgreementDecoder in) {
     return new FoundingStatus(
         voter(in),
         in.oneOf(STATES),
@@ -101,19 +101,19 @@ public final class MessageFormat {
         in.all(() -> voters(in)));
   }
 
-  private static AgreementWriter voters(List<FoundingStatus.Voter> voters, AgreementWriter out) {
+  private static AgreementEncoder voters(List<FoundingStatus.Voter> voters, AgreementEncoder out) {
     return out.all(voters, (FoundingStatus.Voter each) -> voter(each, out));
   }
 
-  private static List<FoundingStatus.Voter> voters(AgreementReader in) {
+  private static List<FoundingStatus.Voter> voters(AgreementDecoder in) {
     return in.all(() -> voter(in));
   }
 
-  private static AgreementWriter voter(FoundingStatus.Voter voter, AgreementWriter out) {
+  private static AgreementEncoder voter(FoundingStatus.Voter voter, AgreementEncoder out) {
     return out.node(voter.id()).optional(voter.address(), out::address);
   }
 
-  private static FoundingStatus.Voter voter(AgreementReader in) {
+  private static FoundingStatus.Voter voter(AgreementDecoder in) {
     return new FoundingStatus.Voter(in.node(), in.optional(in::address));
   }
 }

@@ -60,7 +60,7 @@ public final class StoreAgreement implements Agreement {
   private OptionalLong outdatedSince = OptionalLong.empty();
 
   private long nextCall;
-  private long notIsolatedAt;
+  private long lastNotIsolatedAt;
   private boolean isUrgent;
   private boolean hasFailed;
   private boolean hasEnded;
@@ -193,9 +193,9 @@ public final class StoreAgreement implements Agreement {
             .flatMap(view -> view.members().stream())
             .anyMatch(m -> !m.isClient() && joinablePeers.contains(m.id()));
     if (reachesMember || !local.isMember() || !local.report().capabilities().isClient()) {
-      notIsolatedAt = now;
+      lastNotIsolatedAt = now;
     }
-    return now - notIsolatedAt > agreementSettings.lease().toNanos();
+    return now - lastNotIsolatedAt > agreementSettings.lease().toNanos();
   }
 
   /// Stops the agreement. If this node has left the cluster, and the store does not know it yet,

@@ -18,7 +18,7 @@ public final class PeerLink {
   private final RecipientNameCache recent = new RecipientNameCache();
   private final SystemMessageTypes systemMessageTypes;
   private final InboundFlowControl flowControl;
-  private final SendCapacityQueue capacityQueue;
+  private final StreamFairShareQueue capacityQueue;
 
   /// The actors of the other node for which too many messages wait there.
   private final Set<RemoteTarget> busy = ConcurrentHashMap.newKeySet();
@@ -42,7 +42,7 @@ public final class PeerLink {
     this.systemMessageTypes = systemMessageTypes;
     this.flowControl = flowControl;
     this.capacityQueue =
-        new SendCapacityQueue(channel::hasRoom, channel.maxBytes(), System::nanoTime);
+        new StreamFairShareQueue(channel::hasRoom, channel.maxBytes(), System::nanoTime);
   }
 
   /// Returns whether messages for named actors may use this link. They may not while the link is

@@ -5,7 +5,7 @@ import dev.talma.cluster.ClusterSettings;
 import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +38,8 @@ public record PeerTypeCatalog(List<Kind> kinds, byte[] table) {
     static Kind of(ActorType<?> type, ClusterSettings settings) {
       return new Kind(
           type.name(),
-          WireSchema.nameOf(type.protocol()),
-          type.isDurable() ? Optional.empty() : type.state().map(WireSchema::nameOf),
+          SerializableTypeRegistry.nameOf(type.protocol()),
+          type.isDurable() ? Optional.empty() : type.state().map(SerializableTypeRegistry::nameOf),
           type.role(),
           !settings.isClient() && settings.roles().containsAll(type.role().stream().toList()));
     }

@@ -108,7 +108,7 @@ public final class ReliableChannel {
 
   /// Whether a new session continues where the last session has ended.
   public enum ResumeResult {
-    FITS,
+    RESUMED,
     /// The session is out of date: the two nodes have used a newer session already, or this channel
     /// is closed.
     IS_LATE,
@@ -134,7 +134,7 @@ public final class ReliableChannel {
     peerId = next.peerResumeState().id();
     session = next;
     drain();
-    return ResumeResult.FITS;
+    return ResumeResult.RESUMED;
   }
 
   /// Puts the unacknowledged frames of an ended session back at the head of the queue. If this

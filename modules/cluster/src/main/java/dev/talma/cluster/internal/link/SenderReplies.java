@@ -7,7 +7,7 @@ import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +29,7 @@ public final class SenderReplies {
 
   private final Set<Class<?>> unregistered = ConcurrentHashMap.newKeySet();
   private final Map<Class<?>, Writer> writers = new ConcurrentHashMap<>();
-  private final Map<Set<Class<?>>, WireSchema> readers = new ConcurrentHashMap<>();
+  private final Map<Set<Class<?>>, SerializableTypeRegistry> readers = new ConcurrentHashMap<>();
 
   /// Called when an actor takes its sender as a reference for a class that is not registered.
   public void add(Class<?> protocol) {
@@ -57,7 +57,7 @@ public final class SenderReplies {
   }
 
   private static Writer writerOf(Class<?> type) {
-    WireSchema schema = WireSchema.of(List.of(type));
+    SerializableTypeRegistry schema = SerializableTypeRegistry.of(List.of(type));
     return new Writer(schema.table(), schema.peer(schema.table(), "the other node"));
   }
 
@@ -69,7 +69,7 @@ public final class SenderReplies {
     try {
       Object message =
           readers
-              .computeIfAbsent(declared, WireSchema::of)
+              .computeIfAbsent(declared, SerializableTypeRegistry::of)
               .peer(packed.table, link.peer().name())
               .read(ByteInput.of(packed.value), link.refCodec());
       if (declared.stream().anyMatch(it -> it.isInstance(message))) {

@@ -10,11 +10,11 @@ import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.membership.MemberFrame.ProbePhase;
 import dev.talma.cluster.internal.transport.ControlFrame;
 import dev.talma.cluster.internal.transport.ControlReplyFrame;
-import dev.talma.cluster.internal.transport.DnsResolver;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import dev.talma.cluster.internal.transport.SessionListener;
+import dev.talma.cluster.internal.transport.UncachedDnsResolver;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
@@ -106,7 +106,7 @@ public final class Membership implements SessionListener, AutoCloseable {
     mesh = new ConnectionMesh(loop, this::network, sessions, timing.lease(), listener, suspicions);
     seedConnector =
         new SeedConnector(
-            loop, this::network, seeds, timing.rejoinInterval(), DnsResolver::resolve);
+            loop, this::network, seeds, timing.rejoinInterval(), UncachedDnsResolver::resolve);
   }
 
   private Network network() {

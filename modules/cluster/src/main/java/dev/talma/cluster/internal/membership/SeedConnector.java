@@ -4,10 +4,10 @@ import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.FoundingNodes;
 import dev.talma.cluster.internal.membership.ResolvedSeed.Endpoint;
-import dev.talma.cluster.internal.transport.DnsResolver;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.TlsRejectedException;
+import dev.talma.cluster.internal.transport.UncachedDnsResolver;
 import dev.talma.cluster.internal.transport.VersionMisfitException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -180,7 +180,7 @@ final class SeedConnector {
     for (Entry entry : entries.values()) {
       boolean isOld = System.nanoTime() - entry.lookedUpAt > CONNECTED_WAIT.toNanos();
       if (entry.seed.endpoints().stream().anyMatch(entry::isMissing)
-          || (isOld && DnsResolver.isName(entry.address.host()))) {
+          || (isOld && UncachedDnsResolver.isName(entry.address.host()))) {
         lookUp(entry);
       }
     }

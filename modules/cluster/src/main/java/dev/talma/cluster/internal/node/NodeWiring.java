@@ -11,7 +11,7 @@ import dev.talma.cluster.internal.agreement.ShardOwners;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.coordination.AddressChecks;
 import dev.talma.cluster.internal.coordination.AgreementDriver;
-import dev.talma.cluster.internal.coordination.JoinCheck;
+import dev.talma.cluster.internal.coordination.ConflictingMemberDetector;
 import dev.talma.cluster.internal.coordination.Members;
 import dev.talma.cluster.internal.coordination.MembershipBackend;
 import dev.talma.cluster.internal.coordination.MemoryViewStore;
@@ -39,7 +39,7 @@ import dev.talma.cluster.internal.sharding.PlacementDriver;
 import dev.talma.cluster.internal.transport.NettyNetwork;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.ProtocolVersions;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.durable.Store;
 import dev.talma.jdbc.StoreDatabase;
 import dev.talma.jdbc.StoreFeatures;
@@ -88,7 +88,7 @@ final class NodeWiring {
   final Logger log = WarmUp.logger("dev.talma.cluster");
   final Map<String, ActorType<?>> types = new LinkedHashMap<>();
   final PlacementDriver driver;
-  final WireSchema schema;
+  final SerializableTypeRegistry schema;
   final NamedActorRouter router;
   final NodeRefResolver resolver;
   final Membership membership;
@@ -112,9 +112,10 @@ final class NodeWiring {
   private final ExportedActors exportedActors;
   private final boolean isDevelopment;
   private final ProtocolVersions versions;
-  private final JoinCheck joinCheck;
+  private final ConflictingMemberDetector joinCheck;
   private final AddressChecks addressChecks = new AddressChecks(this::identify);
-  private final UnconnectedClients unconnectedClients = new UnconnectedClients();
+  private final NeverConnectedClientDetector unconnectedClients =
+      new NeverConnectedClientDetector();
   private @Nullable NettyNetwork network;
 
   /// Runs the checks that are repeated every second. This thread may run code of the program.
@@ -153,7 +154,8 @@ final class NodeWiring {
     }
     SystemMessageTypes systemMessageTypes =
         new SystemMessageTypes(types.values().stream().<Class<?>>map(ActorType::protocol).toList());
-    this.schema = WireSchema.ofRoots(SerializableRoots.of(settings, systemMessageTypes));
+    this.schema =
+        SerializableTypeRegistry.ofRoots(SerializableRoots.of(settings, systemMessageTypes));
     PeerTypeCatalog catalog = PeerTypeCatalog.of(settings, schema.table());
     this.catalogBytes = catalog.bytes();
     this.encoder =
@@ -197,7 +199,7 @@ final class NodeWiring {
           unreachableMembers.suspects(all.keySet());
         });
     this.joinCheck =
-        new JoinCheck(
+        new ConflictingMemberDetector(
             id,
             member -> views.isConfirmed(member.id()) && refusal(member).isPresent(),
             settings.timing().lease(),

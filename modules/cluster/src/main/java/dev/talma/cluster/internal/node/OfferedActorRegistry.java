@@ -6,7 +6,7 @@ import dev.talma.ExitReason;
 import dev.talma.NameTakenException;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.link.RemoteTarget;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.remote.EndListener;
 import dev.talma.remote.Gateway;
 import dev.talma.spi.PlainText;
@@ -172,6 +172,6 @@ final class OfferedActorRegistry {
               + " cannot be the protocol of an offer, because this node cannot send it. Register"
               + " it with ClusterSettings.withMessages");
     }
-    return WireSchema.nameOf(protocol);
+    return SerializableTypeRegistry.nameOf(protocol);
   }
 }

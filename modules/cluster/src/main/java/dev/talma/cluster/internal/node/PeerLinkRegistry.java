@@ -16,7 +16,7 @@ import dev.talma.cluster.internal.transport.SessionListener;
 import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.wire.PeerCodec;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.jdbc.WarmUp;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -41,7 +41,7 @@ import org.slf4j.Logger;
 final class PeerLinkRegistry implements SessionListener {
 
   private final Logger log = WarmUp.logger("dev.talma.cluster");
-  private final WireSchema schema;
+  private final SerializableTypeRegistry schema;
   private final Room limits;
   private final TypeCompatibilityCheck typeCheck;
   private final BiFunction<ReliableChannel, PeerCodec, PeerLink> linkFactory;
@@ -80,9 +80,9 @@ final class PeerLinkRegistry implements SessionListener {
 
   /// @param limits how many frames and bytes may wait for a node without a session
   PeerLinkRegistry(
-      WireSchema schema,
+      SerializableTypeRegistry schema,
       Room limits,
-      TypeCompatibilityCheck mismatches,
+      TypeCompatibilityCheck typeCheck,
       BiFunction<ReliableChannel, PeerCodec, PeerLink> linkFactory,
       InboundFrameHandler inbound,
       SessionListener membership,
@@ -90,7 +90,7 @@ final class PeerLinkRegistry implements SessionListener {
       Events events) {
     this.schema = schema;
     this.limits = limits;
-    this.typeCheck = mismatches;
+    this.typeCheck = typeCheck;
     this.linkFactory = linkFactory;
     this.inbound = inbound;
     this.membership = membership;
@@ -148,7 +148,7 @@ final class PeerLinkRegistry implements SessionListener {
       contact.executor.add(new ReliableChannel.Lost(abandoned, 0)::report);
     }
     switch (contact.link.channel().onSessionOpened(session)) {
-      case FITS -> {
+      case RESUMED -> {
         membership.onOpened(session);
         views.opened(
             session, contact.mismatches.stream().noneMatch(TypeCompatibilityCheck.Mismatch::there));

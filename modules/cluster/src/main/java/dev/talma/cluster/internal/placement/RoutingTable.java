@@ -98,7 +98,7 @@ public final class RoutingTable {
   /// {@return as [#formerOwner], for a move to any node}
   ///
   /// @param key the actor
-  public Optional<NodeId> originOfMove(NamedActorKey key) {
+  public Optional<NodeId> formerOwnerOfAnyMove(NamedActorKey key) {
     return moveOf(key).flatMap(ShardMove::from);
   }
 

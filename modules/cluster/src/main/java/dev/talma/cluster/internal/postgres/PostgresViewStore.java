@@ -4,9 +4,9 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.MemberRow;
 import dev.talma.cluster.internal.agreement.MembershipTable;
 import dev.talma.cluster.internal.agreement.NodeReport;
-import dev.talma.cluster.internal.agreement.StoredFormat;
 import dev.talma.cluster.internal.agreement.TableCommand;
 import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.agreement.ViewAndReportCodec;
 import dev.talma.cluster.internal.agreement.ViewStore;
 import dev.talma.jdbc.CommitWarnings;
 import dev.talma.jdbc.WriteLimit;
@@ -183,7 +183,7 @@ public final class PostgresViewStore implements ViewStore {
                   text(node.incarnation()),
                   beat,
                   follows,
-                  bytes(StoredFormat.bytes(report)),
+                  bytes(ViewAndReportCodec.bytes(report)),
                   SETTINGS);
       case TableCommand.Revoke(NodeId node, long beat, long since) ->
           "update talma_node set revoked = greatest(revoked, %s) where %s and %s"
@@ -192,7 +192,7 @@ public final class PostgresViewStore implements ViewStore {
           "delete from talma_node where %s and %s".formatted(row(node, beat), SETTINGS);
       case TableCommand.Replace(View next) when next.number() == 1 ->
           "insert into talma_cluster select %s, 1, %s where %s on conflict do nothing"
-              .formatted(cluster, bytes(StoredFormat.bytes(next)), SETTINGS);
+              .formatted(cluster, bytes(ViewAndReportCodec.bytes(next)), SETTINGS);
       case TableCommand.Replace(View next) ->
           """
           update talma_cluster set view_number = %s, view = %s
@@ -200,7 +200,7 @@ public final class PostgresViewStore implements ViewStore {
           """
               .formatted(
                   next.number(),
-                  bytes(StoredFormat.bytes(next)),
+                  bytes(ViewAndReportCodec.bytes(next)),
                   cluster,
                   next.number() - 1,
                   SETTINGS);
@@ -230,12 +230,12 @@ public final class PostgresViewStore implements ViewStore {
         String name = row.getString(1);
         byte[] body = row.getBytes(6);
         if (name == null) {
-          view = body == null ? last : StoredFormat.view(body);
+          view = body == null ? last : ViewAndReportCodec.view(body);
         } else {
           rows.put(
               new NodeId(name, row.getString(2)),
               new MemberRow(
-                  row.getLong(3), row.getLong(4), row.getLong(5), StoredFormat.report(body)));
+                  row.getLong(3), row.getLong(4), row.getLong(5), ViewAndReportCodec.report(body)));
         }
       }
     }

@@ -2,7 +2,7 @@ package dev.talma.cluster.internal.postgres;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.agreement.StoredFormat;
+import dev.talma.cluster.internal.agreement.ViewAndReportCodec;
 import dev.talma.durable.StoreException;
 import dev.talma.spi.PlainText;
 import java.sql.Connection;
@@ -32,7 +32,7 @@ public final class StoredMembers {
                       cluster,
                       views.isEmpty() ? "It has none at all" : "It has " + views.keySet())));
     }
-    return StoredFormat.view(view).members().stream()
+    return ViewAndReportCodec.view(view).members().stream()
         .filter(member -> !member.isClient())
         .map(AgreedMember::address)
         .toList();

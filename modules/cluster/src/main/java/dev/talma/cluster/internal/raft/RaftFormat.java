@@ -1,7 +1,7 @@
 package dev.talma.cluster.internal.raft;
 
-import dev.talma.cluster.internal.agreement.AgreementReader;
-import dev.talma.cluster.internal.agreement.AgreementWriter;
+import dev.talma.cluster.internal.agreement.AgreementDecoder;
+import dev.talma.cluster.internal.agreement.AgreementEncoder;
 import dev.talma.cluster.internal.agreement.ClusterIdentity;
 import dev.talma.cluster.internal.agreement.MembershipTable;
 import dev.talma.cluster.internal.agreement.TableCommand;
@@ -48,7 +48,7 @@ final class RaftFormat {
   private RaftFormat() {}
 
   static byte[] bytes(Packet packet) {
-    AgreementWriter out = new AgreementWriter();
+    AgreementEncoder out = new AgreementEncoder();
     voterId(packet.to, out);
     voterId(packet.message.getSender(), out).number(packet.message.getTerm());
     switch (packet.message) {
@@ -102,12 +102,12 @@ final class RaftFormat {
 
   /// @throws MalformedException if the bytes are malformed
   static Packet read(ClusterIdentity group, byte[] bytes) {
-    return AgreementReader.read(
+    return AgreementDecoder.read(
         bytes, in -> new Packet(voterId(in), message(group, voterId(in), small(in), in)));
   }
 
   private static RaftMessage message(
-      ClusterIdentity group, VoterId sender, int term, AgreementReader in) {
+      ClusterIdentity group, VoterId sender, int term, AgreementDecoder in) {
     int kind = in.kind();
     return switch (kind) {
       case 1 ->
@@ -214,39 +214,40 @@ final class RaftFormat {
               .setLastLogTerm(small(in))
               .setLastLogIndex(in.number())
               .build();
-      default -> throw AgreementReader.unknown("message of Raft", kind);
+      default -> throw AgreementDecoder.unknown("message of Raft", kind);
     };
   }
 
-  private static int small(AgreementReader in) {
+  private static int small(AgreementDecoder in) {
     return in.upTo(Integer.MAX_VALUE);
   }
 
   // --- voter ids
 
-  private static AgreementWriter voterId(RaftEndpoint endpoint, AgreementWriter out) {
+  private static AgreementEncoder voterId(RaftEndpoint endpoint, AgreementEncoder out) {
     VoterId voterId = (VoterId) endpoint;
     return out.node(voterId.node()).number(voterId.view()).number(voterId.serial());
   }
 
-  private static VoterId voterId(AgreementReader in) {
+  private static VoterId voterId(AgreementDecoder in) {
     return new VoterId(in.node(), in.number(), in.number());
   }
 
-  private static AgreementWriter voterIds(Collection<RaftEndpoint> voterIds, AgreementWriter out) {
+  private static AgreementEncoder voterIds(
+      Collection<RaftEndpoint> voterIds, AgreementEncoder out) {
     return out.all(voterIds, (RaftEndpoint each) -> voterId(each, out));
   }
 
-  private static List<RaftEndpoint> voterIds(AgreementReader in) {
+  private static List<RaftEndpoint> voterIds(AgreementDecoder in) {
     return in.all(() -> voterId(in));
   }
 
-  private static AgreementWriter group(RaftGroupMembersView group, AgreementWriter out) {
+  private static AgreementEncoder group(RaftGroupMembersView group, AgreementEncoder out) {
     voterIds(group.getMembers(), out.number(group.getLogIndex()));
     return voterIds(group.getVotingMembers(), out);
   }
 
-  private static RaftGroupMembersView group(AgreementReader in) {
+  private static RaftGroupMembersView group(AgreementDecoder in) {
     return MODELS
         .createRaftGroupMembersViewBuilder()
         .setLogIndex(in.number())
@@ -257,7 +258,7 @@ final class RaftFormat {
 
   // --- the log
 
-  private static void entry(LogEntry entry, AgreementWriter out) {
+  private static void entry(LogEntry entry, AgreementEncoder out) {
     out.number(entry.getIndex()).number(entry.getTerm());
     switch (entry.getOperation()) {
       case TableCommand command -> out.kind(1).command(command);
@@ -270,7 +271,7 @@ final class RaftFormat {
     }
   }
 
-  private static LogEntry entry(AgreementReader in) {
+  private static LogEntry entry(AgreementDecoder in) {
     return MODELS
         .createLogEntryBuilder()
         .setIndex(in.number())
@@ -279,7 +280,7 @@ final class RaftFormat {
         .build();
   }
 
-  private static Object operation(AgreementReader in) {
+  private static Object operation(AgreementDecoder in) {
     int kind = in.kind();
     return switch (kind) {
       case 1 -> in.command();
@@ -292,19 +293,19 @@ final class RaftFormat {
               .setMode(MODES.get(in.upTo(MODES.size() - 1)))
               .build();
       case 3 -> NEW_TERM;
-      default -> throw AgreementReader.unknown("operation of Raft", kind);
+      default -> throw AgreementDecoder.unknown("operation of Raft", kind);
     };
   }
 
   /// A snapshot has one chunk, with the whole table.
-  private static void chunk(SnapshotChunk chunk, AgreementWriter out) {
+  private static void chunk(SnapshotChunk chunk, AgreementEncoder out) {
     out.number(chunk.getIndex())
         .number(chunk.getTerm())
         .table((MembershipTable) chunk.getOperation());
     group(chunk.getGroupMembersView(), out);
   }
 
-  private static SnapshotChunk chunk(AgreementReader in) {
+  private static SnapshotChunk chunk(AgreementDecoder in) {
     return MODELS
         .createSnapshotChunkBuilder()
         .setIndex(in.number())

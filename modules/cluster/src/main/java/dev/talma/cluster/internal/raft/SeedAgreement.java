@@ -71,7 +71,7 @@ public final class SeedAgreement implements Agreement {
   private final Queue<AgreementMessage.Renewed> ownAnswers = new ArrayDeque<>();
 
   private @Nullable RaftReplica replica;
-  private @Nullable LeaderDuties leaderDuties;
+  private @Nullable LeaderViewAndVoterUpdater updater;
 
   /// The writes of a former leadership may never end, so each leadership has a new object.
   private RenewalCoalescer renewalCoalescer = new RenewalCoalescer();
@@ -165,8 +165,8 @@ public final class SeedAgreement implements Agreement {
     if (now - nextRenewal >= 0) {
       renew(now);
     }
-    if (leaderDuties != null) {
-      leaderDuties.tick();
+    if (updater != null) {
+      updater.tick();
     }
     leaderMayHaveWork = true;
     runRaft(now);
@@ -277,7 +277,7 @@ public final class SeedAgreement implements Agreement {
   }
 
   private void stepDown() {
-    leaderDuties = null;
+    updater = null;
     renewalCoalescer = new RenewalCoalescer();
   }
 
@@ -472,8 +472,8 @@ public final class SeedAgreement implements Agreement {
 
   // --- Raft
 
-  /// Runs the Raft replica and the [LeaderDuties] until they wait for a message or for a later
-  /// time.
+  /// Runs the Raft replica and the [LeaderViewAndVoterUpdater] until they wait for a message or for
+  /// a later time.
   private void runRaft(long now) {
     for (RaftReplica current = replica; current != null; current = replica) {
       current.run(now);
@@ -501,18 +501,18 @@ public final class SeedAgreement implements Agreement {
       stepDown();
       return false;
     }
-    if (leaderDuties == null) {
+    if (updater == null) {
       boolean isSuccessor =
           discovery.attempt().filter(AgreementMessage.Found::isSuccessor).isPresent();
-      leaderDuties =
-          new LeaderDuties(
+      updater =
+          new LeaderViewAndVoterUpdater(
               current, agreementSettings, port, connected::containsKey, isSuccessor, now);
       renew(now);
       return true;
     }
-    boolean isDue = leaderMayHaveWork || leaderDuties.hasFinished();
+    boolean isDue = leaderMayHaveWork || updater.hasFinished();
     leaderMayHaveWork = false;
-    return isDue && leaderDuties.work(now);
+    return isDue && updater.work(now);
   }
 
   /// Passes a Raft message to the replica that it is addressed to. If a leader addresses this node

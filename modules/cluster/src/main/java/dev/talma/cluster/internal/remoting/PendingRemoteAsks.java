@@ -49,11 +49,11 @@ public final class PendingRemoteAsks {
   private record Waiting(
       PendingReply reply,
       Class<?> request,
-      ForwardedAskTracker forwardedAskTracker,
+      ForwardedAskLocator forwardedAskTracker,
       Object target,
       String lost,
       Map<NodeId, Consumer<PendingReply>> early) {
-    Waiting with(ForwardedAskTracker changed, String why) {
+    Waiting with(ForwardedAskLocator changed, String why) {
       return new Waiting(reply, request, changed, target, why, early);
     }
 
@@ -93,7 +93,7 @@ public final class PendingRemoteAsks {
     waiting.put(
         correlation,
         new Waiting(
-            reply, request, ForwardedAskTracker.of(responder), target, "it was lost", Map.of()));
+            reply, request, ForwardedAskLocator.of(responder), target, "it was lost", Map.of()));
     String why = closed;
     // read after the ask was added, so that either this method or close() ends the ask
     if (why != null) {

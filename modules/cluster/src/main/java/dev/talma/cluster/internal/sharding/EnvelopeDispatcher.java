@@ -24,7 +24,7 @@ public final class EnvelopeDispatcher {
   private final Gateway gateway;
   private final OutboundEncoder encoder;
   private final TrafficCounters traffic;
-  private final NamedLinks namedLinks = new NamedLinks();
+  private final LinkedActorLocations namedLinks = new LinkedActorLocations();
 
   public EnvelopeDispatcher(Gateway gateway, OutboundEncoder encoder, TrafficCounters traffic) {
     this.gateway = gateway;
@@ -44,7 +44,7 @@ public final class EnvelopeDispatcher {
     return traffic;
   }
 
-  NamedLinks namedLinks() {
+  LinkedActorLocations namedLinks() {
     return namedLinks;
   }
 

@@ -35,7 +35,7 @@ final class Handoffs implements PlacementDriver.Actors {
   /// The longest pause between two fetches. After a fetch with messages, the pause is shorter.
   private static final int FETCH_MILLIS = 50;
 
-  final DelayedHandoffRelay relay;
+  final FormerOwnerMessageRelay relay;
   private final NamedActorRouter router;
   private final Activations activations;
   private final EnvelopeDispatcher dispatcher;
@@ -54,7 +54,7 @@ final class Handoffs implements PlacementDriver.Actors {
 
   /// How long a closing node lets an actor stay for its open work. The node needs the rest of its leave
   /// timeout to hand the actor over.
-  private final Duration askWait;
+  private final Duration handoffDelay;
 
   Handoffs(
       NamedActorRouter router,
@@ -63,13 +63,13 @@ final class Handoffs implements PlacementDriver.Actors {
       PeerLinks links,
       PlacementDriver driver,
       Duration leaveTimeout) {
-    this.askWait = leaveTimeout.minus(leaveTimeout.dividedBy(5));
+    this.handoffDelay = leaveTimeout.minus(leaveTimeout.dividedBy(5));
     this.router = router;
     this.activations = activations;
     this.dispatcher = dispatcher;
     this.links = links;
     this.driver = driver;
-    this.relay = new DelayedHandoffRelay(router, dispatcher, driver);
+    this.relay = new FormerOwnerMessageRelay(router, dispatcher, driver);
   }
 
   private ActorLocation locate(Activation activation) {
@@ -117,7 +117,7 @@ final class Handoffs implements PlacementDriver.Actors {
 
   /// Tells an actor to end as soon as it has no open work.
   void move(Activation activation) {
-    leave(activation, "moved to another node", true, askWait);
+    leave(activation, "moved to another node", true, handoffDelay);
   }
 
   /// Fetches the messages of the busy actors of a transfer, again and again until the transfer is
@@ -412,7 +412,7 @@ final class Handoffs implements PlacementDriver.Actors {
         }
       }
       case ActorLocation.Later() ->
-          leave(activation, "the lease of this node has ended", true, askWait);
+          leave(activation, "the lease of this node has ended", true, handoffDelay);
       case ActorLocation.There(NodeId owner, ShardTransfer transfer) -> {
         if (transfer != null) {
           join(activation, transfer);

@@ -110,7 +110,11 @@ public final class NamedWatches {
     }
     if (former == null) { // the actor may stay on its former owner, and end there
       former =
-          driver.routing().originOfMove(route.key()).filter(it -> watchAt(it, route)).orElse(null);
+          driver
+              .routing()
+              .formerOwnerOfAnyMove(route.key())
+              .filter(it -> watchAt(it, route))
+              .orElse(null);
     }
     if (former != null && !former.equals(owner.get())) {
       unwatch(route.target(), former, true);
@@ -151,7 +155,7 @@ public final class NamedWatches {
   public void lost(NodeId node) {
     watchers.forget(node, _ -> true);
     former.forget(node, _ -> true);
-    for (NamedLinks.Between link : dispatcher.namedLinks().lost(node)) {
+    for (LinkedActorLocations.Between link : dispatcher.namedLinks().lost(node)) {
       ActorRef<?> there = router.handle(link.there()).ref();
       dispatcher.exit(link.here(), there);
     }

@@ -27,9 +27,9 @@ final class Acceptor {
       String why = "too many connections are in their handshake";
       ended(channel, new Outcome.Failed(HandshakeRejection.TOO_MANY, why));
       if (scope.tls().isEmpty()) {
-        NettyChannels.refuse(channel, false, HandshakeRejection.TOO_MANY, why);
+        ConnectionOperations.refuse(channel, false, HandshakeRejection.TOO_MANY, why);
       } else {
-        NettyChannels.closeNow(channel);
+        ConnectionOperations.closeNow(channel);
       }
       return;
     }
@@ -54,9 +54,9 @@ final class Acceptor {
     if (outcome instanceof Outcome.Failed(HandshakeRejection kind, String why)) {
       String sentence = "A connection was refused (" + kind + "): " + why;
       if (kind.isAlarming()) {
-        scope.errorLog().about(NettyChannels.ip(channel), kind.name(), sentence);
+        scope.errorLog().about(ConnectionOperations.ip(channel), kind.name(), sentence);
       } else {
-        ThrottledErrorLog.aside("{} [{}]", sentence, NettyChannels.ip(channel));
+        ThrottledErrorLog.aside("{} [{}]", sentence, ConnectionOperations.ip(channel));
       }
       refused.merge(kind, 1L, Long::sum);
     }

@@ -71,17 +71,17 @@ final class ConnectionRelay {
     String why = "";
     for (InetAddress ip : scope.settings().allowed(to)) {
       ChannelFuture connected =
-          // on the same event loop, so that Forwarder needs no locks
-          NettyChannels.bootstrap(from.eventLoop(), scope.settings())
+          // on the same event loop, so that TcpProxyHandler needs no locks
+          ConnectionOperations.bootstrap(from.eventLoop(), scope.settings())
               .option(ChannelOption.AUTO_READ, false)
-              .handler(new Forwarder(from))
+              .handler(new TcpProxyHandler(from))
               .connect(new InetSocketAddress(ip, to.port()))
               .awaitUninterruptibly();
       Throwable cause = connected.cause();
       if (cause == null) {
         return connected.channel();
       }
-      why = NettyChannels.reason(cause);
+      why = ConnectionOperations.reason(cause);
     }
     throw new IOException("This node cannot connect to " + to + ": " + why);
   }
@@ -92,19 +92,19 @@ final class ConnectionRelay {
   /// @param reader the present reader of this connection
   /// @param to the connection to the other node
   static void join(Channel from, FrameReader reader, Channel to) {
-    var _ = from.pipeline().replace(reader, null, new Forwarder(to));
-    NettyChannels.begin(from, WireFormat.frame(WireFormat.FORWARDED, _ -> {}));
+    var _ = from.pipeline().replace(reader, null, new TcpProxyHandler(to));
+    ConnectionOperations.begin(from, WireFormat.frame(WireFormat.FORWARDED, _ -> {}));
     var _ = from.config().setAutoRead(true);
     var _ = to.config().setAutoRead(true);
     if (!from.isActive()) {
-      NettyChannels.closeNow(to);
+      ConnectionOperations.closeNow(to);
     } else if (!to.isActive()) {
-      NettyChannels.closeNow(from);
+      ConnectionOperations.closeNow(from);
     }
   }
 
   /// Closes all forwarded connections.
   void close() {
-    forwarded.forEach(NettyChannels::closeNow);
+    forwarded.forEach(ConnectionOperations::closeNow);
   }
 }

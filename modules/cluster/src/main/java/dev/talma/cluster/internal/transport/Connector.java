@@ -187,7 +187,7 @@ final class Connector {
   private void begin(
       Way way, InetAddress ip, CompletableFuture<Outcome> outcome, AtomicBoolean hasHeard) {
     var _ =
-        NettyChannels.bootstrap(loops, scope.settings())
+        ConnectionOperations.bootstrap(loops, scope.settings())
             .handler(
                 new ChannelInitializer<>() {
                   @Override
@@ -209,7 +209,7 @@ final class Connector {
             .addListener(
                 done -> {
                   if (!done.isSuccess()) {
-                    String why = NettyChannels.reason(done.cause());
+                    String why = ConnectionOperations.reason(done.cause());
                     outcome.complete(new Outcome.Failed(kind(done.cause()), why));
                   }
                 });

@@ -171,7 +171,7 @@ final class FrameWriter {
                   if (done.isSuccess()) {
                     accepted += length;
                   } else {
-                    NettyChannels.closeNow(channel);
+                    ConnectionOperations.closeNow(channel);
                   }
                 });
     return true;

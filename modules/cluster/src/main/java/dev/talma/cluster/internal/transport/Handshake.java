@@ -66,7 +66,7 @@ class Handshake implements FrameSink {
   private @Nullable TcpSession session;
 
   /// What this node has told the peer about the new session.
-  private @Nullable HandshakeCompletion own;
+  private @Nullable FinalHandshakeFrame own;
 
   /// @param way how this node reaches the peer; empty if the peer has opened the connection
   /// @param outcome gets the result
@@ -117,7 +117,7 @@ class Handshake implements FrameSink {
   /// Sends the first bytes of this node.
   private void greet(byte[] frame) {
     greeted = true;
-    NettyChannels.begin(channel, frame);
+    ConnectionOperations.begin(channel, frame);
   }
 
   /// Called when another node forwards the connection. So the handshake begins anew, with the node
@@ -144,8 +144,8 @@ class Handshake implements FrameSink {
       case WireFormat.HELLO -> isKnown ? -1 : WireFormat.MAX_HELLO;
       case WireFormat.HEARD -> awaitsHeard ? 0 : -1;
       case WireFormat.OPEN ->
-          isKnown && !leads && session == null ? HandshakeCompletion.MAX_LENGTH : -1;
-      case WireFormat.OPENED -> leads && own != null ? HandshakeCompletion.MAX_LENGTH : -1;
+          isKnown && !leads && session == null ? FinalHandshakeFrame.MAX_LENGTH : -1;
+      case WireFormat.OPENED -> leads && own != null ? FinalHandshakeFrame.MAX_LENGTH : -1;
       case WireFormat.FORWARDED -> !forwarded && way.flatMap(Way::relay).isPresent() ? 0 : -1;
       case WireFormat.REFUSED -> greeted ? 1 + WireFormat.MAX_SENTENCE : -1;
       default -> -1;
@@ -161,8 +161,8 @@ class Handshake implements FrameSink {
         propose(Objects.requireNonNull(peer), null);
       }
       case WireFormat.OPEN ->
-          propose(Objects.requireNonNull(peer), HandshakeCompletion.read(payload));
-      case WireFormat.OPENED -> start(HandshakeCompletion.read(payload));
+          propose(Objects.requireNonNull(peer), FinalHandshakeFrame.read(payload));
+      case WireFormat.OPENED -> start(FinalHandshakeFrame.read(payload));
       case WireFormat.FORWARDED -> way.ifPresent(this::forwarded);
       default -> refused(payload);
     }
@@ -214,12 +214,12 @@ class Handshake implements FrameSink {
   /// Proposes a session, or accepts the proposal of the peer.
   ///
   /// @param theirs the proposal of the peer; null if this node proposes
-  private void propose(Hello other, @Nullable HandshakeCompletion theirs) {
+  private void propose(Hello other, @Nullable FinalHandshakeFrame theirs) {
     boolean isRelayed = forwarded || other.relay().isPresent();
     TcpSession made = new TcpSession(channel, reader, other, isRelayed, scope);
     Optional<CompletableFuture<Void>> former = scope.sessionRegistry().enter(made);
     if (former.isEmpty()) {
-      NettyChannels.refuse(
+      ConnectionOperations.refuse(
           channel, true, HandshakeRejection.BUSY, scope.self().node() + " has a session");
       boolean _ = end(new Outcome.Elsewhere(other));
       return;
@@ -228,8 +228,8 @@ class Handshake implements FrameSink {
     Runnable next =
         () -> {
           if (!over) {
-            HandshakeCompletion ours =
-                new HandshakeCompletion(
+            FinalHandshakeFrame ours =
+                new FinalHandshakeFrame(
                     scope.listener().resumeState(other.node()),
                     scope.settings().limits().messages(),
                     scope.handshakeData().apply(made.version()));
@@ -249,9 +249,9 @@ class Handshake implements FrameSink {
     }
   }
 
-  private void start(HandshakeCompletion theirs) {
+  private void start(FinalHandshakeFrame theirs) {
     TcpSession made = session;
-    HandshakeCompletion ours = own;
+    FinalHandshakeFrame ours = own;
     if (made != null && ours != null && finish()) {
       made.start(ours, theirs);
       outcome.complete(new Outcome.Made(made));
@@ -266,7 +266,7 @@ class Handshake implements FrameSink {
     String sentence = WireFormat.sentence(payload);
     if (kind == HandshakeRejection.BUSY && peer != null) {
       boolean _ = end(new Outcome.Elsewhere(peer));
-      NettyChannels.closeNow(channel);
+      ConnectionOperations.closeNow(channel);
     } else {
       fail(
           kind,
@@ -301,19 +301,19 @@ class Handshake implements FrameSink {
   /// Ends the handshake without a session, and closes the connection.
   final void fail(HandshakeRejection kind, String why) {
     boolean _ = end(new Outcome.Failed(kind, why));
-    NettyChannels.closeNow(channel);
+    ConnectionOperations.closeNow(channel);
   }
 
   /// Ends the handshake without a session, and tells the peer why.
   final void refuse(HandshakeRejection kind, String why) {
-    NettyChannels.refuse(channel, greeted, kind, why);
+    ConnectionOperations.refuse(channel, greeted, kind, why);
     boolean _ = end(new Outcome.Failed(kind, why));
   }
 
   @Override
   public void failed(Throwable cause) {
-    HandshakeRejection kind = NettyChannels.kind(cause);
-    String why = NettyChannels.reason(cause);
+    HandshakeRejection kind = ConnectionOperations.kind(cause);
+    String why = ConnectionOperations.reason(cause);
     if (cause instanceof Malformed) {
       refuse(kind, why);
       return;

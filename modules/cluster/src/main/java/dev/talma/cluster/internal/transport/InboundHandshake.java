@@ -48,11 +48,12 @@ final class InboundHandshake extends Handshake {
               .whenComplete(
                   (target, failure) -> {
                     if (target == null) {
-                      refuse(HandshakeRejection.NOT_FORWARDED, NettyChannels.reason(failure));
+                      refuse(
+                          HandshakeRejection.NOT_FORWARDED, ConnectionOperations.reason(failure));
                     } else if (end(new Outcome.Elsewhere(asker))) {
                       ConnectionRelay.join(channel, reader(), target);
                     } else {
-                      NettyChannels.closeNow(target);
+                      ConnectionOperations.closeNow(target);
                     }
                   });
     }

@@ -128,7 +128,7 @@ public final class NettyNetwork implements Network {
           "Cannot listen on "
               + settings.bind()
               + ": "
-              + NettyChannels.reason(cause)
+              + ConnectionOperations.reason(cause)
               + advice(cause),
           cause);
     }

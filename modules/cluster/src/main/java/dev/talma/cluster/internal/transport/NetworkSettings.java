@@ -145,7 +145,7 @@ public record NetworkSettings(
   public List<InetAddress> allowed(Address to) throws IOException {
     List<InetAddress> all;
     try {
-      all = DnsResolver.resolve(to.host());
+      all = UncachedDnsResolver.resolve(to.host());
     } catch (UnknownHostException e) {
       throw new IOException("the host name is not known", e);
     }

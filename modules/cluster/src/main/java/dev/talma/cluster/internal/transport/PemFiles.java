@@ -102,7 +102,8 @@ public record PemFiles(
     try {
       byte[] der = Base64.getMimeDecoder().decode(found.group(2));
       return KeyFactory.getInstance(of.getAlgorithm())
-          .generatePrivate(new PKCS8EncodedKeySpec(isTraditional ? Pkcs8.wrap(der, of) : der));
+          .generatePrivate(
+              new PKCS8EncodedKeySpec(isTraditional ? Pkcs8KeyConverter.wrap(der, of) : der));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "The key file %s does not hold a key of the kind of the certificate's, %s: %s"

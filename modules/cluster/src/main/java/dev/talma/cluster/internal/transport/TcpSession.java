@@ -184,7 +184,7 @@ final class TcpSession implements Session, FrameSink {
 
   /// Called on the event loop at the end of the handshake. Tells the listener about the session,
   /// and then starts to send frames.
-  void start(HandshakeCompletion ours, HandshakeCompletion theirs) {
+  void start(FinalHandshakeFrame ours, FinalHandshakeFrame theirs) {
     resumeState = ours.resumeState();
     peerResumeState = theirs.resumeState();
     handshakeData = theirs.handshakeData();
@@ -237,7 +237,7 @@ final class TcpSession implements Session, FrameSink {
       // This node has ended the session already, so frames are dropped. If the peer also ends the
       // session, the connection is closed at once.
       if (type == WireFormat.CLOSE) {
-        NettyChannels.closeNow(channel);
+        ConnectionOperations.closeNow(channel);
       }
       return;
     }
@@ -393,7 +393,7 @@ final class TcpSession implements Session, FrameSink {
       currentHeartbeat.stop();
     }
     if (!farewell || currentHeartbeat == null || !channel.isActive()) {
-      NettyChannels.closeNow(channel);
+      ConnectionOperations.closeNow(channel);
       return;
     }
     // The peer closes the connection when it has read the closing frame, and therefore also all
@@ -405,15 +405,15 @@ final class TcpSession implements Session, FrameSink {
             .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     var _ =
         loop.schedule(
-            () -> NettyChannels.closeNow(channel), FAREWELL_MILLIS, TimeUnit.MILLISECONDS);
+            () -> ConnectionOperations.closeNow(channel), FAREWELL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override
   public void failed(Throwable cause) {
     if (!(cause instanceof IOException)) {
-      logError("A connection is closed: " + NettyChannels.reason(cause));
+      logError("A connection is closed: " + ConnectionOperations.reason(cause));
     }
-    giveUp("the connection was lost: " + NettyChannels.reason(cause));
+    giveUp("the connection was lost: " + ConnectionOperations.reason(cause));
   }
 
   /// Called when the connection is closed. Reports the end of the session, and the frames that the

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// the payload.
 ///
 /// In the handshake, both nodes send [#HELLO], and [#HEARD] may follow. Then one of them sends
-/// [#OPEN], and the other node answers with [#OPENED]. Both frames contain a [HandshakeCompletion].
+/// [#OPEN], and the other node answers with [#OPENED]. Both frames contain a [FinalHandshakeFrame].
 /// Instead of one of these frames, each node may send [#REFUSED]. The format of [#MAGIC], [#HELLO]
 /// and [#REFUSED] must never change, because nodes of different versions must understand them.
 final class WireFormat {

@@ -107,7 +107,7 @@ class MessageFormatTest {
   void viewAndReportOfFirstStoredFormatAreRead() {
     assertEquals(
         VIEW,
-        StoredFormat.view(
+        ViewAndReportCodec.view(
             HexFormat.of()
                 .parseHex(
                     "01d209000c6e6f64652d30023163010102010405126c6f63616c686f73740101000100"
@@ -115,7 +115,7 @@ class MessageFormatTest {
                         + "046462010101010102620103010e636f756e746572010c6c656164657201041111")));
     assertEquals(
         REPORT,
-        StoredFormat.report(
+        ViewAndReportCodec.report(
             HexFormat.of()
                 .parseHex(
                     "010405126c6f63616c686f7374010301046462010e636f756e7465720464620180bcc1"
@@ -125,9 +125,9 @@ class MessageFormatTest {
 
   @Test
   void laterStoredFormatIsRefused() {
-    byte[] bytes = StoredFormat.bytes(VIEW);
+    byte[] bytes = ViewAndReportCodec.bytes(VIEW);
     bytes[0] = 2;
-    var refusal = assertThrows(MalformedException.class, () -> StoredFormat.view(bytes));
+    var refusal = assertThrows(MalformedException.class, () -> ViewAndReportCodec.view(bytes));
     assertEquals("it has the format 2, and this release of Talma reads 1", refusal.getMessage());
   }
 
@@ -135,8 +135,9 @@ class MessageFormatTest {
   @Test
   void typesWithSameHostsShareTheirBytes() {
     List<String> types = IntStream.range(10, 60).mapToObj(i -> "t" + i).toList();
-    int one = StoredFormat.bytes(Views.view(IDENTITY, 1, Views.members(20), List.of("t10"))).length;
-    int all = StoredFormat.bytes(Views.view(IDENTITY, 1, Views.members(20), types)).length;
+    int one =
+        ViewAndReportCodec.bytes(Views.view(IDENTITY, 1, Views.members(20), List.of("t10"))).length;
+    int all = ViewAndReportCodec.bytes(Views.view(IDENTITY, 1, Views.members(20), types)).length;
     assertEquals(49 * 4, all - one);
   }
 

@@ -52,7 +52,7 @@ public class FakeSession extends StubSession {
   /// {@return a channel that sends its frames through this session}
   public final ReliableChannel newPipe() {
     ReliableChannel channel = new ReliableChannel(peer, 1, new Room(65_536, 64L << 20));
-    assertEquals(ReliableChannel.ResumeResult.FITS, channel.onSessionOpened(this));
+    assertEquals(ReliableChannel.ResumeResult.RESUMED, channel.onSessionOpened(this));
     proceed = channel::resumeSending;
     return channel;
   }

@@ -15,7 +15,7 @@ import dev.talma.cluster.internal.agreement.ClusterIdentity;
 import dev.talma.cluster.internal.placement.PlacementMessage;
 import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.RoutableEnvelope;
 import java.time.Duration;
@@ -59,7 +59,8 @@ class MessageFrameCodecFuzzTest {
   }
 
   private PeerLink link() {
-    WireSchema schema = WireSchema.of(List.of(Shop.class, Detour.class));
+    SerializableTypeRegistry schema =
+        SerializableTypeRegistry.of(List.of(Shop.class, Detour.class));
     return new PeerLink(
         new FakeSession(PEER).newPipe(),
         schema.peer(schema.table(), "node-2"),

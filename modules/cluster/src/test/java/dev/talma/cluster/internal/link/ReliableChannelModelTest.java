@@ -138,7 +138,7 @@ class ReliableChannelModelTest {
       }
       end = next;
       assertEquals(
-          ReliableChannel.ResumeResult.FITS,
+          ReliableChannel.ResumeResult.RESUMED,
           channel.onSessionOpened(next),
           "the pipes do not agree");
       return true;

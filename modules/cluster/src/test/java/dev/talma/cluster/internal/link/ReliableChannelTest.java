@@ -66,7 +66,7 @@ class ReliableChannelTest {
     assertEquals(Offer.ACCEPTED, channel.offer(new Numbered(0, 100)), "nothing else waits");
     assertEquals(Offer.FULL, channel.offer(frame(1)));
     channel.send(frame(2)); // this frame must not be refused
-    assertEquals(ReliableChannel.ResumeResult.FITS, channel.onSessionOpened(session));
+    assertEquals(ReliableChannel.ResumeResult.RESUMED, channel.onSessionOpened(session));
     assertEquals(List.of("0", "2"), taken(session));
     assertEquals(Offer.ACCEPTED, channel.offer(frame(3)));
     assertEquals(List.of("0", "2", "3"), taken(session));
@@ -81,7 +81,7 @@ class ReliableChannelTest {
     channel.send(frame(3));
     channel.onSessionEnded(session, session.taken()).report();
     FakeSession next = new FakeSession(PEER);
-    assertEquals(ReliableChannel.ResumeResult.FITS, channel.onSessionOpened(next));
+    assertEquals(ReliableChannel.ResumeResult.RESUMED, channel.onSessionOpened(next));
     assertEquals(List.of("1", "2", "3"), taken(next));
     assertEquals(List.of(), lost);
   }

@@ -10,7 +10,7 @@ import dev.talma.ActorType;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.NodeId;
 import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,8 +48,9 @@ class TypeCompatibilityCheckTest {
     return ClusterSettings.defaults().withTypes(type).withRoles(roles);
   }
 
-  private static WireSchema schema(ClusterSettings settings) {
-    return WireSchema.ofRoots(SerializableRoots.of(settings, new SystemMessageTypes(List.of())));
+  private static SerializableTypeRegistry schema(ClusterSettings settings) {
+    return SerializableTypeRegistry.ofRoots(
+        SerializableRoots.of(settings, new SystemMessageTypes(List.of())));
   }
 
   private static PeerTypeCatalog greeting(ClusterSettings settings) {

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.FoundingNodes;
-import dev.talma.cluster.internal.transport.DnsResolver;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.StubSession;
+import dev.talma.cluster.internal.transport.UncachedDnsResolver;
 import dev.talma.testkit.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,7 +44,7 @@ class SeedConnectorTest {
   }
 
   private List<InetAddress> resolve(String host) throws UnknownHostException {
-    if (DnsResolver.isName(host) && !dns.containsKey(host)) {
+    if (UncachedDnsResolver.isName(host) && !dns.containsKey(host)) {
       throw new UnknownHostException(host);
     }
     return dns.getOrDefault(host, List.of(host)).stream().map(InetAddress::ofLiteral).toList();

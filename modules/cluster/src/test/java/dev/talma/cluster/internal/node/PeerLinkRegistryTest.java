@@ -23,7 +23,7 @@ import dev.talma.cluster.internal.link.TypeCompatibilityCheck;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.SessionListener;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.remote.RoutableEnvelope;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Timeout;
 class PeerLinkRegistryTest {
   record Note(int number) {}
 
-  private final WireSchema schema = WireSchema.of(List.of(Note.class));
+  private final SerializableTypeRegistry schema = SerializableTypeRegistry.of(List.of(Note.class));
   private final OneNode node = new OneNode();
   private final Queue<Integer> heard = new ConcurrentLinkedQueue<>();
   private final CountDownLatch firstIsHeard = new CountDownLatch(1);

@@ -30,7 +30,7 @@ import dev.talma.cluster.internal.remoting.PendingRemoteAsks;
 import dev.talma.cluster.internal.remoting.RemoteReplySender;
 import dev.talma.cluster.internal.transport.Session.Offer;
 import dev.talma.codec.format.types.ByteInput;
-import dev.talma.codec.format.wire.WireSchema;
+import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.PendingReply;
@@ -76,7 +76,7 @@ class SharedAskTest {
   private final List<RoutableEnvelope> envelopes = new ArrayList<>();
 
   private PeerLink link(FakeSession over) {
-    WireSchema schema = WireSchema.of(List.of(Quiz.class));
+    SerializableTypeRegistry schema = SerializableTypeRegistry.of(List.of(Quiz.class));
     return new PeerLink(
         over.newPipe(),
         schema.peer(schema.table(), "x"),

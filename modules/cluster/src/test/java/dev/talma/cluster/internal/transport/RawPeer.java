@@ -67,8 +67,8 @@ final class RawPeer implements AutoCloseable {
   }
 
   private void sendCompletion(byte type) throws IOException {
-    HandshakeCompletion completion =
-        new HandshakeCompletion(
+    FinalHandshakeFrame completion =
+        new FinalHandshakeFrame(
             ChannelResumeState.NONE, Nodes.settings().limits().messages(), new byte[0]);
     out.write(completion.frame(type).array());
   }

@@ -361,7 +361,7 @@ final class TlsTest {
         };
     var full = new EmbeddedChannel();
     full.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
-    var relay = new EmbeddedChannel(counter, source.server(), new Forwarder(full));
+    var relay = new EmbeddedChannel(counter, source.server(), new TcpProxyHandler(full));
     var sender = new EmbeddedChannel(source.client(new Address("localhost", 1)));
     while (!sender.outboundMessages().isEmpty()) {
       relay.writeInbound(sender.<ByteBuf>readOutbound());

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.RandomAccess;
 import java.util.function.Predicate;
 
-/// A list that [reports][ChangeTracking] its changes.
+/// A list that [reports][MutationListeners] its changes.
 ///
 /// @param <E> the type of the elements
 final class ChangeTrackingList<E> extends AbstractList<E>
-    implements RandomAccess, ChangeTracking.Part, Serializable {
+    implements RandomAccess, MutationListeners.Part, Serializable {
   private static final long serialVersionUID = 1L;
 
   private final transient List<E> inner;

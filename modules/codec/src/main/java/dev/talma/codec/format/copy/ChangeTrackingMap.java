@@ -10,12 +10,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A map that [reports][ChangeTracking] its changes.
+/// A map that [reports][MutationListeners] its changes.
 ///
 /// @param <K> the type of the keys
 /// @param <V> the type of the values
 final class ChangeTrackingMap<K, V> extends AbstractMap<K, V>
-    implements SequencedMap<K, V>, ChangeTracking.Part, Serializable {
+    implements SequencedMap<K, V>, MutationListeners.Part, Serializable {
   private static final long serialVersionUID = 1L;
 
   private final transient SequencedMap<K, V> inner;
@@ -85,7 +85,8 @@ final class ChangeTrackingMap<K, V> extends AbstractMap<K, V>
 
       @Override
       public Iterator<Map.Entry<K, V>> iterator() {
-        return ChangeTracking.iterator(inner.entrySet().iterator(), it -> tracking(it), listener);
+        return MutationListeners.iterator(
+            inner.entrySet().iterator(), it -> tracking(it), listener);
       }
     };
   }

@@ -7,11 +7,11 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.Spliterator;
 
-/// A set that [reports][ChangeTracking] its changes.
+/// A set that [reports][MutationListeners] its changes.
 ///
 /// @param <E> the type of the elements
 final class ChangeTrackingSet<E> extends AbstractSet<E>
-    implements SequencedSet<E>, ChangeTracking.Part, Serializable {
+    implements SequencedSet<E>, MutationListeners.Part, Serializable {
   private static final long serialVersionUID = 1L;
 
   private final transient SequencedSet<E> inner;
@@ -63,7 +63,7 @@ final class ChangeTrackingSet<E> extends AbstractSet<E>
 
   @Override
   public Iterator<E> iterator() {
-    return ChangeTracking.iterator(inner.iterator(), it -> it, listener);
+    return MutationListeners.iterator(inner.iterator(), it -> it, listener);
   }
 
   @Override

@@ -52,7 +52,7 @@ public interface Copier {
     return value == copy || (value != null && copy != null && hasSameParts(value, copy));
   }
 
-  /// The records of one copy. `RecordPredecessors` follows records by their identity, so an
+  /// The records of one copy. `UnknownFieldCarryOver` follows records by their identity, so an
   /// unchanged record has to keep its copy.
   ///
   /// @param earlier the copy of each record in the pass before
@@ -61,12 +61,12 @@ public interface Copier {
   record Pass(
       IdentityHashMap<Object, Object> earlier,
       IdentityHashMap<Object, Object> copies,
-      @Nullable ChangeTracking tracking) {
+      @Nullable MutationListeners tracking) {
     public Pass(IdentityHashMap<Object, Object> earlier) {
       this(earlier, new IdentityHashMap<>(earlier.size()), null);
     }
 
-    public Pass(ChangeTracking tracking) {
+    public Pass(MutationListeners tracking) {
       this(new IdentityHashMap<>(0), new IdentityHashMap<>(0), tracking);
     }
 

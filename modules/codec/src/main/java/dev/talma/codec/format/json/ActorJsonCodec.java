@@ -3,7 +3,7 @@ package dev.talma.codec.format.json;
 import dev.talma.ActorType;
 import dev.talma.codec.format.copy.Copier;
 import dev.talma.codec.format.copy.Copiers;
-import dev.talma.codec.format.json.JsonConverter.From.Merges;
+import dev.talma.codec.format.json.ValueToJsonConverter.From.Merges;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
@@ -75,7 +75,7 @@ public final class ActorJsonCodec {
             .map(LocalRecord.class::cast)
             .toList();
     this.messages = type(walker, protocol, "the protocol" + actors);
-    JsonConverters converters = new JsonConverters(references);
+    ValueToJsonConverters converters = new ValueToJsonConverters(references);
     this.states = state.map(it -> kind(converters, it, noun + actors));
     this.requests = kind(converters, messages, "message" + actors);
     for (LocalTypeDescriptor each : walker.descriptors().values()) {
@@ -95,7 +95,7 @@ public final class ActorJsonCodec {
     }
   }
 
-  private static Kind kind(JsonConverters converters, JavaType type, String what) {
+  private static Kind kind(ValueToJsonConverters converters, JavaType type, String what) {
     return new Kind(converters.of(type, "the " + what), "A " + what, type);
   }
 
@@ -124,7 +124,7 @@ public final class ActorJsonCodec {
 
   /// {@return a description of all types within the states, messages and replies, as JSON}
   public String schema() {
-    return JsonText.write(JsonSchema.of(state, messages));
+    return JsonText.write(ActorTypeStoredSchema.of(state, messages));
   }
 
   /// {@return a sentence that names a class or field of an older schema whose stored data this
@@ -174,14 +174,14 @@ public final class ActorJsonCodec {
 
   /// Converts the values of one type to JSON, and back.
   public static final class Kind {
-    private final JsonConverter converter;
+    private final ValueToJsonConverter converter;
     private final String what;
     private final JavaType type;
 
     /// Null until the first use, because most kinds are never copied.
     private volatile @Nullable Copier copier;
 
-    private Kind(JsonConverter converter, String what, JavaType type) {
+    private Kind(ValueToJsonConverter converter, String what, JavaType type) {
       this.converter = converter;
       this.what = what;
       this.type = type;
@@ -236,8 +236,8 @@ public final class ActorJsonCodec {
       }
       return Optional.of(
           isLoaded
-              ? CopiedState.beginningWith(this, state)
-              : CopiedState.of(this, state, null, new Copier.Pass()));
+              ? ChangeDetectionSnapshot.beginningWith(this, state)
+              : ChangeDetectionSnapshot.of(this, state, null, new Copier.Pass()));
     }
 
     /// {@return a snapshot whose state reports its changes, as far as it can}
@@ -247,7 +247,7 @@ public final class ActorJsonCodec {
     /// @param listener gets the reports
     public Optional<Snapshot> snapshot(Object state, boolean isLoaded, Runnable listener) {
       return copier().canChange()
-          ? Optional.of(CopiedState.tracking(this, state, isLoaded, listener))
+          ? Optional.of(ChangeDetectionSnapshot.tracking(this, state, isLoaded, listener))
           : Optional.empty();
     }
 
@@ -282,7 +282,7 @@ public final class ActorJsonCodec {
     private String write(Object value, @Nullable RecordLocations locations, Writer text) {
       try {
         return JsonText.write(
-            text, out -> converter.write(value, new JsonConverter.To(out, locations)));
+            text, out -> converter.write(value, new ValueToJsonConverter.To(out, locations)));
       } catch (UnwritableException e) {
         throw new UnwritableException(what + " cannot be stored. " + e.getMessage(), e);
       } catch (RuntimeException | StackOverflowError e) {
@@ -297,7 +297,7 @@ public final class ActorJsonCodec {
     /// @throws MalformedException if the text is not valid JSON, or does not fit the classes of
     ///   this program
     public Object read(String text) {
-      return read(text, new JsonConverter.From(null));
+      return read(text, new ValueToJsonConverter.From(null));
     }
 
     /// {@return the value that another program has written}
@@ -305,7 +305,7 @@ public final class ActorJsonCodec {
     /// @param text the value as JSON
     /// @throws MalformedException also if a part of the text would be lost, or a value made up
     public Object readStrictly(String text) {
-      return read(text, JsonConverter.From.foreign());
+      return read(text, ValueToJsonConverter.From.foreign());
     }
 
     /// {@return as [#read(String)]}
@@ -313,7 +313,7 @@ public final class ActorJsonCodec {
     /// @param text as for [#read(String)]
     /// @throws MalformedException also if a set or a map would keep fewer entries than the text has
     public Object readWhole(String text) {
-      return read(text, new JsonConverter.From(null, Merges.NOWHERE));
+      return read(text, new ValueToJsonConverter.From(null, Merges.NOWHERE));
     }
 
     /// {@return the value that a JSON text describes, and a writer that keeps its unknown fields}
@@ -324,12 +324,12 @@ public final class ActorJsonCodec {
     /// @throws MalformedException as for [#read(String)]
     public LoadedState load(String text, SchemaHistory history) {
       UnknownFields.Found found = new UnknownFields.Found(history);
-      Object value = read(text, new JsonConverter.From(found));
+      Object value = read(text, new ValueToJsonConverter.From(found));
       return new LoadedState(
           value, new FirstWriter(UnknownFields.after(this, value, found), found.hasDefaults));
     }
 
-    Object read(String text, JsonConverter.From from) {
+    Object read(String text, ValueToJsonConverter.From from) {
       try {
         return converter.read(JsonText.parse(text), from);
       } catch (JsonMisfit e) {

@@ -22,7 +22,7 @@ final class BoundedJsonWriter extends Writer {
   }
 
   /// Called before a converter of the program runs, which can be slow, or give another text each time.
-  static void beforeConverter(JsonConverter.To to) {
+  static void beforeConverter(ValueToJsonConverter.To to) {
     if (to.out.streamWriteOutputTarget() instanceof BoundedJsonWriter text
         && !text.allowsConverters) {
       text.isExceeded = true;
@@ -31,7 +31,7 @@ final class BoundedJsonWriter extends Writer {
   }
 
   /// Called before work whose result has at least this many characters.
-  static void beforeWriting(int length, JsonConverter.To to) {
+  static void beforeWriting(int length, ValueToJsonConverter.To to) {
     if (to.out.streamWriteOutputTarget() instanceof BoundedJsonWriter text) {
       text.requireRoom(length);
     }

@@ -1,7 +1,7 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.types.IgnoredFields;
 import dev.talma.codec.format.types.JavaType;
+import dev.talma.codec.format.types.JsonIgnoreWarnings;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.TypeGraphWalker;
@@ -32,14 +32,14 @@ public final class CodecCheck implements ClassCheck {
       if (!isStored) {
         return List.of();
       }
-      var _ = new JsonConverters(new KnownSchemas.NoReferences()).of(found, place);
+      var _ = new ValueToJsonConverters(new SchemaFileContent.NoReferences()).of(found, place);
     } catch (IllegalArgumentException e) {
       throw UnsupportedTypeErrors.in(place, e);
     }
     List<String> warnings = new ArrayList<>(walker.warnings);
     for (LocalTypeDescriptor each : walker.descriptors().values()) {
       if (each instanceof LocalRecord record) {
-        IgnoredFields.of(record).forEach(warnings::add);
+        JsonIgnoreWarnings.of(record).forEach(warnings::add);
       }
     }
     return warnings;

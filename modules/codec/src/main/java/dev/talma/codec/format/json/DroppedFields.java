@@ -50,7 +50,7 @@ public final class DroppedFields {
       ActorJsonCodec.Kind kind, String text, BiPredicate<LocalRecord, String> drops) {
     Set<String> found = new TreeSet<>();
     if (hasOtherVersions) {
-      var from = new JsonConverter.From(null);
+      var from = new ValueToJsonConverter.From(null);
       from.onLacking =
           (record, fields) ->
               fields.forEach(

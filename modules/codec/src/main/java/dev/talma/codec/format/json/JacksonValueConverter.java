@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Converts the texts of `JacksonBridge`, which stay readable within the stored JSON.
-record JacksonValueConverter(SubstituteConversion conversion) implements JsonConverter {
+record JacksonValueConverter(SubstituteConversion conversion) implements ValueToJsonConverter {
   @Override
   public void write(Object value, To to) {
     JsonText.write(JsonText.parse((String) value), to.out);

@@ -19,7 +19,7 @@ import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
-import dev.talma.codec.format.types.LocalValue;
+import dev.talma.codec.format.types.LocalValueDescriptor;
 import dev.talma.codec.format.types.Scalar;
 import dev.talma.codec.format.types.SubstituteConversion;
 import dev.talma.codec.format.types.TypeNormalizer;
@@ -48,7 +48,7 @@ final class JsonExample {
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           conversion.isJson
               ? new Fields(Map.of())
-              : SqlStringFormats.example(conversion).orElseGet(() -> of(substitute));
+              : SqlValidationStringFormats.example(conversion).orElseGet(() -> of(substitute));
       case NamedType(LocalRecord record) -> record(record, false);
       case NamedType(LocalEnum constants) -> constant(constants);
       case NamedType(LocalUnion union) ->
@@ -57,7 +57,7 @@ final class JsonExample {
               .findFirst()
               .map(this::part)
               .orElse(Null.NULL);
-      case NamedType(LocalValue value) -> of(value.javaType());
+      case NamedType(LocalValueDescriptor value) -> of(value.javaType());
     };
   }
 

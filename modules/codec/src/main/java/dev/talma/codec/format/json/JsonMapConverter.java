@@ -1,8 +1,8 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.json.JsonConverters.TextConverter;
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.json.JsonNode.Items;
+import dev.talma.codec.format.json.ValueToJsonConverters.TextConverter;
 import dev.talma.codec.format.types.Utf16Surrogates;
 import dev.talma.codec.format.types.ValueWriterFactory;
 import dev.talma.codec.format.types.WriteContext;
@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 /// @param where the place of the map in words, for error messages
 record JsonMapConverter(
     boolean sorted,
-    JsonConverter key,
-    JsonConverter value,
+    ValueToJsonConverter key,
+    ValueToJsonConverter value,
     @Nullable TextConverter names,
     boolean keysNeedProgram,
     String where)
-    implements JsonConverter {
+    implements ValueToJsonConverter {
 
   @Override
   public void write(Object map, To to) {
@@ -71,8 +71,8 @@ record JsonMapConverter(
 
   private void pair(@Nullable Object mapKey, @Nullable Object mapped, To to) {
     to.out.writeStartArray();
-    JsonConverters.write(key, mapKey, "a key of " + where, to);
-    JsonConverters.write(value, mapped, "a value of " + where, to);
+    ValueToJsonConverters.write(key, mapKey, "a key of " + where, to);
+    ValueToJsonConverters.write(value, mapped, "a value of " + where, to);
     to.out.writeEndArray();
   }
 
@@ -82,7 +82,7 @@ record JsonMapConverter(
       throw WriteContext.missing("a key of " + where);
     }
     to.out.writeName(converter.text().apply(mapKey));
-    JsonConverters.write(value, mapped, "a value of " + where, to);
+    ValueToJsonConverters.write(value, mapped, "a value of " + where, to);
   }
 
   @Override
@@ -119,7 +119,7 @@ record JsonMapConverter(
       throw JsonMisfit.of(pair, "an array of a key and its value").in(place);
     }
     map.put(
-        JsonConverters.read(key, items.getFirst(), place + "[0]", from),
-        JsonConverters.read(value, items.getLast(), place + "[1]", from));
+        ValueToJsonConverters.read(key, items.getFirst(), place + "[0]", from),
+        ValueToJsonConverters.read(value, items.getLast(), place + "[1]", from));
   }
 }

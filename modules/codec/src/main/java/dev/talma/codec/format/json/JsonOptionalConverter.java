@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param type the type of the Optional
 /// @param value converts the value in the Optional
 /// @param nested whether the value in the Optional is also an Optional
-record JsonOptionalConverter(OptionalType type, JsonConverter value, boolean nested)
-    implements JsonConverter {
+record JsonOptionalConverter(OptionalType type, ValueToJsonConverter value, boolean nested)
+    implements ValueToJsonConverter {
 
   @Override
   public void write(Object optional, To to) {
@@ -43,6 +43,6 @@ record JsonOptionalConverter(OptionalType type, JsonConverter value, boolean nes
     }
     return items.isEmpty()
         ? type.defaultValue()
-        : type.of(JsonConverters.read(value, items.getFirst(), "[0]", from));
+        : type.of(ValueToJsonConverters.read(value, items.getFirst(), "[0]", from));
   }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts records to JSON objects with a field for each component. [UnknownFields] keeps the
 /// fields that the record lacks. [TypeCompatibility] describes how a record is created if fields
 /// are missing.
-final class JsonRecordConverter implements JsonConverter {
+final class JsonRecordConverter implements ValueToJsonConverter {
   /// The name of the JSON field that contains the class name, if the declared type of the record is
   /// a sealed type.
   static final String TYPE = "type";
@@ -46,7 +46,7 @@ final class JsonRecordConverter implements JsonConverter {
       String nameInUnion,
       String where,
       MethodHandle accessor,
-      JsonConverter converter,
+      ValueToJsonConverter converter,
       boolean isNullable,
       boolean isOptional) {
 
@@ -68,7 +68,7 @@ final class JsonRecordConverter implements JsonConverter {
     this.descriptor = record.descriptor();
   }
 
-  void link(JsonConverters converters) {
+  void link(ValueToJsonConverters converters) {
     for (LocalRecord.Component each : record.components()) {
       String where = "field " + each.name() + " of " + record.name;
       names.add(each.name());
@@ -126,7 +126,7 @@ final class JsonRecordConverter implements JsonConverter {
         to.out.writeNullProperty(each.isOptional ? each.name + IS_NULL : key);
       } else {
         to.out.writeName(key);
-        JsonConverters.write(each.converter, field, each.where, to);
+        ValueToJsonConverters.write(each.converter, field, each.where, to);
       }
     }
     if (to.locations != null) {
@@ -179,7 +179,7 @@ final class JsonRecordConverter implements JsonConverter {
           from.unknown.hasDefaults = true;
         }
       } else if (field != JsonNode.Null.NULL || part.isOptional || !part.isNullable) {
-        arguments[i] = JsonConverters.read(part.converter, field, "." + part.name, from);
+        arguments[i] = ValueToJsonConverters.read(part.converter, field, "." + part.name, from);
       }
     }
     from.leave();
@@ -207,7 +207,7 @@ final class JsonRecordConverter implements JsonConverter {
       Part part = parts.get(place);
       JsonNode field = fields.get(part.key(inUnion));
       if (field != null && (field != JsonNode.Null.NULL || part.isOptional || !part.isNullable)) {
-        given.put(place, JsonConverters.read(part.converter, field, "." + part.name, from));
+        given.put(place, ValueToJsonConverters.read(part.converter, field, "." + part.name, from));
       } else if (part.isIn(fields, inUnion)) {
         given.put(place, null);
       }

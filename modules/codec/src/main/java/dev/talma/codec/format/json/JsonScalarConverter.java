@@ -26,7 +26,7 @@ import java.util.UUID;
 
 /// Converts simple values to JSON. Numbers and booleans stay numbers and booleans. All other values
 /// become strings. The strings of dates and times have the format ISO 8601.
-record JsonScalarConverter(Scalar kind) implements JsonConverter {
+record JsonScalarConverter(Scalar kind) implements ValueToJsonConverter {
   private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
   @Override

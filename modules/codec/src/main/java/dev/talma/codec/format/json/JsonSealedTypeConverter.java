@@ -14,7 +14,7 @@ import java.util.Map;
 /// Converts values of a sealed type to JSON objects. The first field is `type`, with the simple
 /// name of the record or enum. For an enum, the second field is `value`, with the name of the
 /// constant.
-final class JsonSealedTypeConverter implements JsonConverter {
+final class JsonSealedTypeConverter implements ValueToJsonConverter {
   private static final String VALUE = "value";
 
   private final LocalUnion union;
@@ -32,7 +32,7 @@ final class JsonSealedTypeConverter implements JsonConverter {
     this.union = union;
   }
 
-  void link(JsonConverters converters) {
+  void link(ValueToJsonConverters converters) {
     for (LocalTypeDescriptor each : union.members()) {
       String name = TypeNormalizer.simple(each.name);
       Member member =
@@ -62,7 +62,7 @@ final class JsonSealedTypeConverter implements JsonConverter {
         to.out.writeName(JsonRecordConverter.TYPE);
         to.out.writeString(name);
         to.out.writeName(VALUE);
-        to.out.writeString(JsonConverters.nameOf(constants, value));
+        to.out.writeString(ValueToJsonConverters.nameOf(constants, value));
         to.out.writeEndObject();
       }
       case null -> throw new ClassCastException(type.getName() + " is no part of " + union.name);
@@ -81,7 +81,7 @@ final class JsonSealedTypeConverter implements JsonConverter {
       case Member.OfRecord(JsonRecordConverter converter) -> converter.read(fields, true, from);
       case Member.OfEnum(LocalEnum constants) -> {
         if (fields.get(VALUE) instanceof Text(String constant)) {
-          yield JsonConverters.constant(constants, constant);
+          yield ValueToJsonConverters.constant(constants, constant);
         }
         throw JsonMisfit.of(node, "an object with the field \"" + VALUE + "\"");
       }

@@ -73,7 +73,7 @@ final class SchemaCompatibility {
   /// {@return a sentence that names a class or field that cannot be read; empty if all classes and
   /// fields can be read}
   ///
-  /// @param schema the older schema, which [JsonSchema] has created
+  /// @param schema the older schema, which [ActorTypeStoredSchema] has created
   /// @param state the present type of the state; empty if there is none
   /// @param messages the present type of the messages
   /// @param records gets each present record, with the names of the stored fields that it reads
@@ -84,8 +84,8 @@ final class SchemaCompatibility {
       JavaType messages,
       BiConsumer<LocalRecord, Set<String>> records) {
     Map<String, JsonNode> all = fields(schema);
-    Map<String, JsonNode> types = fields(get(all, JsonSchema.TYPES));
-    JsonNode storedState = all.get(JsonSchema.STATE);
+    Map<String, JsonNode> types = fields(get(all, ActorTypeStoredSchema.TYPES));
+    JsonNode storedState = all.get(ActorTypeStoredSchema.STATE);
     Optional<String> problem =
         storedState == null || state.isEmpty()
             ? Optional.empty()
@@ -94,7 +94,10 @@ final class SchemaCompatibility {
     return problem.or(
         () ->
             new SchemaCompatibility(types, Subject.MESSAGES, Set.of(), records)
-                .find(get(all, JsonSchema.MESSAGES), messages, "The type of the messages"));
+                .find(
+                    get(all, ActorTypeStoredSchema.MESSAGES),
+                    messages,
+                    "The type of the messages"));
   }
 
   /// {@return a sentence that names a class or enum constant which the messages of an older schema
@@ -106,8 +109,8 @@ final class SchemaCompatibility {
             ? removedFrom(protocol)
             : Set.of();
     return new SchemaCompatibility(
-            fields(get(all, JsonSchema.TYPES)), Subject.REMOVALS, declared, (_, _) -> {})
-        .find(get(all, JsonSchema.MESSAGES), messages, "The type of the messages");
+            fields(get(all, ActorTypeStoredSchema.TYPES)), Subject.REMOVALS, declared, (_, _) -> {})
+        .find(get(all, ActorTypeStoredSchema.MESSAGES), messages, "The type of the messages");
   }
 
   private static Set<String> removedFrom(LocalTypeDescriptor descriptor) {
@@ -123,10 +126,12 @@ final class SchemaCompatibility {
       }
       case CollectionType(_, JavaType element) -> list(was, is, element, what);
       case ArrayType(Class<?> component, _) when component == byte.class ->
-          was.equals(new Text(JsonSchema.BYTES)) ? Optional.empty() : differ(was, is, what);
+          was.equals(new Text(ActorTypeStoredSchema.BYTES))
+              ? Optional.empty()
+              : differ(was, is, what);
       case ArrayType(_, JavaType element) -> list(was, is, element, what);
       case MapType(_, JavaType key, JavaType value) ->
-          part(was, JsonSchema.MAP)
+          part(was, ActorTypeStoredSchema.MAP)
               .map(SchemaCompatibility::items)
               .map(
                   both ->
@@ -134,7 +139,7 @@ final class SchemaCompatibility {
                           .or(() -> find(both.getLast(), value, "A value of " + lower(what))))
               .orElseGet(() -> differ(was, is, what));
       case OptionalType(_, JavaType value) ->
-          part(was, JsonSchema.OPTIONAL)
+          part(was, ActorTypeStoredSchema.OPTIONAL)
               .map(it -> find(it, value, what))
               .orElseGet(
                   () ->
@@ -142,13 +147,13 @@ final class SchemaCompatibility {
                           ? differ(was, is, what)
                           : find(was, value, what));
       case RefType(Class<?> protocol) ->
-          part(was, JsonSchema.ACTOR)
+          part(was, ActorTypeStoredSchema.ACTOR)
                   .filter(new Text(TypeNormalizer.simple(TypeNormalizer.name(protocol)))::equals)
                   .isPresent()
               ? Optional.empty()
               : differ(was, is, what);
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
-          part(was, JsonSchema.CONVERTED)
+          part(was, ActorTypeStoredSchema.CONVERTED)
               .map(SchemaCompatibility::items)
               .map(
                   both ->
@@ -167,13 +172,13 @@ final class SchemaCompatibility {
   /// The key of a map must not become an Optional, because a map with Optional keys has another
   /// JSON format.
   private Optional<String> key(JsonNode was, JavaType is, String what) {
-    return is instanceof OptionalType && part(was, JsonSchema.OPTIONAL).isEmpty()
+    return is instanceof OptionalType && part(was, ActorTypeStoredSchema.OPTIONAL).isEmpty()
         ? differ(was, is, what)
         : find(was, is, what);
   }
 
   private Optional<String> list(JsonNode was, JavaType is, JavaType element, String what) {
-    return part(was, JsonSchema.LIST)
+    return part(was, ActorTypeStoredSchema.LIST)
         .map(it -> find(it, element, "An element of " + lower(what)))
         .orElseGet(() -> differ(was, is, what));
   }
@@ -184,14 +189,14 @@ final class SchemaCompatibility {
       return Optional.empty();
     }
     return switch (descriptor) {
-      case LocalRecord record when was.containsKey(JsonSchema.FIELDS) ->
-          record(name, fields(get(was, JsonSchema.FIELDS)), record)
+      case LocalRecord record when was.containsKey(ActorTypeStoredSchema.FIELDS) ->
+          record(name, fields(get(was, ActorTypeStoredSchema.FIELDS)), record)
               .or(() -> nulls(name, was, record))
               .or(() -> reply(name, was, record));
-      case LocalEnum constants when was.containsKey(JsonSchema.CONSTANTS) ->
-          constants(name, texts(get(was, JsonSchema.CONSTANTS)), constants);
-      case LocalUnion union when was.containsKey(JsonSchema.PARTS) ->
-          parts(name, texts(get(was, JsonSchema.PARTS)), union);
+      case LocalEnum constants when was.containsKey(ActorTypeStoredSchema.CONSTANTS) ->
+          constants(name, texts(get(was, ActorTypeStoredSchema.CONSTANTS)), constants);
+      case LocalUnion union when was.containsKey(ActorTypeStoredSchema.PARTS) ->
+          parts(name, texts(get(was, ActorTypeStoredSchema.PARTS)), union);
       default -> differ(new Text(name), new NamedType(descriptor), what);
     };
   }
@@ -225,7 +230,8 @@ final class SchemaCompatibility {
 
   private static Optional<String> nulls(
       String name, Map<String, JsonNode> was, LocalRecord record) {
-    List<String> nullable = texts(was.getOrDefault(JsonSchema.NULLABLE, new Items(List.of())));
+    List<String> nullable =
+        texts(was.getOrDefault(ActorTypeStoredSchema.NULLABLE, new Items(List.of())));
     return record.components().stream()
         .filter(each -> !each.isNullable() && nullable.contains(each.name()))
         .findFirst()
@@ -236,7 +242,7 @@ final class SchemaCompatibility {
   }
 
   private Optional<String> reply(String name, Map<String, JsonNode> was, LocalRecord record) {
-    JsonNode old = was.get(JsonSchema.REPLY);
+    JsonNode old = was.get(ActorTypeStoredSchema.REPLY);
     return old == null || subject == Subject.REMOVALS
         ? Optional.empty()
         : record.reply().flatMap(is -> find(old, is, "The reply to " + simple(name)));
@@ -302,23 +308,27 @@ final class SchemaCompatibility {
       return isNamedType(was) ? simple(name) : name;
     }
     Map<String, JsonNode> type = fields(was);
-    for (String each : List.of(JsonSchema.LIST, JsonSchema.OPTIONAL, JsonSchema.ACTOR)) {
+    for (String each :
+        List.of(
+            ActorTypeStoredSchema.LIST,
+            ActorTypeStoredSchema.OPTIONAL,
+            ActorTypeStoredSchema.ACTOR)) {
       JsonNode inner = type.get(each);
       if (inner != null) {
         return words(each, inner instanceof Text(String it) ? simple(it) : words(inner));
       }
     }
-    if (type.containsKey(JsonSchema.CONVERTED)) {
-      return words(items(get(type, JsonSchema.CONVERTED)).getFirst());
+    if (type.containsKey(ActorTypeStoredSchema.CONVERTED)) {
+      return words(items(get(type, ActorTypeStoredSchema.CONVERTED)).getFirst());
     }
-    List<JsonNode> both = items(get(type, JsonSchema.MAP));
+    List<JsonNode> both = items(get(type, ActorTypeStoredSchema.MAP));
     return "Map of " + words(both.getFirst()) + " to " + words(both.getLast());
   }
 
   private static String words(String kind, String inner) {
     return switch (kind) {
-      case JsonSchema.LIST -> "List of " + inner;
-      case JsonSchema.OPTIONAL -> "Optional of " + inner;
+      case ActorTypeStoredSchema.LIST -> "List of " + inner;
+      case ActorTypeStoredSchema.OPTIONAL -> "Optional of " + inner;
       default -> "ActorRef of " + inner;
     };
   }
@@ -327,14 +337,15 @@ final class SchemaCompatibility {
   static String words(JavaType is) {
     return switch (is) {
       case PlainType(Scalar kind, _) -> kind.text;
-      case CollectionType(_, JavaType element) -> words(JsonSchema.LIST, words(element));
-      case ArrayType(Class<?> component, _) when component == byte.class -> JsonSchema.BYTES;
-      case ArrayType(_, JavaType element) -> words(JsonSchema.LIST, words(element));
+      case CollectionType(_, JavaType element) -> words(ActorTypeStoredSchema.LIST, words(element));
+      case ArrayType(Class<?> component, _) when component == byte.class ->
+          ActorTypeStoredSchema.BYTES;
+      case ArrayType(_, JavaType element) -> words(ActorTypeStoredSchema.LIST, words(element));
       case MapType(_, JavaType key, JavaType value) ->
           "Map of " + words(key) + " to " + words(value);
-      case OptionalType(_, JavaType value) -> words(JsonSchema.OPTIONAL, words(value));
+      case OptionalType(_, JavaType value) -> words(ActorTypeStoredSchema.OPTIONAL, words(value));
       case RefType(Class<?> protocol) ->
-          words(JsonSchema.ACTOR, TypeNormalizer.simple(TypeNormalizer.name(protocol)));
+          words(ActorTypeStoredSchema.ACTOR, TypeNormalizer.simple(TypeNormalizer.name(protocol)));
       case ConvertedType(SubstituteConversion conversion, _) -> conversion.name();
       case NamedType(LocalTypeDescriptor descriptor) -> TypeNormalizer.simple(descriptor.name);
     };

@@ -49,7 +49,7 @@ public final class SchemaHistory {
       Optional<JavaType> state,
       JavaType messages,
       List<LocalRecord> records) {
-    int own = schemas.indexOf(JsonSchema.of(state, messages));
+    int own = schemas.indexOf(ActorTypeStoredSchema.of(state, messages));
     for (int i = 0; i < schemas.size(); i++) {
       int schema = i;
       Optional<String> mismatch =

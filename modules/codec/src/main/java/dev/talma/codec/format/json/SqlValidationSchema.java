@@ -17,7 +17,7 @@ import dev.talma.codec.format.types.LocalEnum;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
-import dev.talma.codec.format.types.LocalValue;
+import dev.talma.codec.format.types.LocalValueDescriptor;
 import dev.talma.codec.format.types.Scalar;
 import dev.talma.codec.format.types.SubstituteConversion;
 import dev.talma.codec.format.types.TypeGraphWalker;
@@ -107,16 +107,17 @@ public final class SqlValidationSchema {
     return switch (type) {
       case PlainType(Scalar kind, _) -> scalar(kind);
       case CollectionType(_, JavaType element) -> is("list", of(element));
-      case ArrayType(Class<?> component, _) when component == byte.class -> SqlStringFormats.BYTES;
+      case ArrayType(Class<?> component, _) when component == byte.class ->
+          SqlValidationStringFormats.BYTES;
       case ArrayType(_, JavaType element) -> is("list", of(element));
       case MapType(_, JavaType key, JavaType value) -> map(of(key), of(value));
       case OptionalType(_, OptionalType _) -> is("any");
       case OptionalType(_, JavaType value) -> is("optional", of(value));
-      case RefType _ -> SqlStringFormats.REFERENCE;
+      case RefType _ -> SqlValidationStringFormats.REFERENCE;
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           conversion.isJson
               ? is("any")
-              : SqlStringFormats.of(conversion).orElseGet(() -> of(substitute));
+              : SqlValidationStringFormats.of(conversion).orElseGet(() -> of(substitute));
       case NamedType(LocalTypeDescriptor descriptor) -> named(descriptor);
     };
   }
@@ -151,7 +152,7 @@ public final class SqlValidationSchema {
       case BIG_DECIMAL -> is("number");
       case CAUSE, EXIT_REASON -> is("any");
       case STRING -> is("string");
-      default -> SqlStringFormats.of(kind);
+      default -> SqlValidationStringFormats.of(kind);
     };
   }
 
@@ -173,7 +174,7 @@ public final class SqlValidationSchema {
         union.members().forEach(each -> parts.put(TypeNormalizer.simple(each.name), named(each)));
         yield is("sealed", new Fields(parts));
       }
-      case LocalValue value -> of(value.javaType());
+      case LocalValueDescriptor value -> of(value.javaType());
     };
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the states of one actor together with the stored fields that its classes lack. Newer
 /// classes have written these fields, and need them again after a rolling deploy or a rollback.
-/// [RecordPredecessors] decides which record of the next state gets which fields.
+/// [UnknownFieldCarryOver] decides which record of the next state gets which fields.
 ///
 /// *Threading*: immutable.
 final class UnknownFields implements StateWriter {
@@ -83,7 +83,7 @@ final class UnknownFields implements StateWriter {
     for (Map.Entry<Object, Entry> each : replaced.entrySet()) {
       List<Location> equal = byValue.getOrDefault(each.getKey(), List.of());
       if (equal.size() != 1 || !equal.getFirst().unknown.isEmpty()) {
-        return RecordPredecessors.ambiguity(each.getValue().record, each.getValue().unknown);
+        return UnknownFieldCarryOver.ambiguity(each.getValue().record, each.getValue().unknown);
       }
       equal.getFirst().unknown = each.getValue().unknown;
     }
@@ -103,7 +103,7 @@ final class UnknownFields implements StateWriter {
       throw kind.refusal(problem);
     }
     List<Location> next = locations(kind, state);
-    String ambiguity = new RecordPredecessors(last, next).handOver();
+    String ambiguity = new UnknownFieldCarryOver(last, next).handOver();
     if (ambiguity != null) {
       throw kind.refusal(ambiguity);
     }

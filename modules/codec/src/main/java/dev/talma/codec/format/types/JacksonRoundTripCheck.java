@@ -24,7 +24,8 @@ final class JacksonRoundTripCheck {
         @Override
         protected List<Field> computeValue(Class<?> type) {
           return OptionalLibraryReflection.fields(type).stream()
-              .filter(it -> !IgnoredFields.isIgnored(it) && !JacksonProbe.isHidden(it))
+              .filter(
+                  it -> !JsonIgnoreWarnings.isIgnored(it) && !JacksonReadabilityCheck.isHidden(it))
               .filter(Field::trySetAccessible)
               .toList();
         }

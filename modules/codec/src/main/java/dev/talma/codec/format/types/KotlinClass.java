@@ -92,11 +92,11 @@ public final class KotlinClass {
         throw new MalformedException("their encoding is not known");
       }
       byte[] _ = in.bytes(); // converts the texts to Kotlin's names, but the JVM's are needed
-      ProtobufMessage root = new ProtobufMessage(in);
+      KotlinMetadataProtobufReader root = new KotlinMetadataProtobufReader(in);
       this.flags = root.number(FLAGS, 0);
       this.subclasses = root.packedNumbers(CLASS_SUBCLASSES);
       this.constructors = root.messages(CLASS_CONSTRUCTORS).stream().map(this::signature).toList();
-      for (ProtobufMessage each : root.messages(CLASS_PROPERTIES)) {
+      for (KotlinMetadataProtobufReader each : root.messages(CLASS_PROPERTIES)) {
         if (each.messages(PROPERTY_RECEIVER).isEmpty()) {
           properties.put(text(each, NAME), declared(each));
         }
@@ -113,13 +113,13 @@ public final class KotlinClass {
     return type.isEnum() ? Optional.empty() : KNOWN.get(type);
   }
 
-  private String text(ProtobufMessage message, int field) {
+  private String text(KotlinMetadataProtobufReader message, int field) {
     int index = message.number(field, -1);
     return index < 0 ? "" : texts[index];
   }
 
-  private Signature signature(ProtobufMessage constructor) {
-    List<ProtobufMessage> parameters = constructor.messages(CONSTRUCTOR_PARAMETERS);
+  private Signature signature(KotlinMetadataProtobufReader constructor) {
+    List<KotlinMetadataProtobufReader> parameters = constructor.messages(CONSTRUCTOR_PARAMETERS);
     return new Signature(
         (constructor.number(FLAGS, 0) & SECONDARY) == 0,
         parameters.stream().map(it -> text(it, NAME)).toList(),
@@ -132,8 +132,8 @@ public final class KotlinClass {
             .collect(Collectors.joining()));
   }
 
-  private Declared declared(ProtobufMessage property) {
-    ProtobufMessage declared = property.message(TYPE);
+  private Declared declared(KotlinMetadataProtobufReader property) {
+    KotlinMetadataProtobufReader declared = property.message(TYPE);
     boolean isNullable = declared.number(TYPE_NULLABLE, 0) != 0;
     boolean isVariable = declared.number(TYPE_CLASS, -1) < 0;
     boolean isFromJava = !declared.messages(TYPE_UPPER_BOUND).isEmpty();
@@ -145,11 +145,11 @@ public final class KotlinClass {
         nullableElements(declared));
   }
 
-  private static List<Boolean> nullableElements(ProtobufMessage declared) {
+  private static List<Boolean> nullableElements(KotlinMetadataProtobufReader declared) {
     List<Boolean> levels = new ArrayList<>();
-    List<ProtobufMessage> arguments = declared.messages(TYPE_ARGUMENTS);
+    List<KotlinMetadataProtobufReader> arguments = declared.messages(TYPE_ARGUMENTS);
     if (!arguments.isEmpty()) {
-      for (ProtobufMessage element :
+      for (KotlinMetadataProtobufReader element :
           arguments.getLast().messages(ARGUMENT_TYPE)) { // none for a star
         levels.add(element.number(TYPE_NULLABLE, 0) != 0);
         levels.addAll(nullableElements(element));

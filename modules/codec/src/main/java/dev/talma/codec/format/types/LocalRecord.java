@@ -39,7 +39,7 @@ public final class LocalRecord extends LocalTypeDescriptor {
   /// @param name its name
   /// @param type its type
   /// @param accessor returns the component of a given record
-  /// @param field contains the component; null for a [WrapperDeconstructor]
+  /// @param field contains the component; null for a [ConvertedClassAsRecord]
   /// @param nulls whether it can be null
   /// @param hasDefault whether the constructors take [#ABSENT] for it
   public record Component(

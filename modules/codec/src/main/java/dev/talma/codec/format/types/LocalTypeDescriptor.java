@@ -7,7 +7,7 @@ import java.lang.reflect.Type;
 /// creates all instances. When all instances exist, [TypeGraphWalker] adds the fields and subtypes,
 /// because types can refer to each other.
 public abstract sealed class LocalTypeDescriptor implements ValueWriter
-    permits LocalRecord, LocalEnum, LocalUnion, LocalValue {
+    permits LocalRecord, LocalEnum, LocalUnion, LocalValueDescriptor {
   public final int number;
   public final String name;
   public final Type type;

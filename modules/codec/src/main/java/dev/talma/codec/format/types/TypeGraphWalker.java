@@ -32,11 +32,11 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Finds all types of a `WireSchema`, and numbers them. The search begins with the registered types
-/// (the *roots*). From each root, the search continues with the permitted classes of sealed types,
-/// the component types of records, the reply types of requests, and the protocols of actor
-/// references. The search finishes each root before it begins with the next root. So if a root is
-/// added at the end, the other types keep their numbers.
+/// Finds all types of a `SerializableTypeRegistry`, and numbers them. The search begins with the
+/// registered types (the *roots*). From each root, the search continues with the permitted classes
+/// of sealed types, the component types of records, the reply types of requests, and the protocols
+/// of actor references. The search finishes each root before it begins with the next root. So if a
+/// root is added at the end, the other types keep their numbers.
 public final class TypeGraphWalker {
   private static final int TYPE_DEPTH = 12;
 
@@ -112,7 +112,7 @@ public final class TypeGraphWalker {
   private void enter(Type type, String where) {
     JavaType found = resolve(type, where);
     if (!(found instanceof NamedType) && !descriptors.containsKey(type)) {
-      add(new LocalValue(descriptors.size(), wireName(type), type, found));
+      add(new LocalValueDescriptor(descriptors.size(), wireName(type), type, found));
     }
   }
 
@@ -195,7 +195,7 @@ public final class TypeGraphWalker {
     if (conversion == null) {
       throw UnsupportedTypeErrors.of(TypeNormalizer.raw(type), where);
     }
-    JacksonProbe.check(conversion, where, warnings::add);
+    JacksonReadabilityCheck.check(conversion, where, warnings::add);
     return new ConvertedType(conversion, resolve(conversion.substitute, where));
   }
 
@@ -330,7 +330,7 @@ public final class TypeGraphWalker {
 
   private Deconstructor deconstructorOf(LocalRecord record, Class<?> raw) {
     if (!isRecord(raw)) {
-      return new WrapperDeconstructor(byJackson(record.type, "a value"));
+      return new ConvertedClassAsRecord(byJackson(record.type, "a value"));
     }
     return KotlinClass.of(raw)
         .<Deconstructor>map(kotlin -> new KotlinDeconstructor(kotlin, record.type))

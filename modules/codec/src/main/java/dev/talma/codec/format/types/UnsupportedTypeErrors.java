@@ -91,7 +91,8 @@ public final class UnsupportedTypeErrors {
     }
     boolean lacksGetters =
         JacksonBridge.isBean(type)
-            && OptionalLibraryReflection.fields(type).stream().anyMatch(JacksonProbe::isHidden);
+            && OptionalLibraryReflection.fields(type).stream()
+                .anyMatch(JacksonReadabilityCheck::isHidden);
     return is
         + ", which is no record. Make it a record, an enum, or a sealed interface of these. "
         + REGISTER

@@ -60,7 +60,7 @@ public final class ValueReaderFactory {
         record.link(this);
       } else if (theirs.descriptor(i) instanceof TypeDescriptor.OfValue(String name, WireType type)
           && compatibility.problem(i) == null
-          && ours.get(name) instanceof LocalValue value) {
+          && ours.get(name) instanceof LocalValueDescriptor value) {
         byNumber[i] = of(type, value.javaType());
       }
     }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: immutable; every thread may call every method.
 public final class PeerCodec {
-  private final WireSchema schema;
+  private final SerializableTypeRegistry schema;
   private final TypeTable theirs;
   private final TypeCompatibility outgoing;
   private final TypeCompatibility incoming;
@@ -41,7 +41,7 @@ public final class PeerCodec {
   private final @Nullable String[] problems;
   private final @Nullable String[][] constants;
 
-  PeerCodec(WireSchema schema, TypeTable theirs, String name) {
+  PeerCodec(SerializableTypeRegistry schema, TypeTable theirs, String name) {
     this.schema = schema;
     this.theirs = theirs;
     TypeTable ours = schema.typeTable(theirs.version);

@@ -43,7 +43,7 @@ public final class RoundTripSimulator implements ClassCheck.Transfer {
   public Object sent(Object value) {
     PeerCodec self = peer;
     if (self == null) {
-      WireSchema schema = WireSchema.of(List.of(type));
+      SerializableTypeRegistry schema = SerializableTypeRegistry.of(List.of(type));
       self = schema.peer(schema.table(), "another node");
       peer = self;
     }

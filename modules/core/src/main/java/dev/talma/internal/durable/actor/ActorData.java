@@ -12,27 +12,27 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The [parts][UnitOfWorkParticipant] of a durable actor, from one load of its data to the next.
+/// The [parts][UnitOfWorkChangeSource] of a durable actor, from one load of its data to the next.
 ///
 /// *Threading*: only the actor.
 public final class ActorData {
-  public final StoredState state;
+  public final StateChangeTracker state;
   public final Reminders reminders;
   public final IdempotentRequests requests;
-  public final IncomingWork incoming;
-  private final LoadedActorInfo actor;
+  public final IncomingWorkFilter incoming;
+  private final DurableActorDependencies actor;
   private final @Nullable StoredJournal journal;
   private final @Nullable EmittedEvents events;
   private final @Nullable StoredRows rows;
 
   /// The data of the program come first, because the other parts need
-  /// [UnitOfWorkParticipant.End#hasEffects()]. The reminders come last, because handled work
+  /// [UnitOfWorkChangeSource.End#hasEffects()]. The reminders come last, because handled work
   /// changes them.
-  private final List<UnitOfWorkParticipant> parts;
+  private final List<UnitOfWorkChangeSource> parts;
 
   public ActorData(
-      LoadedActorInfo actor,
-      StoredState state,
+      DurableActorDependencies actor,
+      StateChangeTracker state,
       Reminders reminders,
       IdempotentRequests requests,
       Deduplicator deduplicator,
@@ -43,11 +43,11 @@ public final class ActorData {
     this.state = state;
     this.reminders = reminders;
     this.requests = requests;
-    this.incoming = new IncomingWork(actor, deduplicator, requests, reminders);
+    this.incoming = new IncomingWorkFilter(actor, deduplicator, requests, reminders);
     this.journal = journal;
     this.events = events;
     this.rows = rows;
-    List<UnitOfWorkParticipant> all = new ArrayList<>(7);
+    List<UnitOfWorkChangeSource> all = new ArrayList<>(7);
     all.add(state);
     if (journal != null) {
       all.add(journal);
@@ -136,7 +136,7 @@ public final class ActorData {
     return journal != null && journal.hasWork();
   }
 
-  /// Moves the changes of all parts into a unit of work; [UnitOfWorkParticipant.End] has the
+  /// Moves the changes of all parts into a unit of work; [UnitOfWorkChangeSource.End] has the
   /// parameters.
   ///
   /// @return whether the unit has anything to store or to send
@@ -147,14 +147,14 @@ public final class ActorData {
     }
     List<DurableWork> finished = incoming.finished();
     var end =
-        new UnitOfWorkParticipant.End(
+        new UnitOfWorkChangeSource.End(
             unit,
             present,
             isComplete,
             finished,
             inHand.isEmpty() ? finished : finishedAnd(inHand),
             reminders.hasChanged());
-    for (UnitOfWorkParticipant part : parts) {
+    for (UnitOfWorkChangeSource part : parts) {
       part.endUnitOfWork(end);
     }
     state.secure(unit, actor.time());
@@ -176,7 +176,7 @@ public final class ActorData {
   /// @param isBlameless whether the attempts do not count
   public UnitOfWork abort(Throwable thrown, boolean isBlameless) {
     List<DurableWork> own = finishedAnd(actor.host().inProgress());
-    parts.forEach(UnitOfWorkParticipant::discardUnitOfWork);
+    parts.forEach(UnitOfWorkChangeSource::discardUnitOfWork);
     state.spoil();
     UnitOfWork attempts = new UnitOfWork();
     own.forEach(work -> incoming.fail(work, thrown, isBlameless, attempts));
@@ -188,7 +188,7 @@ public final class ActorData {
   /// Takes back what the current unit of work has done to the state, the rows, the journal and the
   /// events.
   public void discardChanges() {
-    parts.subList(0, parts.indexOf(requests)).forEach(UnitOfWorkParticipant::discardUnitOfWork);
+    parts.subList(0, parts.indexOf(requests)).forEach(UnitOfWorkChangeSource::discardUnitOfWork);
   }
 
   /// Called when the actor ends or loads again.

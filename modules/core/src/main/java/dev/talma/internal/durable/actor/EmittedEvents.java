@@ -12,7 +12,7 @@ import java.util.List;
 /// The events of a durable actor. Only the events of the current unit of work are in memory.
 ///
 /// *Threading*: only the actor.
-public final class EmittedEvents implements UnitOfWorkParticipant {
+public final class EmittedEvents implements UnitOfWorkChangeSource {
   private final ActorId id;
   private final Class<?> expected;
   private final TimeSource time;

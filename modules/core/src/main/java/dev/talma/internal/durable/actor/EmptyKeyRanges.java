@@ -51,7 +51,7 @@ final class EmptyKeyRanges {
     if (range != null && isBefore(key, range.getValue())) {
       ranges.remove(range.getKey());
       add(range.getKey(), key);
-      add(RowKeys.next(key), range.getValue());
+      add(RowKeyRules.next(key), range.getValue());
     }
   }
 

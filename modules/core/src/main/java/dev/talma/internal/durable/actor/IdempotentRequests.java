@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 /// ends without a reply and without effects leaves no trace, so its asker can repeat it.
 ///
 /// *Threading*: only the actor.
-public final class IdempotentRequests implements UnitOfWorkParticipant {
+public final class IdempotentRequests implements UnitOfWorkChangeSource {
   private static final int PURGE_AT = 16;
 
-  private final LoadedActorInfo actor;
+  private final DurableActorDependencies actor;
   private final Consumer<UnitOfWork> internalUnits;
   private final ForwardedRequestFormat forwards;
   private final DurabilityLogging log;
@@ -56,7 +56,7 @@ public final class IdempotentRequests implements UnitOfWorkParticipant {
   private List<DurableWork.Request> postponed = Collections.emptyList();
 
   public IdempotentRequests(
-      LoadedActorInfo actor,
+      DurableActorDependencies actor,
       Consumer<UnitOfWork> internalUnits,
       ForwardedRequestFormat forwards,
       DurabilityLogging log,

@@ -2,7 +2,7 @@ package dev.talma.internal.durable.actor;
 
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
-import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.durable.io.WakeUpIntervals;
 import dev.talma.internal.support.CalendarReminderFormat;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,14 +130,14 @@ record ReminderEntry(
 
   /// {@return the entry that results if the start of the actor sets this reminder again} A start
   /// must not postpone a reminder for ever, because the reminder itself starts the actor, up to
-  /// [WakeUpTimes#AFTER_CRASH] early.
+  /// [WakeUpIntervals#AFTER_CRASH] early.
   ReminderEntry setAtStart(ReminderEntry wanted, Instant now) {
     StoredTimer asked = wanted.timer;
     boolean samePeriod = hasPeriodOf(wanted);
     if (samePeriod && timer.message().equals(asked.message())) {
       return this;
     }
-    Instant soon = now.plus(WakeUpTimes.AFTER_CRASH);
+    Instant soon = now.plus(WakeUpIntervals.AFTER_CRASH);
     boolean comesFirst =
         !timer.due().isAfter(now) || (!timer.due().isAfter(soon) && asked.due().isAfter(soon));
     // An unreadable message would only be parked, so the new message takes over its due time.

@@ -14,13 +14,16 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: only the actor.
 public final class ReminderOperations {
 
-  private final LoadedActorInfo actor;
+  private final DurableActorDependencies actor;
   private final Reminders reminders;
-  private final StoredState state;
+  private final StateChangeTracker state;
   private final boolean isStarting;
 
   ReminderOperations(
-      LoadedActorInfo actor, Reminders reminders, StoredState state, boolean isStarting) {
+      DurableActorDependencies actor,
+      Reminders reminders,
+      StateChangeTracker state,
+      boolean isStarting) {
     this.actor = actor;
     this.reminders = reminders;
     this.state = state;

@@ -7,7 +7,7 @@ import dev.talma.internal.durable.delivery.RetryDecision;
 import dev.talma.internal.durable.delivery.StoredFailureFactory;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.StoredExceptionFormat;
-import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.durable.io.WakeUpIntervals;
 import dev.talma.internal.support.CalendarReminderFormat;
 import dev.talma.internal.support.LazyCollections;
 import dev.talma.internal.work.DurableWork;
@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 /// deletes the reminder. So the message takes effect once.
 ///
 /// *Threading*: only the actor.
-public final class Reminders implements UnitOfWorkParticipant {
+public final class Reminders implements UnitOfWorkChangeSource {
 
   private static final Comparator<ReminderEntry> BY_TIME =
       Comparator.comparing(ReminderEntry::time).thenComparing(ReminderEntry::slot);
 
   private static final UnitOfWork.Wake NEVER = new UnitOfWork.Wake(Optional.empty());
 
-  private final LoadedActorInfo actor;
+  private final DurableActorDependencies actor;
   private final ReminderRetries retries;
   private final ReminderProblems problems;
   private final TimeSource time;
@@ -62,7 +62,8 @@ public final class Reminders implements UnitOfWorkParticipant {
   /// How many earlier reminders without a delay were set in that microsecond.
   private int sameTime;
 
-  public Reminders(LoadedActorInfo actor, ReminderRetries retries, ReminderProblems problems) {
+  public Reminders(
+      DurableActorDependencies actor, ReminderRetries retries, ReminderProblems problems) {
     this.problems = problems;
     this.actor = actor;
     this.retries = retries;
@@ -75,7 +76,7 @@ public final class Reminders implements UnitOfWorkParticipant {
   /// @param internal gets the reminders that the former actor has left partly done
   public void load(StoreWriter.Data data, UnitOfWork internal) {
     Instant now = time.now();
-    new ReminderLoader(actor, retries)
+    new ReminderDeserializer(actor, retries)
         .read(data, internal)
         .forEach(entry -> replace(entry.slot(), entry));
     for (ReminderEntry entry : byTime.reversed()) {
@@ -351,7 +352,7 @@ public final class Reminders implements UnitOfWorkParticipant {
 
   /// Called when a search has found a reminder that is due soon. The clock may have jumped there.
   public void followClock() {
-    Instant soon = time.now().plus(WakeUpTimes.AFTER_CRASH);
+    Instant soon = time.now().plus(WakeUpIntervals.AFTER_CRASH);
     byTime.stream()
         .takeWhile(entry -> !entry.time().isAfter(soon))
         .flatMap(entry -> Stream.ofNullable(clockTimers.get(entry.slot())))
@@ -365,7 +366,7 @@ public final class Reminders implements UnitOfWorkParticipant {
     if (begun.isEmpty()) {
       return first.isEmpty() ? NEVER : new UnitOfWork.Wake(first);
     }
-    Instant soon = time.now().plus(WakeUpTimes.AFTER_CRASH);
+    Instant soon = time.now().plus(WakeUpIntervals.AFTER_CRASH);
     return new UnitOfWork.Wake(first.filter(soon::isAfter).or(() -> Optional.of(soon)));
   }
 

@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 /// The journal of a durable actor. Only the entries of the current unit of work are in memory.
 ///
 /// *Threading*: only the actor.
-public final class StoredJournal implements Journal, UnitOfWorkParticipant {
+public final class StoredJournal implements Journal, UnitOfWorkChangeSource {
   private static final int LONGEST_TAG = 2_000;
   private static final int LONGEST_LABEL = 255;
 
   private final ActorId id;
   private final BlockingStoreReader reader;
-  private final InputIndexKeys inputKeys;
+  private final WorkflowInputSearchKeys inputKeys;
 
   /// The head after the last unit of work.
   private JournalHead head;
@@ -39,7 +39,10 @@ public final class StoredJournal implements Journal, UnitOfWorkParticipant {
   private Optional<Instant> ended = Optional.empty();
 
   public StoredJournal(
-      ActorId id, BlockingStoreReader reader, JournalHead loaded, InputIndexKeys inputKeys) {
+      ActorId id,
+      BlockingStoreReader reader,
+      JournalHead loaded,
+      WorkflowInputSearchKeys inputKeys) {
     this.inputKeys = inputKeys;
     this.id = id;
     this.reader = reader;

@@ -54,7 +54,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
 
   @Override
   public Optional<V> get(String key) {
-    RowKeys.check(key, 1, this);
+    RowKeyRules.check(key, 1, this);
     TrackedRowValue known = dirtyChecker.latest(key);
     return known != null && isCurrent(known) && !hasOlderChange(known.row.origin)
         ? Optional.of(cast(known.value))
@@ -63,7 +63,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
 
   @Override
   public void put(String key, V value) {
-    RowKeys.check(key, 1, this);
+    RowKeyRules.check(key, 1, this);
     Objects.requireNonNull(value, () -> "A value of " + this + " is null. Call remove instead");
     texts.requireState();
     TrackedRowValue known = dirtyChecker.latest(key);
@@ -89,7 +89,7 @@ final class StoredMapValues<V> implements StoredMap<V> {
 
   @Override
   public void remove(String key) {
-    RowKeys.check(key, 1, this);
+    RowKeyRules.check(key, 1, this);
     dirtyChecker.forget(key);
     texts.remove(rows.name(), key);
   }
@@ -107,15 +107,15 @@ final class StoredMapValues<V> implements StoredMap<V> {
 
   @Override
   public SequencedMap<String, V> startingWith(String prefix, String after, int limit) {
-    RowKeys.check(prefix, 0, this);
-    RowKeys.check(after, 0, this);
+    RowKeyRules.check(prefix, 0, this);
+    RowKeyRules.check(after, 0, this);
     if (limit < 1) {
       throw new IllegalArgumentException(
           "A page of %s has at least 1 entry, not %d".formatted(this, limit));
     }
     SequencedMap<String, V> page = new LinkedHashMap<>();
     texts
-        .page(rows.name(), RowKeys.first(prefix, after), RowKeys.end(prefix), limit)
+        .page(rows.name(), RowKeyRules.first(prefix, after), RowKeyRules.end(prefix), limit)
         .forEach((key, json) -> page.put(key, read(key, json)));
     return Collections.unmodifiableSequencedMap(page);
   }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// here.
 ///
 /// *Threading*: only the actor.
-public final class StoredRows implements UnitOfWorkParticipant {
+public final class StoredRows implements UnitOfWorkChangeSource {
   private static final String CHANGE_TRACKING = "talma.rows.change-tracking";
 
   final ActorId id;
@@ -40,7 +40,7 @@ public final class StoredRows implements UnitOfWorkParticipant {
   final Function<Rows<?>, Consumer<Object>> checks;
 
   private final ActorType<?> type;
-  private final StoredState state;
+  private final StateChangeTracker state;
   private final RowReader reader;
   private final Map<String, Translator> translators;
   private final References references;
@@ -65,7 +65,7 @@ public final class StoredRows implements UnitOfWorkParticipant {
   public StoredRows(
       ActorId id,
       ActorType<?> type,
-      StoredState state,
+      StateChangeTracker state,
       RowReader reader,
       Map<String, Translator> translators,
       References references,
@@ -174,10 +174,10 @@ public final class StoredRows implements UnitOfWorkParticipant {
       if (gap.equals(from) || present.lastOfMany(map, gap, Optional.of(key)).isPresent()) {
         empty.add(gap, key);
       }
-      gap = RowKeys.next(key);
+      gap = RowKeyRules.next(key);
     }
     if (page.size() < limit) {
-      empty.add(gap, present.lastOfMany(map, gap, end).map(RowKeys::next).orElse(gap));
+      empty.add(gap, present.lastOfMany(map, gap, end).map(RowKeyRules::next).orElse(gap));
     }
     return page;
   }

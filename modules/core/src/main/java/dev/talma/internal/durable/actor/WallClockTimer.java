@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: any thread.
 final class WallClockTimer {
   final DueReminder work;
-  private final LoadedActorInfo actor;
+  private final DurableActorDependencies actor;
   private final ReminderProblems problems;
   private final TimeSource time;
 
@@ -26,7 +26,7 @@ final class WallClockTimer {
   @GuardedBy("this")
   private boolean isOver;
 
-  WallClockTimer(DueReminder work, LoadedActorInfo actor, ReminderProblems problems) {
+  WallClockTimer(DueReminder work, DurableActorDependencies actor, ReminderProblems problems) {
     this.work = work;
     this.actor = actor;
     this.problems = problems;

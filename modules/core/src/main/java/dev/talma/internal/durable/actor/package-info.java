@@ -1,7 +1,7 @@
 /// The data of one durable actor; not exported.
 ///
 /// The state, the journal, the events, the requests, the handled work and the reminders are each a
-/// [UnitOfWorkParticipant]. [ActorData] ends or discards a unit of work in all of them.
+/// [UnitOfWorkChangeSource]. [ActorData] ends or discards a unit of work in all of them.
 @NullMarked
 package dev.talma.internal.durable.actor;
 

@@ -9,7 +9,7 @@ import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.support.BackgroundWorkClock;
 import dev.talma.internal.support.HeapPressure;
-import dev.talma.internal.support.Ticker;
+import dev.talma.internal.support.OnDemandPeriodicTask;
 import dev.talma.internal.work.DurableWork;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ public final class AdmissionControl {
   public final CrossProcessQueueStatus queueStatus = new CrossProcessQueueStatus(this);
   final SystemHost host;
   final StoreWriter writer;
-  final Ticker ticker;
+  final OnDemandPeriodicTask ticker;
   final RetryLanes defaultLanes;
 
   /// The suspect that is set aside if the process ends now: see [SuspectAttempt].
@@ -70,7 +70,7 @@ public final class AdmissionControl {
     this.defaultLanes =
         host.settings().defaultRetryLanes() ? RetryLanes.standard() : RetryLanes.off();
     this.clock = new BackgroundWorkClock(host.time());
-    this.ticker = new Ticker(Duration.ofNanos(TICK_NANOS), clock, this::tick);
+    this.ticker = new OnDemandPeriodicTask(Duration.ofNanos(TICK_NANOS), clock, this::tick);
     this.takeover = new Takeover(System.currentTimeMillis(), host.time().now());
   }
 

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Limits how many items of one type run at a time, like a semaphore with a queue. An item needs a
 /// *permit* to run. It waits while the [HeapCapacity], the type's setting or its
-/// [PoisonIsolationBudget] allows no further item. The waiting items continue in the order of their
-/// arrival.
+/// [PoisonIsolationTimeBudget] allows no further item. The waiting items continue in the order of
+/// their arrival.
 ///
 /// *Threading*: any thread.
 final class ConcurrencyLimiter {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// 2. After two such deaths, each old item gets a mark that counts its attempts. A workflow counts
 ///    its interruptions itself, so it begins here.
 /// 3. With 2 counted deaths, an item runs in a small group. With 3, it runs alone. With 4, it does
-///    not run. A [PoisonIsolationBudget] limits the time for that.
+///    not run. A [PoisonIsolationTimeBudget] limits the time for that.
 ///
 /// *Threading*: any thread.
 final class PoisonMessageDetector {
@@ -40,7 +40,7 @@ final class PoisonMessageDetector {
   /// forgets the dead processes.
   private static final long SURVIVED_MILLIS = 30_000;
 
-  final PoisonIsolationBudget isolation = new PoisonIsolationBudget();
+  final PoisonIsolationTimeBudget isolation = new PoisonIsolationTimeBudget();
 
   private final String type;
   private final AdmissionControl admission;

@@ -4,7 +4,7 @@ import dev.talma.admission.WorkGate.Demand;
 import dev.talma.admission.WorkGate.Item;
 import dev.talma.admission.WorkGate.Past;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.admission.PoisonIsolationBudget.Place;
+import dev.talma.internal.durable.admission.PoisonIsolationTimeBudget.Place;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.spi.PlainText;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ final class SuspectAttempt {
 
   private final TypeAdmission gate;
   private final PoisonMessageDetector crashes;
-  private final PoisonIsolationBudget isolation;
+  private final PoisonIsolationTimeBudget isolation;
   private final AdmissionControl admission;
   private final Item item;
   private long deaths;

@@ -29,7 +29,7 @@ public final class TypeAdmission implements WorkGate {
   final RetryLaneScheduler lanes;
 
   private final ConcurrencyLimiter limiter;
-  private final QueueAge queueAge;
+  private final BacklogDurationReporter backlogDuration;
   private final AtomicLong held = new AtomicLong();
 
   /// The average bytes of the last actors. A lost update only loses one measurement.
@@ -50,7 +50,7 @@ public final class TypeAdmission implements WorkGate {
     this.crashes = new PoisonMessageDetector(type, admission);
     this.limiter = new ConcurrencyLimiter(this);
     this.lanes = new RetryLaneScheduler(type, admission);
-    this.queueAge = new QueueAge(admission.host, type);
+    this.backlogDuration = new BacklogDurationReporter(admission.host, type);
     this.due = new ActorStartWindow(this, () -> starting(1, held.get()));
     this.inbox = new ActorStartWindow(this, () -> starting(1, held.get()));
     // These starts free the senders. They leave half of the room to the other two sources.
@@ -184,7 +184,7 @@ public final class TypeAdmission implements WorkGate {
             || crashes.isolation.waiting() > 0
             || lanes.bound().isPresent()
             || (hasFunctions && !isAtMaxRunning());
-    queueAge.sample(isBehind, () -> "messages, reminders or steps wait for their turn");
+    backlogDuration.sample(isBehind, () -> "messages, reminders or steps wait for their turn");
     boolean hasDeliveries = deliveries.admitWaiting();
     return crashes.tick() || hasDeliveries || isBehind || hasFunctions || limiter.waiting() > 0;
   }

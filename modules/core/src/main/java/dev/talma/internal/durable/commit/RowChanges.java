@@ -22,7 +22,7 @@ public final class RowChanges {
   /// A row costs about as much memory and work as so many characters of its value.
   private static final int ROW = 400;
 
-  /// So 20,000 small rows, or 8 million characters, reach [CommitState#MOST_WAITING].
+  /// So 20,000 small rows, or 8 million characters, reach [CommitStateMachine#MOST_WAITING].
   private static final int WEIGHT = 8_000;
 
   /// Reading so many removed rows is cheaper than a further call of the store.
@@ -186,7 +186,7 @@ public final class RowChanges {
         size += ROW + write.json.orElse("").length();
       }
     }
-    return (int) Math.min(size / WEIGHT, CommitState.MOST_WAITING);
+    return (int) Math.min(size / WEIGHT, CommitStateMachine.MOST_WAITING);
   }
 
   /// {@return the changes as a store gets them}

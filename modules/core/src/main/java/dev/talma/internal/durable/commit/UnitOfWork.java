@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// handling of one message. The actor's code has no part in an *internal* unit, such as a
 /// confirmation.
 ///
-/// *Threading*: one thread fills a unit, and then gives it to [CommitState].
+/// *Threading*: one thread fills a unit, and then gives it to [CommitStateMachine].
 public final class UnitOfWork {
   /// The value of [#state] if the unit of work deletes the stored state.
   public static final Object DELETED = new Object();

@@ -1,8 +1,8 @@
 /// Decides when the units of work of an actor are stored, and when their outputs are sent; not
 /// exported.
 ///
-/// [CommitState] turns each [CommitEvent] into [CommitCommand]s. This package has no lock, clock,
-/// thread or store.
+/// [CommitStateMachine] turns each [CommitMachineEvent] into [CommitMachineAction]s. This package
+/// has no lock, clock, thread or store.
 @NullMarked
 package dev.talma.internal.durable.commit;
 

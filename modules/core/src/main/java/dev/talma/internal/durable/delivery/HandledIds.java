@@ -1,11 +1,11 @@
 package dev.talma.internal.durable.delivery;
 
-import dev.talma.internal.durable.commit.CommitState;
+import dev.talma.internal.durable.commit.CommitStateMachine;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.BlockingStoreReader;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.support.LazyCollections;
-import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.internal.work.DurableWork;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class HandledIds {
   /// At least the number of units of work that can wait for the store, because the store does not
   /// know their ids yet.
-  private static final int MOST_RECENT = CommitState.MOST_WAITING;
+  private static final int MOST_RECENT = CommitStateMachine.MOST_WAITING;
 
   /// How many ids of waiting work share one question to the store.
   private static final int MOST_ASKED = 250;
@@ -72,7 +72,7 @@ public final class HandledIds {
   public Optional<StoreWriter.Found> request(DurableWork.Request request) {
     Source store = Objects.requireNonNull(source);
     if (recent.containsKey(request.key())) {
-      store.actor.await(CommitCondition.SETTLED);
+      store.actor.await(DurableActorWaitCondition.SETTLED);
     } else if (!request.isRepeated()) {
       return Optional.empty();
     }

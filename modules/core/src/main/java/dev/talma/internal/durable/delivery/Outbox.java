@@ -13,7 +13,7 @@ import dev.talma.internal.durable.io.Committer;
 import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
-import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.durable.io.WakeUpIntervals;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.work.OutputAwaitingCommit;
 import dev.talma.internal.work.StoredMessageTransport;
@@ -293,7 +293,7 @@ public final class Outbox {
           }
           readMore();
         };
-    Cancellable _ = host.time().schedule(WakeUpTimes.PERIOD, again);
+    Cancellable _ = host.time().schedule(WakeUpIntervals.PERIOD, again);
   }
 
   // --- sending

@@ -2,7 +2,7 @@ package dev.talma.internal.durable.io;
 
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.StoredMessageTransport;
 import java.util.List;
@@ -43,7 +43,7 @@ public interface ActorHost {
   void deliverFirst(DurableWork.Reminder reminder);
 
   /// Blocks until `DurableActor.has` is true. An interrupt does not end the wait.
-  void await(CommitCondition condition);
+  void await(DurableActorWaitCondition condition);
 
   /// {@return a transport for a message that was loaded from the store} Any thread may call this.
   StoredMessageTransport transportTo(ActorId to);

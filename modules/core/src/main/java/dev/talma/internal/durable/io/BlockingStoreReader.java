@@ -5,7 +5,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Store;
 import dev.talma.durable.Translator;
-import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.jdbc.DirectReads;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ public final class BlockingStoreReader {
 
   /// Calls the store when all ended units of work of the actor are stored.
   public <T> T afterCommits(Function<Store, T> call) {
-    actor.await(CommitCondition.SETTLED);
+    actor.await(DurableActorWaitCondition.SETTLED);
     return read(call);
   }
 
@@ -52,7 +52,7 @@ public final class BlockingStoreReader {
   }
 
   private void awaitOwnWrites() {
-    actor.await(CommitCondition.SETTLED);
+    actor.await(DurableActorWaitCondition.SETTLED);
     committer.requireStored();
   }
 

@@ -9,12 +9,12 @@ import dev.talma.durable.Change;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Store;
 import dev.talma.durable.Translator;
-import dev.talma.internal.durable.commit.CommitCommand;
-import dev.talma.internal.durable.commit.CommitEvent;
-import dev.talma.internal.durable.commit.CommitState;
+import dev.talma.internal.durable.commit.CommitMachineAction;
+import dev.talma.internal.durable.commit.CommitMachineEvent;
+import dev.talma.internal.durable.commit.CommitStateMachine;
 import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.support.GuardedBy;
-import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.OutputAwaitingCommit;
 import dev.talma.jdbc.Instances;
@@ -27,8 +27,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the commands of one [CommitState]: this class has the lock, the timer and the threads, and
-/// calls the store.
+/// Runs the commands of one [CommitStateMachine]: this class has the lock, the timer and the
+/// threads, and calls the store.
 ///
 /// *Threading*: any thread adds units of work. A thread of the [StoreWriter] reports the results. A
 /// virtual thread sends the outputs, because a send may have to wait for room in a mailbox.
@@ -44,7 +44,7 @@ public final class Committer {
       "another actor with its type and name has loaded its state";
 
   @GuardedBy("this")
-  private final CommitState state;
+  private final CommitStateMachine state;
 
   private volatile StoreWriter.@Nullable Data loaded;
   private volatile boolean isHeldElsewhere;
@@ -96,7 +96,7 @@ public final class Committer {
     this.writer = writer;
     this.host = host;
     this.owner = owner;
-    this.state = new CommitState(writer.isShared());
+    this.state = new CommitStateMachine(writer.isShared());
     this.rows = type.rows().isEmpty() ? null : new RowReader(this, writer);
   }
 
@@ -116,7 +116,7 @@ public final class Committer {
                   isHeldElsewhere =
                       failure == null && data.stored().epoch() == Instances.HELD.epoch();
                   report(
-                      new CommitEvent.Loaded(
+                      new CommitMachineEvent.Loaded(
                           isHeldElsewhere
                               ? new ActorStoppingException(id + " runs in another instance")
                               : failure));
@@ -125,7 +125,7 @@ public final class Committer {
 
   /// See [StoreWriter#withdrawLoad].
   public void withdrawLoad() {
-    if (!has(CommitCondition.LOADED)) {
+    if (!has(DurableActorWaitCondition.LOADED)) {
       writer.withdrawLoad(id);
     }
   }
@@ -155,8 +155,8 @@ public final class Committer {
     }
   }
 
-  /// Call this only when the condition [CommitCondition#LOADED] is true, and the load has not
-  /// failed.
+  /// Call this only when the condition [DurableActorWaitCondition#LOADED] is true, and the load has
+  /// not failed.
   public StoreWriter.Data loaded() {
     return Objects.requireNonNull(loaded);
   }
@@ -191,7 +191,7 @@ public final class Committer {
   // --- waiting
 
   /// Also true if the actor must not wait any more, for example after a kill.
-  public synchronized boolean has(CommitCondition condition) {
+  public synchronized boolean has(DurableActorWaitCondition condition) {
     return state.has(condition) || actor.isKilled();
   }
 
@@ -212,15 +212,15 @@ public final class Committer {
   }
 
   /// Calls a function when [#has] is true; perhaps at once, in the calling thread.
-  public void await(CommitCondition condition, Runnable callback) {
-    report(new CommitEvent.Awaited(condition, callback));
+  public void await(DurableActorWaitCondition condition, Runnable callback) {
+    report(new CommitMachineEvent.Awaited(condition, callback));
     if (actor.isKilled()) { // the kill may have come before the wait
       onKilled();
     }
   }
 
   public void onKilled() {
-    report(new CommitEvent.Killed());
+    report(new CommitMachineEvent.Killed());
   }
 
   /// Blocks the actor until the store has answered a question.
@@ -229,9 +229,9 @@ public final class Committer {
   /// @throws CompletionException if the store has no answer
   public <T> T answerTo(CompletableFuture<T> question) {
     if (!question.isDone()) {
-      report(new CommitEvent.ReadBegun());
-      var _ = question.whenComplete((_, _) -> report(new CommitEvent.ReadEnded()));
-      actor.await(CommitCondition.ANSWERED);
+      report(new CommitMachineEvent.ReadBegun());
+      var _ = question.whenComplete((_, _) -> report(new CommitMachineEvent.ReadEnded()));
+      actor.await(DurableActorWaitCondition.ANSWERED);
     }
     if (!question.isDone()) {
       throw new ActorStoppingException(actor + " ends while it waits for its store");
@@ -261,23 +261,23 @@ public final class Committer {
       rows().ended(unit.rows);
     }
     boolean mayWait = unit.onlyConfirms() && writer.isCongested();
-    boolean _ = run(new CommitEvent.UnitOfWorkEnded(unit, mayWait), true);
+    boolean _ = run(new CommitMachineEvent.UnitOfWorkEnded(unit, mayWait), true);
   }
 
   /// Adds an internal unit of work. The calling thread runs no code of the program.
   public void addInternal(UnitOfWork unit) {
-    report(new CommitEvent.UnitOfWorkEnded(unit, false));
+    report(new CommitMachineEvent.UnitOfWorkEnded(unit, false));
   }
 
   /// Adds the confirmation of a message. It has no commit of its own, if a unit of work follows
   /// soon.
   public void addConfirmation(UnitOfWork unit) {
-    report(new CommitEvent.UnitOfWorkEnded(unit, true));
+    report(new CommitMachineEvent.UnitOfWorkEnded(unit, true));
   }
 
   /// Lets a shared store confirm that the actor still owns its state, before
-  /// [CommitCondition#SETTLED] is true. An earlier batch is not enough: the store may have accepted
-  /// it before another actor loaded the state.
+  /// [DurableActorWaitCondition#SETTLED] is true. An earlier batch is not enough: the store may
+  /// have accepted it before another actor loaded the state.
   public void checkOwner() {
     if (writer.isShared()) {
       addInternal(new UnitOfWork());
@@ -286,27 +286,27 @@ public final class Committer {
 
   /// Called when a unit of work has crashed. Its outputs are never sent.
   public void drop(List<OutputAwaitingCommit> outputs) {
-    report(new CommitEvent.UnitOfWorkCrashed(outputs));
+    report(new CommitMachineEvent.UnitOfWorkCrashed(outputs));
   }
 
   /// Fails the asks whose replies were dropped.
   ///
   /// @param reason why the run has ended
   public void tellDropped(ExitReason reason) {
-    report(new CommitEvent.RunEnded(reason));
+    report(new CommitMachineEvent.RunEnded(reason));
   }
 
   // --- commands
 
-  private void report(CommitEvent event) {
+  private void report(CommitMachineEvent event) {
     boolean _ = run(event, false);
   }
 
   /// Keeps the store open while the state is not settled. That needs the lock, or another thread
   /// could end the work before it has begun.
-  private synchronized List<CommitCommand> decide(CommitEvent event) {
+  private synchronized List<CommitMachineAction> decide(CommitMachineEvent event) {
     boolean wasSettled = state.isSettled();
-    List<CommitCommand> commands = state.on(event);
+    List<CommitMachineAction> commands = state.on(event);
     if (wasSettled && !state.isSettled()) {
       writer.beginWork();
     } else if (!wasSettled && state.isSettled()) {
@@ -318,36 +318,38 @@ public final class Committer {
   /// {@return false if the sender has to end}
   ///
   /// @param mayRunProgram whether this thread may call the accessors of the program's state
-  private boolean run(CommitEvent event, boolean mayRunProgram) {
+  private boolean run(CommitMachineEvent event, boolean mayRunProgram) {
     boolean goesOn = true;
-    for (CommitCommand command : decide(event)) {
+    for (CommitMachineAction command : decide(event)) {
       switch (command) {
-        case CommitCommand.Write(UnitOfWork batch) -> {
+        case CommitMachineAction.Write(UnitOfWork batch) -> {
           if (mayRunProgram || batch.state == null) {
             write(batch);
           } else {
             host.inBackground("talma-output", () -> write(batch));
           }
         }
-        case CommitCommand.StartSender() -> startSender(event);
-        case CommitCommand.StopSender() -> goesOn = false;
-        case CommitCommand.Release(UnitOfWork batch) -> goesOn = release(batch, mayRunProgram);
-        case CommitCommand.Bypass(UnitOfWork unit) ->
+        case CommitMachineAction.StartSender() -> startSender(event);
+        case CommitMachineAction.StopSender() -> goesOn = false;
+        case CommitMachineAction.Release(UnitOfWork batch) ->
+            goesOn = release(batch, mayRunProgram);
+        case CommitMachineAction.Bypass(UnitOfWork unit) ->
             unit.outputs.forEach(OutputAwaitingCommit::release);
-        case CommitCommand.Wake(Runnable waiter) -> waiter.run();
-        case CommitCommand.StartTimer() -> {
+        case CommitMachineAction.Wake(Runnable waiter) -> waiter.run();
+        case CommitMachineAction.StartTimer() -> {
           Cancellable _ =
-              TimeSource.system().schedule(SHARING, () -> report(new CommitEvent.TimerFired()));
+              TimeSource.system()
+                  .schedule(SHARING, () -> report(new CommitMachineEvent.TimerFired()));
         }
-        case CommitCommand.Blame(UnitOfWork refused, Throwable why) -> {
+        case CommitMachineAction.Blame(UnitOfWork refused, Throwable why) -> {
           UnitOfWork attempts = new UnitOfWork();
           refused.works.forEach(work -> owner.blame(work, why, attempts));
-          report(new CommitEvent.Blamed(attempts, why));
+          report(new CommitMachineEvent.Blamed(attempts, why));
         }
-        case CommitCommand.Abandon(UnitOfWork unit) ->
+        case CommitMachineAction.Abandon(UnitOfWork unit) ->
             discard(
                 unit.outputs, new AskFailure.NotSent(actor, "its last changes were not stored"));
-        case CommitCommand.Discard(
+        case CommitMachineAction.Discard(
                 List<OutputAwaitingCommit> outputs,
                 ExitReason reason,
                 boolean isLost) ->
@@ -356,7 +358,7 @@ public final class Committer {
                 isLost && !actor.isKilled()
                     ? new AskFailure.NodeLost(actor, TAKEN_OVER)
                     : new AskFailure.Stopped(actor, reason));
-        case CommitCommand.EndRun() ->
+        case CommitMachineAction.EndRun() ->
             actor.exitReason().ifPresentOrElse(this::tellDropped, actor::nudge);
       }
     }
@@ -364,9 +366,9 @@ public final class Committer {
   }
 
   /// The thread that has stored a batch sends its outputs itself, as long as none may wait.
-  private void startSender(CommitEvent answer) {
-    if (answer instanceof CommitEvent.Stored) {
-      while (run(new CommitEvent.SenderFree(), false)) {
+  private void startSender(CommitMachineEvent answer) {
+    if (answer instanceof CommitMachineEvent.Stored) {
+      while (run(new CommitMachineEvent.SenderFree(), false)) {
         // the store may have answered again meanwhile
       }
     } else {
@@ -402,11 +404,11 @@ public final class Committer {
         output.discard(new AskFailure.Failed(unknownType));
       }
     }
-    report(new CommitEvent.Released(batch));
+    report(new CommitMachineEvent.Released(batch));
   }
 
   private void send() {
-    while (run(new CommitEvent.SenderFree(), true)) {
+    while (run(new CommitMachineEvent.SenderFree(), true)) {
       // the store may have answered again meanwhile
     }
   }
@@ -453,14 +455,14 @@ public final class Committer {
                     rows().stored(batch.rows);
                   }
                   owner.stored(batch.sent.size());
-                  report(new CommitEvent.Stored());
+                  report(new CommitMachineEvent.Stored());
                 }
-                case Store.Outcome.NotOwner() -> report(new CommitEvent.Lost());
+                case Store.Outcome.NotOwner() -> report(new CommitMachineEvent.Lost());
                 // in the background, because the text of an exception may come from code of the
                 // program
                 case Store.Outcome.Rejected(Exception cause) ->
                     host.inBackground("talma-output", () -> refused(cause));
-                case null -> report(new CommitEvent.Failed(notStored(failure)));
+                case null -> report(new CommitMachineEvent.Failed(notStored(failure)));
               }
             });
   }
@@ -468,7 +470,7 @@ public final class Committer {
   private void refused(Throwable cause) {
     StateNotStoredException refusal = notStored(cause);
     host.rejected(id, String.valueOf(refusal.getMessage()));
-    report(new CommitEvent.Refused(refusal));
+    report(new CommitMachineEvent.Refused(refusal));
   }
 
   private StateNotStoredException notStored(Throwable cause) {

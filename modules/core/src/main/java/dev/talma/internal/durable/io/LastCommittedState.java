@@ -98,7 +98,7 @@ record LastCommittedState(
       return reminder.time();
     }
     // Whole seconds, so that most commits leave the index of the wake-up times as it is.
-    Instant again = now.plus(WakeUpTimes.AFTER_CRASH).truncatedTo(ChronoUnit.SECONDS);
+    Instant again = now.plus(WakeUpIntervals.AFTER_CRASH).truncatedTo(ChronoUnit.SECONDS);
     return reminder.time().filter(again::isAfter).or(() -> Optional.of(again));
   }
 

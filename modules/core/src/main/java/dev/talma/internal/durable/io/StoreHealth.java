@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 /// *Threading*: any thread. No method waits.
 public final class StoreHealth {
   /// Looks that follow each other more closely count as one.
-  public static final Duration BETWEEN_LOOKS = WakeUpTimes.PERIOD.minusSeconds(1);
+  public static final Duration BETWEEN_LOOKS = WakeUpIntervals.PERIOD.minusSeconds(1);
 
   /// After this time without an answer, the store is down, although no call has failed yet.
   private static final Duration SILENT = Duration.ofSeconds(14);

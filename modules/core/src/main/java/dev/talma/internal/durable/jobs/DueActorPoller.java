@@ -3,12 +3,12 @@ package dev.talma.internal.durable.jobs;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
-import dev.talma.internal.durable.admission.QueueAge;
+import dev.talma.internal.durable.admission.BacklogDurationReporter;
 import dev.talma.internal.durable.admission.TypeAdmission;
 import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
-import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.durable.io.WakeUpIntervals;
 import dev.talma.jdbc.Instances;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,7 @@ final class DueActorPoller {
   private final SystemHost host;
   private final DurabilityLogging log;
   private final TypeAdmission gate;
-  private final QueueAge queueAge;
+  private final BacklogDurationReporter backlogDuration;
 
   private boolean isFirst = true;
   private int knownCrashes;
@@ -58,7 +58,7 @@ final class DueActorPoller {
     this.host = host;
     this.log = log;
     this.gate = gate;
-    this.queueAge = new QueueAge(host, type.name());
+    this.backlogDuration = new BacklogDurationReporter(host, type.name());
   }
 
   /// {@return whether more actors have to run soon than were started}
@@ -68,13 +68,13 @@ final class DueActorPoller {
   boolean run(int crashes) {
     boolean hasNewActors = isFirst || crashes != knownCrashes;
     knownCrashes = crashes;
-    queueAge.reset(); // the last search has started all overdue actors
+    backlogDuration.reset(); // the last search has started all overdue actors
     if (isFirst) {
       isFirst = false;
       reportRefusal();
     }
     // after the end of a process, also find the actors that had unconfirmed messages there
-    return startDue(hasNewActors ? WakeUpTimes.AFTER_CRASH : WakeUpTimes.PERIOD);
+    return startDue(hasNewActors ? WakeUpIntervals.AFTER_CRASH : WakeUpIntervals.PERIOD);
   }
 
   private boolean startDue(Duration ahead) {
@@ -140,7 +140,7 @@ final class DueActorPoller {
       for (long pause = PAUSE;
           gate.due.room() == 0 && !host.isClosing();
           pause = Math.min(2 * pause, 10 * PAUSE)) {
-        queueAge.sample(
+        backlogDuration.sample(
             !gate.isAtMaxRunning(), () -> "due work waits in the store, next that of " + actor);
         gate.admission.clock.park(pause);
       }

@@ -4,7 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredMessage;
 import dev.talma.internal.durable.admission.ActorStartWindow;
 import dev.talma.internal.durable.admission.AdmissionControl;
-import dev.talma.internal.durable.admission.QueueAge;
+import dev.talma.internal.durable.admission.BacklogDurationReporter;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.jdbc.Instances;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// these messages into its own outbox: see `OutputBuffer.takeInbox()`.
 ///
 /// A commit of the program cannot be observed, so this class polls: often while this process sends
-/// or finds messages, and otherwise with the searches of [MaintenanceScheduler]. If other programs
+/// or finds messages, and otherwise with the searches of [StorePollingScheduler]. If other programs
 /// may send by SQL, the polls never pause for long. The pauses also follow the clock of a test. The
 /// age of a message and [#ATTENTION] are real time, as the times of transactions are.
 ///
@@ -61,7 +61,7 @@ final class InboxTablePoller {
   private final AdmissionControl admission;
   private final Set<String> types;
   private final Map<String, Round> rounds = new HashMap<>();
-  private final Map<String, QueueAge> queueAges = new HashMap<>();
+  private final Map<String, BacklogDurationReporter> backlogDurations = new HashMap<>();
 
   /// The messages of the last poll, by their ids.
   private Set<Long> seen = Set.of();
@@ -237,8 +237,8 @@ final class InboxTablePoller {
               now);
       host.problems().publish(Gauge.INBOX_AGE, type, Math.max(0, age.toMillis()) / 1e3);
       boolean isLate = age.compareTo(LATE) > 0 && !admission.gate(type).isAtMaxRunning();
-      queueAges
-          .computeIfAbsent(type, _ -> new QueueAge(host, type))
+      backlogDurations
+          .computeIfAbsent(type, _ -> new BacklogDurationReporter(host, type))
           .sample(isLate, () -> "calls have waited in the inbox for " + age.toSeconds() + " s");
     }
   }

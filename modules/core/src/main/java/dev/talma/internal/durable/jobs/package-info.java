@@ -1,4 +1,4 @@
-/// The background work on a store; not exported. The [MaintenanceScheduler] runs all of it.
+/// The background work on a store; not exported. The [StorePollingScheduler] runs all of it.
 @NullMarked
 package dev.talma.internal.durable.jobs;
 

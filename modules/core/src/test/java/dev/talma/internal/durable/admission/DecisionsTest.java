@@ -75,16 +75,16 @@ class DecisionsTest {
   @Tag("OV-4")
   void isolationOfATypeEndsAfterOneMinuteInAll() {
     long second = 1_000_000_000L;
-    var isolation = new PoisonIsolationBudget();
+    var isolation = new PoisonIsolationTimeBudget();
     isolation.arrive(0);
-    assertTrue(isolation.take(PoisonIsolationBudget.Place.ALONE));
-    assertFalse(isolation.take(PoisonIsolationBudget.Place.GROUP));
+    assertTrue(isolation.take(PoisonIsolationTimeBudget.Place.ALONE));
+    assertFalse(isolation.take(PoisonIsolationTimeBudget.Place.GROUP));
     assertTrue(isolation.holdsBack(39 * second));
-    isolation.free(PoisonIsolationBudget.Place.ALONE);
+    isolation.free(PoisonIsolationTimeBudget.Place.ALONE);
     isolation.depart(40 * second);
 
     isolation.arrive(500 * second);
-    assertTrue(isolation.take(PoisonIsolationBudget.Place.ALONE));
+    assertTrue(isolation.take(PoisonIsolationTimeBudget.Place.ALONE));
     isolation.renew(); // a change of the members does not extend an isolation
     assertTrue(isolation.holdsBack(519 * second));
     assertFalse(isolation.holdsBack(520 * second));

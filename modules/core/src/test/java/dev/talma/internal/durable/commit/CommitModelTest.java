@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ExitReason;
-import dev.talma.internal.work.CommitCondition;
+import dev.talma.internal.work.DurableActorWaitCondition;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.OutputAwaitingCommit;
 import dev.talma.remote.AskFailure;
@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// Gives random events to a [CommitState], and runs its commands on simulated threads in a random
-/// order. The simulated store accepts, refuses, fails, and loses the actor.
+/// Gives random events to a [CommitStateMachine], and runs its commands on simulated threads in a
+/// random order. The simulated store accepts, refuses, fails, and loses the actor.
 class CommitModelTest {
   private static final long FIRST_SEED = Long.getLong("talma.seed", 1);
   private static final int SEEDS = 3_000 * Integer.getInteger("talma.rounds", 1);
@@ -36,7 +36,7 @@ class CommitModelTest {
           seen.add(command.getClass());
           return List.of(command);
         });
-    assertEquals(Set.of(CommitCommand.class.getPermittedSubclasses()), seen);
+    assertEquals(Set.of(CommitMachineAction.class.getPermittedSubclasses()), seen);
   }
 
   @Test
@@ -44,8 +44,8 @@ class CommitModelTest {
     assertFinds(
         "before its commit",
         command ->
-            command instanceof CommitCommand.Write(UnitOfWork batch) && batch.count > 2
-                ? List.of(new CommitCommand.Bypass(batch), command)
+            command instanceof CommitMachineAction.Write(UnitOfWork batch) && batch.count > 2
+                ? List.of(new CommitMachineAction.Bypass(batch), command)
                 : List.of(command));
   }
 
@@ -54,8 +54,9 @@ class CommitModelTest {
     assertFinds(
         "second outcome",
         command ->
-            command instanceof CommitCommand.Release(UnitOfWork batch) && batch.works.size() > 2
-                ? List.of(command, new CommitCommand.Bypass(batch))
+            command instanceof CommitMachineAction.Release(UnitOfWork batch)
+                    && batch.works.size() > 2
+                ? List.of(command, new CommitMachineAction.Bypass(batch))
                 : List.of(command));
   }
 
@@ -64,32 +65,38 @@ class CommitModelTest {
     assertFinds(
         "no outcome",
         command ->
-            command instanceof CommitCommand.Discard discard && discard.isLost()
+            command instanceof CommitMachineAction.Discard discard && discard.isLost()
                 ? List.of()
                 : List.of(command));
   }
 
   @Test
   void roomEndsAtTheLimitAndComesBackWhenOutputsAreSent() {
-    var state = new CommitState(true);
-    state.on(new CommitEvent.Loaded(null));
+    var state = new CommitStateMachine(true);
+    state.on(new CommitMachineEvent.Loaded(null));
     UnitOfWork unit = new UnitOfWork();
-    unit.count = CommitState.MOST_WAITING;
-    state.on(new CommitEvent.UnitOfWorkEnded(unit, false));
+    unit.count = CommitStateMachine.MOST_WAITING;
+    state.on(new CommitMachineEvent.UnitOfWorkEnded(unit, false));
     Runnable waiter = () -> {};
-    assertEquals(List.of(), state.on(new CommitEvent.Awaited(CommitCondition.ROOM, waiter)));
-    state.on(new CommitEvent.Stored());
-    assertEquals(List.of(new CommitCommand.Release(unit)), state.on(new CommitEvent.SenderFree()));
-    assertEquals(List.of(new CommitCommand.Wake(waiter)), state.on(new CommitEvent.Released(unit)));
+    assertEquals(
+        List.of(),
+        state.on(new CommitMachineEvent.Awaited(DurableActorWaitCondition.ROOM, waiter)));
+    state.on(new CommitMachineEvent.Stored());
+    assertEquals(
+        List.of(new CommitMachineAction.Release(unit)),
+        state.on(new CommitMachineEvent.SenderFree()));
+    assertEquals(
+        List.of(new CommitMachineAction.Wake(waiter)),
+        state.on(new CommitMachineEvent.Released(unit)));
   }
 
   private static void assertFinds(
-      String fault, Function<CommitCommand, List<CommitCommand>> planted) {
+      String fault, Function<CommitMachineAction, List<CommitMachineAction>> planted) {
     String found = assertThrows(AssertionError.class, () -> simulate(planted)).getMessage();
     assertTrue(found.contains(fault), found);
   }
 
-  private static void simulate(Function<CommitCommand, List<CommitCommand>> filter) {
+  private static void simulate(Function<CommitMachineAction, List<CommitMachineAction>> filter) {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       try {
         new World(seed, filter).run();
@@ -123,9 +130,9 @@ class CommitModelTest {
 
   private static final class World {
     private final RandomGenerator random;
-    private final Function<CommitCommand, List<CommitCommand>> filter;
+    private final Function<CommitMachineAction, List<CommitMachineAction>> filter;
     private final boolean isShared;
-    private final CommitState state;
+    private final CommitStateMachine state;
     private final List<Effect> effects = new ArrayList<>();
 
     /// Each thread is the list of its next actions.
@@ -139,30 +146,31 @@ class CommitModelTest {
     private int lastReleased = -1;
     private int lastInternal = -1;
 
-    World(long seed, Function<CommitCommand, List<CommitCommand>> filter) {
+    World(long seed, Function<CommitMachineAction, List<CommitMachineAction>> filter) {
       this.random = new SplittableRandom(seed);
       this.filter = filter;
       this.isShared = random.nextBoolean();
-      this.state = new CommitState(isShared);
+      this.state = new CommitStateMachine(isShared);
     }
 
     void run() {
-      await(CommitCondition.LOADED);
+      await(DurableActorWaitCondition.LOADED);
       hasFault = oneIn(50);
       isToldToEnd = hasFault;
-      report(new CommitEvent.Loaded(hasFault ? new IllegalStateException() : null), thread());
+      report(
+          new CommitMachineEvent.Loaded(hasFault ? new IllegalStateException() : null), thread());
       int haste = random.nextInt(2, 8);
       for (int i = random.nextInt(200); i > 0; i--) {
         if (!oneIn(haste)) {
           advance();
         } else if (oneIn(5)) {
-          report(new CommitEvent.UnitOfWorkEnded(newUnit(true), oneIn(2)), thread());
+          report(new CommitMachineEvent.UnitOfWorkEnded(newUnit(true), oneIn(2)), thread());
         } else if (!isWaiting && actor.isEmpty()) {
           act();
         }
       }
       finish();
-      report(new CommitEvent.RunEnded(ExitReason.normal()), actor);
+      report(new CommitMachineEvent.RunEnded(ExitReason.normal()), actor);
       finish();
       assertFalse(isWaiting, "the actor waits for ever");
       assertTrue(state.isSettled() && !state.isBehind(), "the store is never free");
@@ -190,35 +198,35 @@ class CommitModelTest {
 
     private void act() {
       switch (random.nextInt(16)) {
-        case 0 -> await(CommitCondition.SETTLED);
-        case 1 -> await(CommitCondition.ROOM);
+        case 0 -> await(DurableActorWaitCondition.SETTLED);
+        case 1 -> await(DurableActorWaitCondition.ROOM);
         case 2 -> {
-          report(new CommitEvent.ReadBegun(), actor);
-          later(CommitEvent.ReadEnded::new);
-          await(CommitCondition.ANSWERED);
+          report(new CommitMachineEvent.ReadBegun(), actor);
+          later(CommitMachineEvent.ReadEnded::new);
+          await(DurableActorWaitCondition.ANSWERED);
         }
         case 3 -> {
           UnitOfWork crashed = newUnit(false);
           effects.getLast().isCrashed = true;
-          report(new CommitEvent.UnitOfWorkCrashed(crashed.outputs), actor);
-          report(new CommitEvent.RunEnded(ExitReason.normal()), actor);
+          report(new CommitMachineEvent.UnitOfWorkCrashed(crashed.outputs), actor);
+          report(new CommitMachineEvent.RunEnded(ExitReason.normal()), actor);
         }
-        default -> report(new CommitEvent.UnitOfWorkEnded(newUnit(false), oneIn(4)), actor);
+        default -> report(new CommitMachineEvent.UnitOfWorkEnded(newUnit(false), oneIn(4)), actor);
       }
     }
 
-    private void await(CommitCondition condition) {
+    private void await(DurableActorWaitCondition condition) {
       isWaiting = true;
       List<Effect> before = List.copyOf(effects);
       Runnable waiter =
           () -> {
             assertTrue(isWaiting, "the actor is woken twice");
             isWaiting = false;
-            if (condition == CommitCondition.SETTLED && !state.isOver()) {
+            if (condition == DurableActorWaitCondition.SETTLED && !state.isOver()) {
               assertTrue(before.stream().allMatch(it -> it.hasOutcome), "the actor is woken early");
             }
           };
-      report(new CommitEvent.Awaited(condition, waiter), actor);
+      report(new CommitMachineEvent.Awaited(condition, waiter), actor);
     }
 
     private UnitOfWork newUnit(boolean isInternal) {
@@ -238,63 +246,64 @@ class CommitModelTest {
       return unit;
     }
 
-    private void report(CommitEvent event, Deque<Runnable> thread) {
-      List<CommitCommand> commands =
+    private void report(CommitMachineEvent event, Deque<Runnable> thread) {
+      List<CommitMachineAction> commands =
           state.on(event).stream().flatMap(it -> filter.apply(it).stream()).toList();
-      if (event instanceof CommitEvent.SenderFree
-          && !commands.contains(new CommitCommand.StopSender())) {
+      if (event instanceof CommitMachineEvent.SenderFree
+          && !commands.contains(new CommitMachineAction.StopSender())) {
         thread.addFirst(() -> report(event, thread));
       }
       commands.reversed().forEach(command -> thread.addFirst(() -> perform(command, thread)));
     }
 
-    private void perform(CommitCommand command, Deque<Runnable> thread) {
+    private void perform(CommitMachineAction command, Deque<Runnable> thread) {
       switch (command) {
-        case CommitCommand.Write(UnitOfWork batch) -> {
+        case CommitMachineAction.Write(UnitOfWork batch) -> {
           assertFalse(isWriting, "two batches are stored at once");
           isWriting = true;
           later(() -> store(of(batch.outputs)));
         }
-        case CommitCommand.StartSender() -> later(CommitEvent.SenderFree::new);
-        case CommitCommand.StopSender() -> {}
-        case CommitCommand.StartTimer() -> later(CommitEvent.TimerFired::new);
-        case CommitCommand.Release(UnitOfWork batch) -> {
+        case CommitMachineAction.StartSender() -> later(CommitMachineEvent.SenderFree::new);
+        case CommitMachineAction.StopSender() -> {}
+        case CommitMachineAction.StartTimer() -> later(CommitMachineEvent.TimerFired::new);
+        case CommitMachineAction.Release(UnitOfWork batch) -> {
           of(batch.outputs).forEach(this::release);
-          thread.addFirst(() -> report(new CommitEvent.Released(batch), thread));
+          thread.addFirst(() -> report(new CommitMachineEvent.Released(batch), thread));
         }
-        case CommitCommand.Bypass(UnitOfWork unit) -> of(unit.outputs).forEach(this::release);
-        case CommitCommand.Blame(UnitOfWork refused, Throwable why) -> {
+        case CommitMachineAction.Bypass(UnitOfWork unit) -> of(unit.outputs).forEach(this::release);
+        case CommitMachineAction.Blame(UnitOfWork refused, Throwable why) -> {
           assertTrue(
               of(refused.outputs).stream().allMatch(it -> it.isUnstorable), "good work is blamed");
           UnitOfWork attempts = newUnit(true);
           effects.getLast().isBlame = true;
-          report(new CommitEvent.Blamed(attempts, why), thread);
+          report(new CommitMachineEvent.Blamed(attempts, why), thread);
         }
-        case CommitCommand.Abandon(UnitOfWork unit) -> of(unit.outputs).forEach(this::discard);
-        case CommitCommand.Discard discard -> of(discard.outputs()).forEach(this::discard);
-        case CommitCommand.EndRun() -> isToldToEnd = true;
-        case CommitCommand.Wake(Runnable waiter) -> waiter.run();
+        case CommitMachineAction.Abandon(UnitOfWork unit) ->
+            of(unit.outputs).forEach(this::discard);
+        case CommitMachineAction.Discard discard -> of(discard.outputs()).forEach(this::discard);
+        case CommitMachineAction.EndRun() -> isToldToEnd = true;
+        case CommitMachineAction.Wake(Runnable waiter) -> waiter.run();
       }
     }
 
-    private CommitEvent store(List<Effect> batch) {
+    private CommitMachineEvent store(List<Effect> batch) {
       isWriting = false;
       if (oneIn(60)) {
         hasFault = true;
         return oneIn(2)
-            ? new CommitEvent.Lost()
-            : new CommitEvent.Failed(new IllegalStateException());
+            ? new CommitMachineEvent.Lost()
+            : new CommitMachineEvent.Failed(new IllegalStateException());
       }
       if (batch.stream().anyMatch(it -> it.isUnstorable)) {
         hasFault = true;
-        return new CommitEvent.Refused(new IllegalStateException());
+        return new CommitMachineEvent.Refused(new IllegalStateException());
       }
       for (Effect effect : batch) {
         assertFalse(effect.isStored, "a step is stored twice");
         assertTrue(effect.isBlame || isAllStoredBefore(effect), "a step is stored after a gap");
         effect.isStored = true;
       }
-      return new CommitEvent.Stored();
+      return new CommitMachineEvent.Stored();
     }
 
     private boolean isAllStoredBefore(Effect effect) {
@@ -327,7 +336,7 @@ class CommitModelTest {
       effect.hasOutcome = true;
     }
 
-    private void later(Supplier<CommitEvent> event) {
+    private void later(Supplier<CommitMachineEvent> event) {
       Deque<Runnable> thread = thread();
       thread.add(() -> report(event.get(), thread));
     }

@@ -29,7 +29,7 @@ class RowChangesTest {
 
   @Test
   void twentyThousandUnstoredRowsLeaveNoRoomUntilTheyAreStored() {
-    var batcher = new CommitBatcher();
+    var batcher = new UnitOfWorkQueue();
     for (int message = 0; message < 2; message++) {
       assertTrue(batcher.hasRoom());
       var unit = new UnitOfWork();

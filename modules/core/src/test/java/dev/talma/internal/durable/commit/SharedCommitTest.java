@@ -9,37 +9,37 @@ import org.junit.jupiter.api.Test;
 
 /// The deletion of a delivered message waits for a commit that it can share.
 class SharedCommitTest {
-  private final CommitState state = new CommitState(true);
+  private final CommitStateMachine state = new CommitStateMachine(true);
 
   @BeforeEach
   void confirmMessage() {
-    assertEquals(List.of(), state.on(new CommitEvent.Loaded(null)));
+    assertEquals(List.of(), state.on(new CommitMachineEvent.Loaded(null)));
     var deletion = new UnitOfWork();
     deletion.confirmed.add(7L);
     assertEquals(
-        List.of(new CommitCommand.StartTimer()),
-        state.on(new CommitEvent.UnitOfWorkEnded(deletion, true)));
+        List.of(new CommitMachineAction.StartTimer()),
+        state.on(new CommitMachineEvent.UnitOfWorkEnded(deletion, true)));
   }
 
   @Test
   void deletionSharesTheCommitOfTheNextUnitOfWork() {
     var next = new UnitOfWork();
     next.state = "paid";
-    UnitOfWork batch = writtenAfter(new CommitEvent.UnitOfWorkEnded(next, false));
+    UnitOfWork batch = writtenAfter(new CommitMachineEvent.UnitOfWorkEnded(next, false));
 
     assertEquals(List.of(7L), batch.confirmed);
     assertEquals("paid", batch.state);
-    assertEquals(List.of(), state.on(new CommitEvent.TimerFired()));
+    assertEquals(List.of(), state.on(new CommitMachineEvent.TimerFired()));
   }
 
   @Test
   void deletionGetsItsOwnCommitIfNoUnitOfWorkFollows() {
-    assertEquals(List.of(7L), writtenAfter(new CommitEvent.TimerFired()).confirmed);
+    assertEquals(List.of(7L), writtenAfter(new CommitMachineEvent.TimerFired()).confirmed);
   }
 
-  private UnitOfWork writtenAfter(CommitEvent event) {
-    List<CommitCommand> commands = state.on(event);
+  private UnitOfWork writtenAfter(CommitMachineEvent event) {
+    List<CommitMachineAction> commands = state.on(event);
     assertEquals(1, commands.size(), commands::toString);
-    return assertInstanceOf(CommitCommand.Write.class, commands.getFirst()).batch();
+    return assertInstanceOf(CommitMachineAction.Write.class, commands.getFirst()).batch();
   }
 }

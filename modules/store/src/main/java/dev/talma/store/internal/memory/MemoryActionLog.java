@@ -2,7 +2,7 @@ package dev.talma.store.internal.memory;
 
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
-import dev.talma.store.internal.sql.tables.ActionOwnerCheck;
+import dev.talma.store.internal.sql.tables.StaleOperatorActionCheck;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,7 +103,8 @@ public final class MemoryActionLog implements ActionLog {
   }
 
   /// Deletes the old entries, apart from those of stored workflows.
-  public void clean(Map<ActorId, MemoryActorData> actors, ActionOwnerCheck owners, Instant now) {
+  public void clean(
+      Map<ActorId, MemoryActorData> actors, StaleOperatorActionCheck owners, Instant now) {
     Predicate<Entry> hasWorkflow =
         it ->
             !it.instance().isEmpty()

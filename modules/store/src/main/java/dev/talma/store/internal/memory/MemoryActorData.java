@@ -39,7 +39,7 @@ public final class MemoryActorData {
   public final NavigableMap<Long, StoredMessage> outbox = new TreeMap<>();
   public final Map<String, StoredReply> replies = new HashMap<>();
   public final Map<String, RequestNote> notes = new HashMap<>();
-  public final MemoryMaps maps = new MemoryMaps();
+  public final MemoryActorMaps maps = new MemoryActorMaps();
   public final List<JournalEntry> journal = new ArrayList<>();
   public Optional<String> label = Optional.empty();
   private boolean hasWork;

@@ -6,7 +6,7 @@ import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.store.internal.sql.tables.ErasedRows;
+import dev.talma.store.internal.sql.tables.SqlActorEraser;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Erases an actor from a [MemoryStore], as [ErasedRows] does from a database. The caller has the
-/// lock of the store.
+/// Erases an actor from a [MemoryStore], as [SqlActorEraser] does from a database. The caller has
+/// the lock of the store.
 public record MemoryErasure(
     Map<ActorId, MemoryActorData> entries,
     Map<String, StoredFailure> failures,
@@ -25,7 +25,7 @@ public record MemoryErasure(
     MemoryInbox inbox,
     MemoryActionLog actions) {
   private static final RequestNote ERASED =
-      new RequestNote(ErasedRows.KIND, Optional.empty(), Optional.empty());
+      new RequestNote(SqlActorEraser.KIND, Optional.empty(), Optional.empty());
 
   boolean hasData(ActorId actor) {
     MemoryActorData rows = rowsOf(actor);
@@ -58,7 +58,7 @@ public record MemoryErasure(
             .filter(now::isBefore)
             .max(Comparator.naturalOrder())
             .orElse(now)
-            .plus(ErasedRows.REMEMBERED);
+            .plus(SqlActorEraser.REMEMBERED);
     for (MessageId each : messagesTo(actor)) {
       rowsOf(each.sender()).outbox.remove(each.number());
       keepId(empty, each.toString(), latest, Optional.of(each));

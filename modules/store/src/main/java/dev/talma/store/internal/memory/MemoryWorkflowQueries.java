@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 record MemoryWorkflowQueries(MemoryIndexes indexes) implements InputIndexes {
   @Override
   public IndexStore forFilling() {
-    return new MemoryInputKeys(indexes);
+    return new MemoryWorkflowInputIndex(indexes);
   }
 
   @Override
@@ -168,7 +168,7 @@ record MemoryWorkflowQueries(MemoryIndexes indexes) implements InputIndexes {
   }
 
   private static List<String> pairs(MemoryActorData rows) {
-    return MemoryInputKeys.of(rows).entrySet().stream()
+    return MemoryWorkflowInputIndex.of(rows).entrySet().stream()
         .flatMap(index -> index.getValue().stream().map(key -> index.getKey() + SEPARATOR + key))
         .sorted()
         .toList();

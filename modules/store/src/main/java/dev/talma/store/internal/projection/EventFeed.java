@@ -62,8 +62,8 @@ public record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
     store(system).register(type.name(), name, OptionalLong.of(position));
   }
 
-  public ProjectionRewindCheck history(ActorSystem system) {
-    return new ProjectionRewindCheck(this, system);
+  public ProjectionPositionValidator history(ActorSystem system) {
+    return new ProjectionPositionValidator(this, system);
   }
 
   /// {@return the next events; empty if the store has got another history}

@@ -85,7 +85,7 @@ final class ProjectionRounds {
     try {
       isInPage = false;
       if (!isChecked || System.nanoTime() - checkedAt > BETWEEN_CHECKS.toNanos()) {
-        Optional<ProjectionRewindCheck.Conflict> conflict = check();
+        Optional<ProjectionPositionValidator.Conflict> conflict = check();
         if (conflict.isPresent()) {
           position = conflict.get().common();
           String text = conflict.get().text();
@@ -107,16 +107,16 @@ final class ProjectionRounds {
   }
 
   /// Reads the position, and compares it with the history of the store.
-  private Optional<ProjectionRewindCheck.Conflict> check() throws Exception {
+  private Optional<ProjectionPositionValidator.Conflict> check() throws Exception {
     isChecked = false;
-    ProjectionRewindCheck history = feed.history(system);
+    ProjectionPositionValidator history = feed.history(system);
     at = target.projectionPosition(system);
     long start = beginsNow && at.position() == 0 ? history.start() : 0;
     if (start > 0) {
       boolean _ = target.move(system, 0, history.positionAt(start));
       at = target.projectionPosition(system);
     }
-    Optional<ProjectionRewindCheck.Conflict> conflict = history.conflict(at);
+    Optional<ProjectionPositionValidator.Conflict> conflict = history.conflict(at);
     if (conflict.isEmpty()) {
       history.register(at.position());
       position = at.position();

@@ -72,7 +72,7 @@ public final class SqlTarget<E> implements ProjectionTarget {
 
   @Override
   public void checkAtStart() {
-    ProjectionDatabaseCheck.check(feed.name(), source);
+    ProjectionPositionTableCheck.check(feed.name(), source);
   }
 
   @Override

@@ -45,7 +45,7 @@ public final class RehearsalChecks implements AutoCloseable {
   public final RehearsalFindings findings = new RehearsalFindings();
 
   private final Storage storage;
-  private final RehearsalStore schemas;
+  private final SchemaCheckingStubStore schemas;
   private final RehearsalRows rows;
   private final ProjectionRenameCheck projections;
   private final Set<String> ignored;
@@ -64,7 +64,7 @@ public final class RehearsalChecks implements AutoCloseable {
   /// @param timeout the longest time for one replay
   public RehearsalChecks(
       ActorSystem system,
-      RehearsalStore schemas,
+      SchemaCheckingStubStore schemas,
       RehearsalRows rows,
       Set<String> ignored,
       Duration timeout) {

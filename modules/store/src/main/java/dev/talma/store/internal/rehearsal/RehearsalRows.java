@@ -8,7 +8,7 @@ import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.MarkKind;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
-import dev.talma.store.internal.sql.tables.ActorRows;
+import dev.talma.store.internal.sql.tables.ActorReadQueries;
 import dev.talma.store.internal.sql.tables.EndedRows;
 import dev.talma.store.internal.sql.tables.JournalRows;
 import dev.talma.store.internal.sql.tables.Migrations;
@@ -146,7 +146,7 @@ public final class RehearsalRows {
   }
 
   /// {@return a store with the schemas of the database}
-  public RehearsalStore schemas() {
+  public SchemaCheckingStubStore schemas() {
     return sessions.read(
         "read its schemas",
         session -> {
@@ -163,7 +163,7 @@ public final class RehearsalRows {
               withValues.add(key);
             }
           }
-          return new RehearsalStore(dialect.name(), schemas, withValues);
+          return new SchemaCheckingStubStore(dialect.name(), schemas, withValues);
         });
   }
 
@@ -244,7 +244,7 @@ public final class RehearsalRows {
     List<Object> after = List.of();
     while (true) {
       int count =
-          ActorRows.fitting(
+          ActorReadQueries.fitting(
               list(
                   select("length(cast(" + table.value + " as text))", table, after),
                   parameters(type, after, limit, 0),
@@ -333,14 +333,15 @@ public final class RehearsalRows {
     Map<ActorId, Long> sizes = new HashMap<>();
     session.read(
         JOURNAL_SIZES,
-        ActorRows.names(actors),
-        row -> sizes.put(ActorRows.actor(row), row.getLong(3)));
-    int count = ActorRows.fitting(actors.stream().map(it -> sizes.getOrDefault(it, 0L)).toList());
+        ActorReadQueries.names(actors),
+        row -> sizes.put(ActorReadQueries.actor(row), row.getLong(3)));
+    int count =
+        ActorReadQueries.fitting(actors.stream().map(it -> sizes.getOrDefault(it, 0L)).toList());
     Map<String, String> states = new HashMap<>();
     Map<String, List<JournalEntry>> journals = new HashMap<>();
     session.read(
         journalSql,
-        ActorRows.names(actors.subList(0, count)),
+        ActorReadQueries.names(actors.subList(0, count)),
         row -> {
           String name = ColumnText.read(row.getString(6));
           Optional.ofNullable(row.getString(7)).ifPresent(state -> states.put(name, state));

@@ -18,14 +18,14 @@ import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.postgres.VacuumBlockerDetector;
 import dev.talma.store.internal.sql.tables.ActionRows;
 import dev.talma.store.internal.sql.tables.AdminRows;
-import dev.talma.store.internal.sql.tables.ErasedRows;
 import dev.talma.store.internal.sql.tables.FailureRows;
-import dev.talma.store.internal.sql.tables.InterventionRows;
 import dev.talma.store.internal.sql.tables.JournalRows;
 import dev.talma.store.internal.sql.tables.LoadRows;
 import dev.talma.store.internal.sql.tables.MapRows;
 import dev.talma.store.internal.sql.tables.NewestWorkflowsQuery;
+import dev.talma.store.internal.sql.tables.PendingInterventionRows;
 import dev.talma.store.internal.sql.tables.RecentWorkflowsQuery;
+import dev.talma.store.internal.sql.tables.SqlActorEraser;
 import dev.talma.store.internal.sql.tables.StoredMapMarkerColumns;
 import dev.talma.store.internal.sql.tables.WorkflowsByKeyQuery;
 import java.time.Instant;
@@ -160,7 +160,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
         "read an actor",
         false,
         session ->
-            ErasedRows.hasData(session, actor)
+            SqlActorEraser.hasData(session, actor)
                 || (MapRows.hasTable(session) && StoredMapMarkerColumns.hasAny(session, actor)));
   }
 
@@ -207,19 +207,19 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
     int _ =
         writes.write(
             "keep the request of an operator",
-            session -> InterventionRows.add(session, intervention));
+            session -> PendingInterventionRows.add(session, intervention));
   }
 
   @Override
   public List<Intervention> requested() {
-    return read("read the requests of operators", List.of(), InterventionRows::all);
+    return read("read the requests of operators", List.of(), PendingInterventionRows::all);
   }
 
   @Override
   public boolean remove(Intervention intervention) {
     return writes.write(
         "remove the request of an operator",
-        session -> InterventionRows.remove(session, intervention));
+        session -> PendingInterventionRows.remove(session, intervention));
   }
 
   @Override
@@ -227,7 +227,7 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
     int _ =
         writes.write(
             "answer an operator",
-            session -> InterventionRows.answer(session, intervention, refusal));
+            session -> PendingInterventionRows.answer(session, intervention, refusal));
   }
 
   @Override
@@ -236,11 +236,12 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
         read(
             "read an answer",
             Optional.empty(),
-            session -> InterventionRows.answerTo(session, intervention));
+            session -> PendingInterventionRows.answerTo(session, intervention));
     if (answer.isPresent()) {
       int _ =
           writes.write(
-              "remove an answer", session -> InterventionRows.removeAnswer(session, intervention));
+              "remove an answer",
+              session -> PendingInterventionRows.removeAnswer(session, intervention));
     }
     return answer;
   }

@@ -11,7 +11,7 @@ import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.Sessions.Patience;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.postgres.CommitShapes;
-import dev.talma.store.internal.sql.tables.ChangeRows;
+import dev.talma.store.internal.sql.tables.CommitWriter;
 import dev.talma.store.internal.sql.tables.EventWrites;
 import dev.talma.store.internal.sql.tables.ReplyRows;
 import dev.talma.store.internal.sql.tables.SequenceRepair;
@@ -57,7 +57,7 @@ final class TransactionSplitter {
       List<Attachments> attachments,
       Set<String> addedLater) {
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(changes.size());
-    List<ChangeRows.Entry> group = new ArrayList<>();
+    List<CommitWriter.Entry> group = new ArrayList<>();
     long size = 0;
     for (int i = 0; i < changes.size(); i++) {
       Change change = changes.get(i);
@@ -75,7 +75,7 @@ final class TransactionSplitter {
         size = 0;
       }
       group.add(
-          new ChangeRows.Entry(
+          new CommitWriter.Entry(
               change,
               remarks.get(i),
               attachments.get(i),
@@ -89,7 +89,7 @@ final class TransactionSplitter {
   }
 
   /// If the database refuses a row, this method tries each half of the group alone.
-  private void write(List<ChangeRows.Entry> group, long size, Map<ActorId, Outcome> outcomes) {
+  private void write(List<CommitWriter.Entry> group, long size, Map<ActorId, Outcome> outcomes) {
     boolean usesSeparateStatements =
         !dialect.writesGroupsAtOnce()
             || (checksBatches && group.stream().anyMatch(EventWrites::adds));
@@ -99,7 +99,7 @@ final class TransactionSplitter {
               "store changes",
               usesSeparateStatements ? Mode.WRITE : Mode.WRITE_EACH,
               size > MOST ? Patience.LONG : Patience.of(group.size()),
-              session -> ChangeRows.write(session, group, usesSeparateStatements)));
+              session -> CommitWriter.write(session, group, usesSeparateStatements)));
     } catch (CommitShapes.PausedException _) {
       write(group, size, outcomes);
     } catch (Sessions.FailedException e) {

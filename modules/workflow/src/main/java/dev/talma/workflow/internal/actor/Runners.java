@@ -76,7 +76,7 @@ final class Runners {
   Runners(
       Context<Command> ctx,
       WorkflowRef<?, ?> self,
-      WorkflowCompanion companion,
+      WorkflowTypeRuntime companion,
       WorkflowLogContext log,
       Consumer<MachineEvent> answers) {
     this.ctx = ctx;

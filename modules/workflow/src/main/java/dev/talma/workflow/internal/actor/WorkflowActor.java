@@ -63,10 +63,10 @@ public final class WorkflowActor {
 
   private final Context<Command> ctx;
   private final WorkflowRef<?, ?> self;
-  private final WorkflowCompanion companion;
+  private final WorkflowTypeRuntime companion;
   private final WorkflowStorage storage;
   private final Runners runners;
-  private final DrainingNodeWatcher drainingNodes = new DrainingNodeWatcher();
+  private final DrainingNodeDeathWatch drainingNodes = new DrainingNodeDeathWatch();
   private final SqlInputValidator<?> sqlInputValidator;
   private final WorkflowMachine machine;
   private final List<ReplyTo<End>> askers = new ArrayList<>(1);
@@ -77,7 +77,7 @@ public final class WorkflowActor {
   private WorkflowActor(Context<Command> ctx, WorkflowRef<?, ?> self, WorkflowLogContext log) {
     this.ctx = ctx;
     this.self = self;
-    this.companion = (WorkflowCompanion) self.codecs().storage().companion(self.type().name());
+    this.companion = (WorkflowTypeRuntime) self.codecs().storage().companion(self.type().name());
     this.storage = new WorkflowStorage(ctx, self, log);
     log.identify(self, storage::input);
     this.runners = new Runners(ctx, self, companion, log, events::add);

@@ -26,11 +26,11 @@ import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.PhaseLabels;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.StepInProgress;
-import dev.talma.workflow.internal.model.StoredIdParser;
+import dev.talma.workflow.internal.model.WorkflowIdExtractor;
 import dev.talma.workflow.internal.type.ChildPivotCheck;
-import dev.talma.workflow.internal.type.RunningTypeQueries;
 import dev.talma.workflow.internal.type.SignalForm;
 import dev.talma.workflow.internal.type.WorkflowDefinition;
+import dev.talma.workflow.internal.type.WorkflowTypeAdminQueries;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -51,7 +51,7 @@ public record WorkflowInterventions(
     String type,
     Function<String, Actor<Command>> actors,
     Supplier<WorkflowDefinition<?, ?>> definition)
-    implements Function<String, Actor<Command>>, Operable, RunningTypeQueries {
+    implements Function<String, Actor<Command>>, Operable, WorkflowTypeAdminQueries {
   // These bounds keep the record from delaying the cancellation of a large family.
   private static final int MOST_READ = 500;
   private static final int MOST_RECORDED = 100;
@@ -199,7 +199,7 @@ public record WorkflowInterventions(
           Optional.of("The workflow " + workflow + " has ended as " + phase.get()));
     }
     if (operation.isForSignals()) {
-      var signals = new OperatorSignals(definition.get());
+      var signals = new JsonSignalSender(definition.get());
       List<String> given = operation.arguments();
       return operation.isPreview()
           ? signals.list()
@@ -270,7 +270,7 @@ public record WorkflowInterventions(
 
   @Override
   public Optional<String> instanceIn(String state) {
-    return StoredIdParser.in(state);
+    return WorkflowIdExtractor.in(state);
   }
 
   /// As `talma_start` writes it, or as Java does.
@@ -287,7 +287,7 @@ public record WorkflowInterventions(
 
   @Override
   public List<SignalForm> signals() {
-    return new OperatorSignals(definition.get()).forms();
+    return new JsonSignalSender(definition.get()).forms();
   }
 
   @Override
@@ -300,7 +300,7 @@ public record WorkflowInterventions(
     return companion(system).failing.all(Storage.of(system), system.settings().timeSource().now());
   }
 
-  private WorkflowCompanion companion(ActorSystem system) {
-    return (WorkflowCompanion) Storage.of(system).companion(type);
+  private WorkflowTypeRuntime companion(ActorSystem system) {
+    return (WorkflowTypeRuntime) Storage.of(system).companion(type);
   }
 }

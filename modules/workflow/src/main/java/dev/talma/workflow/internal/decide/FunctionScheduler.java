@@ -158,7 +158,7 @@ final class FunctionScheduler {
     if (isQueued()) {
       state.remind(ReminderKind.WAKE, state.now().plus(LONGEST_QUEUE));
     } else if (awaited.isPresent()) {
-      StepHandoffDecider.extended(awaited.get(), state.now())
+      StepDrainDecider.extended(awaited.get(), state.now())
           .ifPresentOrElse(
               this::awaitFinishing,
               () -> state.changeFrontier(it -> it.withFinishing(Optional.empty())));

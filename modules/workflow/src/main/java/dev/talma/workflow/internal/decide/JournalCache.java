@@ -38,7 +38,7 @@ public final class JournalCache {
   private int cancellations;
   private boolean hasEnding;
   private boolean hasChildPivot;
-  private PendingUndos pendingUndos = new PendingUndos();
+  private PendingUndoFinder pendingUndos = new PendingUndoFinder();
 
   /// Makes the journal of a workflow that has just been loaded.
   ///
@@ -258,7 +258,7 @@ public final class JournalCache {
     cancellations = 0;
     hasEnding = false;
     hasChildPivot = false;
-    pendingUndos = new PendingUndos();
+    pendingUndos = new PendingUndoFinder();
   }
 
   /// {@return what has become of the cancellation of this workflow}

@@ -18,7 +18,7 @@ import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.RunReport;
 import dev.talma.workflow.internal.model.RunUpdate;
-import dev.talma.workflow.internal.model.StepFailures;
+import dev.talma.workflow.internal.model.StepFailureCompactor;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,19 +35,20 @@ final class ParallelScheduler {
       List.of(Phase.STUCK, Phase.RUNNING, Phase.WAITING);
 
   /// Callers see the status of the first step.
-  private static final Comparator<ParallelStep> URGENCY =
-      Comparator.<ParallelStep>comparingInt(it -> URGENT_FIRST.indexOf(it.executionState.phase()))
+  private static final Comparator<ParallelStepState> URGENCY =
+      Comparator.<ParallelStepState>comparingInt(
+              it -> URGENT_FIRST.indexOf(it.executionState.phase()))
           .thenComparing(it -> it.executionState.until().orElse(Instant.MAX));
 
   private final WorkflowState state;
   private final FunctionScheduler function;
 
   /// The open steps, by their labels.
-  private final Map<String, ParallelStep> open = new LinkedHashMap<>();
+  private final Map<String, ParallelStepState> open = new LinkedHashMap<>();
 
   private final Map<Integer, RunUpdate.StepCode> codes = new HashMap<>();
   private final Map<Call, Integer> occurrences = new HashMap<>();
-  private final StepFailures failures = new StepFailures();
+  private final StepFailureCompactor failures = new StepFailureCompactor();
 
   /// How many entries, and how many starts of parallel steps among them, this object has seen.
   private int seen;
@@ -65,17 +66,17 @@ final class ParallelScheduler {
     this.inherited = state.journalCache.size();
   }
 
-  List<ParallelStep> all() {
+  List<ParallelStepState> all() {
     return List.copyOf(open.values());
   }
 
-  Optional<ParallelStep> withKey(String key) {
+  Optional<ParallelStepState> withKey(String key) {
     return open.values().stream().filter(it -> it.pending.key().equals(key)).findFirst();
   }
 
   /// Whether an attempt runs here, or is due.
   boolean hasWork() {
-    return open.values().stream().anyMatch(ParallelStep::isActive);
+    return open.values().stream().anyMatch(ParallelStepState::isActive);
   }
 
   /// Whether an attempt runs, here or on the former node.
@@ -110,9 +111,9 @@ final class ParallelScheduler {
     readJournal();
     boolean isHeld = isHeld();
     Instant now = state.now();
-    for (ParallelStep each : all()) {
+    for (ParallelStepState each : all()) {
       if (each.until().filter(time -> !time.isAfter(now)).isPresent()) {
-        each.finishing = each.finishing.flatMap(it -> StepHandoffDecider.extended(it, now));
+        each.finishing = each.finishing.flatMap(it -> StepDrainDecider.extended(it, now));
         if (each.finishing.isEmpty()) {
           each.wake(now);
         }
@@ -135,9 +136,9 @@ final class ParallelScheduler {
     for (List<Entry> entries = state.journalCache.entries(); seen < entries.size(); seen++) {
       Entry entry = entries.get(seen);
       Call call = entry.call();
-      ParallelStep named = open.get(call.name());
+      ParallelStepState named = open.get(call.name());
       if (call.kind() == Kind.ASYNC) {
-        stored = stored == null ? StepFailures.restore(state.extras().branches()) : stored;
+        stored = stored == null ? StepFailureCompactor.restore(state.extras().branches()) : stored;
         open(entry, occurrences.merge(call, 1, Integer::sum), stored);
       } else if (named != null && call.kind() == Kind.ENDED && !entry.isNote()) {
         open.remove(named.label);
@@ -171,11 +172,11 @@ final class ParallelScheduler {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    ParallelStep step = StoredParallelSteps.read(stored, ++started, implied);
+    ParallelStepState step = StoredParallelSteps.read(stored, ++started, implied);
     open.put(step.label, step);
   }
 
-  private void launch(ParallelStep step) {
+  private void launch(ParallelStepState step) {
     RunUpdate.StepCode code = codes.get(step.number);
     if (code == null && !hasAskedForCode) {
       hasAskedForCode = true;
@@ -208,7 +209,7 @@ final class ParallelScheduler {
   }
 
   private void save() {
-    List<ParallelStep> all = all();
+    List<ParallelStepState> all = all();
     var stored = StoredParallelSteps.write(all);
     failing()
         .map(Pending::key)
@@ -230,7 +231,7 @@ final class ParallelScheduler {
   }
 
   /// A halted step keeps a reminder, so that a new start of the application finds it.
-  private Optional<Instant> nextLook(ParallelStep step) {
+  private Optional<Instant> nextLook(ParallelStepState step) {
     Instant latest = state.now().plus(RetryRule.WHILE_STUCK);
     return step.pending
         .halted()
@@ -239,7 +240,7 @@ final class ParallelScheduler {
 
   /// See [MachineEvent.MayRetry].
   void mayRetry(String key) {
-    for (ParallelStep step : withKey(key).stream().toList()) {
+    for (ParallelStepState step : withKey(key).stream().toList()) {
       step.hasOffer |= step.hasRun;
       if (step.executionState instanceof ExecutionState.AwaitingLane
           || step.pending.halted().isPresent()) {
@@ -255,18 +256,18 @@ final class ParallelScheduler {
     inSlot(slot).ifPresent(step -> ended(step, update));
   }
 
-  private Optional<ParallelStep> inSlot(int slot) {
+  private Optional<ParallelStepState> inSlot(int slot) {
     return open.values().stream().filter(it -> it.number == slot && it.hasRun).findFirst();
   }
 
-  private void ended(ParallelStep step, RunUpdate update) {
+  private void ended(ParallelStepState step, RunUpdate update) {
     update.report().ifPresent(report -> pause(step, report));
     forgetRun(step);
     step.next = update.next();
     end(step, update.entries());
   }
 
-  private void pause(ParallelStep step, RunReport report) {
+  private void pause(ParallelStepState step, RunReport report) {
     switch (report) {
       case RunReport.Waiting waiting -> {
         signal(step, MachineAction.Signal.Kind.DISMISS);
@@ -296,7 +297,7 @@ final class ParallelScheduler {
     }
   }
 
-  private void await(ParallelStep step, RunReport.Waiting waiting) {
+  private void await(ParallelStepState step, RunReport.Waiting waiting) {
     step.pending = waiting.pending();
     step.executionState = waiting.executionState();
     if (waiting.needsHelp()) {
@@ -305,7 +306,7 @@ final class ParallelScheduler {
   }
 
   /// @param result empty if the attempt has left none
-  private void end(ParallelStep step, List<Entry> result) {
+  private void end(ParallelStepState step, List<Entry> result) {
     if (!result.isEmpty()) {
       open.remove(step.label);
       codes.remove(step.number);
@@ -316,7 +317,7 @@ final class ParallelScheduler {
 
   /// Called when a step has ended on the node from which the workflow has moved.
   void endedElsewhere(Command.StepEnded ended) {
-    for (ParallelStep each : all()) {
+    for (ParallelStepState each : all()) {
       if (each.finishing.filter(it -> it.id().equals(ended.id())).isPresent()) {
         each.wake(state.now());
         ended.failed().ifPresent(failed -> each.pending = failed);
@@ -327,9 +328,9 @@ final class ParallelScheduler {
 
   /// Called with the heartbeat of a step on that node.
   Command.StepOrder runsElsewhere(String id) {
-    for (ParallelStep each : all()) {
+    for (ParallelStepState each : all()) {
       if (each.finishing.filter(it -> it.id().equals(id)).isPresent()) {
-        each.finishing = each.finishing.map(it -> StepHandoffDecider.renewed(it, state.now()));
+        each.finishing = each.finishing.map(it -> StepDrainDecider.renewed(it, state.now()));
         if (each.isInterrupted) {
           return Command.StepOrder.INTERRUPT;
         }
@@ -345,12 +346,12 @@ final class ParallelScheduler {
     inSlot(slot).ifPresent(this::forgetRun);
   }
 
-  private void forgetRun(ParallelStep step) {
+  private void forgetRun(ParallelStepState step) {
     signal(step, MachineAction.Signal.Kind.FORGET);
     step.hasRun = false;
   }
 
-  private void signal(ParallelStep step, MachineAction.Signal.Kind kind) {
+  private void signal(ParallelStepState step, MachineAction.Signal.Kind kind) {
     if (step.hasRun) {
       state.emit(new MachineAction.Signal(step.number, kind));
     }
@@ -359,7 +360,7 @@ final class ParallelScheduler {
   // --- all steps
 
   void cancel() {
-    for (ParallelStep each : open.values()) {
+    for (ParallelStepState each : open.values()) {
       signal(each, MachineAction.Signal.Kind.CANCEL);
       each.finishing = each.finishing.map(Frontier.Finishing::cancelled);
     }
@@ -373,7 +374,7 @@ final class ParallelScheduler {
 
   /// Called at the end of the workflow, and at its start with a new journal.
   void reset() {
-    for (ParallelStep each : open.values()) {
+    for (ParallelStepState each : open.values()) {
       signal(each, MachineAction.Signal.Kind.KILL);
       forgetRun(each);
     }
@@ -394,11 +395,11 @@ final class ParallelScheduler {
       return;
     }
     readJournal();
-    for (ParallelStep each : all()) {
+    for (ParallelStepState each : all()) {
       RunUpdate update = leaving.updates().get(each.number);
       if (update != null) {
         if (update.entries().isEmpty()) {
-          each.finishing = StepHandoffDecider.begin(state, leaving, each.number);
+          each.finishing = StepDrainDecider.begin(state, leaving, each.number);
           each.finishing.ifPresent(
               _ ->
                   each.executionState =

@@ -51,7 +51,7 @@ record PermitQueryResponder(
             && (function.finishing().isPresent() || function.isRecovering() || event.isInUse()));
   }
 
-  private boolean isNeeded(Command.NeedsPermit question, ParallelStep step) {
+  private boolean isNeeded(Command.NeedsPermit question, ParallelStepState step) {
     if (question.isOutdated(step.wanted.map(Permit.Wanted::limit))) {
       return false;
     }

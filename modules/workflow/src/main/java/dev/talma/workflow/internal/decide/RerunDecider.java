@@ -105,7 +105,7 @@ record RerunDecider(
     List<Forecast.Question> questions =
         parents().stream()
             .filter(it -> !state.isOpen() && !request.standing().contains(it))
-            .flatMap(it -> new AncestorRerunCheck(parents).question(firstName(), it).stream())
+            .flatMap(it -> new ChildRerunCheck(parents).question(firstName(), it).stream())
             .toList();
     List<Forecast.Question> children = new ArrayList<>(outdatedFailures(plan, request));
     failed.stream()
@@ -129,7 +129,7 @@ record RerunDecider(
       List<String> lines = new ArrayList<>(plan.keys.preview());
       children.forEach(it -> lines.add(Forecast.OPEN + it));
       questions.forEach(it -> lines.add(Forecast.OPEN + it));
-      lines.addAll(new AncestorRerunCheck(parents).advice());
+      lines.addAll(new ChildRerunCheck(parents).advice());
       state.reply(
           request,
           Previews.of(

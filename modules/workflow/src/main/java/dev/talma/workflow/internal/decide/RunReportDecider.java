@@ -267,7 +267,7 @@ final class RunReportDecider {
     RunUpdate update = leaving.updates().get(MachineEvent.FUNCTION);
     if (update != null) {
       Optional<Frontier.Finishing> finishing =
-          StepHandoffDecider.begin(state, leaving, MachineEvent.FUNCTION);
+          StepDrainDecider.begin(state, leaving, MachineEvent.FUNCTION);
       function.forgetRun();
       store(update);
       function.recordStop();
@@ -306,7 +306,7 @@ final class RunReportDecider {
     if (awaited.isEmpty()) {
       return parallel.runsElsewhere(id);
     }
-    Frontier.Finishing renewed = StepHandoffDecider.renewed(awaited.get(), state.now());
+    Frontier.Finishing renewed = StepDrainDecider.renewed(awaited.get(), state.now());
     if (!renewed.equals(awaited.get())) {
       function.awaitFinishing(renewed);
     }

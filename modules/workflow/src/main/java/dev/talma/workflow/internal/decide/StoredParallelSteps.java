@@ -28,11 +28,11 @@ final class StoredParallelSteps {
   /// {@return the values for the state, by their keys}
   ///
   /// @param open all open steps, in the order of their numbers
-  static SequencedMap<String, Branch.Stored> write(List<ParallelStep> open) {
+  static SequencedMap<String, Branch.Stored> write(List<ParallelStepState> open) {
     SequencedMap<String, Branch.Stored> stored = new LinkedHashMap<>();
     Map<Queue, List<Integer>> queues = new HashMap<>();
     for (int i = 0; i < open.size(); i++) {
-      ParallelStep step = open.get(i);
+      ParallelStepState step = open.get(i);
       boolean hasFailed = step.pending.failure().isPresent();
       if (step.isQueued() && step.wanted.isPresent() && !hasFailed) {
         queues
@@ -43,14 +43,14 @@ final class StoredParallelSteps {
       }
     }
     for (List<Integer> places : queues.values()) {
-      ParallelStep first = open.get(places.getFirst());
+      ParallelStepState first = open.get(places.getFirst());
       stored.put("from " + first.number, stored(first, Optional.of(ranges(open, places))));
     }
     return stored;
   }
 
   /// A step without a pause may begin at any time.
-  private static Branch.Stored stored(ParallelStep step, Optional<String> numbers) {
+  private static Branch.Stored stored(ParallelStepState step, Optional<String> numbers) {
     return new Branch.Stored(
         step.pending,
         step.isActive() ? Next.BEGUN : step.next,
@@ -62,7 +62,7 @@ final class StoredParallelSteps {
   }
 
   /// A range may include steps that have ended, so only an open step splits it.
-  private static String ranges(List<ParallelStep> open, List<Integer> places) {
+  private static String ranges(List<ParallelStepState> open, List<Integer> places) {
     var ranges = new StringJoiner(",");
     for (int from = 0, to = 0; from < places.size(); from = ++to) {
       while (to + 1 < places.size() && places.get(to + 1) == places.get(to) + 1) {
@@ -76,9 +76,10 @@ final class StoredParallelSteps {
   /// {@return a step as the state has it}
   ///
   /// @param implied the step as the journal has it
-  static ParallelStep read(Map<String, Branch.Stored> stored, int number, Branch.Stored implied) {
+  static ParallelStepState read(
+      Map<String, Branch.Stored> stored, int number, Branch.Stored implied) {
     Branch.Stored own = stored.get(implied.pending().key());
-    var step = new ParallelStep(number, own == null ? implied : own);
+    var step = new ParallelStepState(number, own == null ? implied : own);
     for (Branch.Stored queue : own == null ? stored.values() : List.<Branch.Stored>of()) {
       if (queue.numbers().filter(it -> contains(it, number)).isPresent()) {
         step.next = queue.next();

@@ -192,8 +192,7 @@ public final class WorkflowMachine {
       case Command.RetryNow retry -> state.reply(retry, repairs.retry());
       case Command.SkipUndo skip -> repairs.skipUndo(skip);
       case Command.Abandon abandon -> repairs.abandon(abandon);
-      case Command.Show show ->
-          state.reply(show, state.pendingUndoSuffix().addTo(function.status()));
+      case Command.Show show -> state.reply(show, state.pendingUndoText().addTo(function.status()));
       case Command.ShowCause show -> state.reply(show, cause());
       case Command.ShowValue show -> state.reply(show, incoming.show(show));
       case Command.ShowCancellation show -> state.reply(show, cancellationDecider.outcome());

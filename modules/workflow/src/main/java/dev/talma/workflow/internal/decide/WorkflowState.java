@@ -15,7 +15,7 @@ import dev.talma.workflow.internal.model.ExecutionStateParser;
 import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Pending;
-import dev.talma.workflow.internal.model.PendingUndoSuffix;
+import dev.talma.workflow.internal.model.PendingUndoStatusText;
 import dev.talma.workflow.internal.model.Progress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class WorkflowState {
   /// The started workflows that have run again since their failure, as the present rerun has found.
   Set<String> mended = Set.of();
 
-  private PendingUndoSuffix pendingUndoSuffix;
+  private PendingUndoStatusText pendingUndoText;
   private boolean hasChanged;
   private boolean marksWork;
   private boolean isLeaving;
@@ -70,8 +70,8 @@ final class WorkflowState {
     this.journalCache = journalCache;
     this.reminders.putAll(reminders);
     this.stored = stored;
-    this.pendingUndoSuffix = PendingUndoSuffix.in(stored.status());
-    Progress plain = PendingUndoSuffix.removeFrom(stored);
+    this.pendingUndoText = PendingUndoStatusText.in(stored.status());
+    Progress plain = PendingUndoStatusText.removeFrom(stored);
     this.progress = plain.ofFunction();
     this.executionState = ExecutionStateParser.of(plain);
     this.parallel = plain.parts().own().map(_ -> plain.status());
@@ -114,11 +114,11 @@ final class WorkflowState {
     if (marksWork) {
       actions.addFirst(new MachineAction.MarkWork(functionRuns || stepRuns));
     }
-    PendingUndoSuffix before = pendingUndoSuffix;
-    pendingUndoSuffix =
-        journalCache.pendingUndos(progress).map(PendingUndoSuffix::of).orElse(before);
+    PendingUndoStatusText before = pendingUndoText;
+    pendingUndoText =
+        journalCache.pendingUndos(progress).map(PendingUndoStatusText::of).orElse(before);
     Progress whole =
-        hasChanged || !pendingUndoSuffix.equals(before) ? pendingUndoSuffix.addTo(whole()) : stored;
+        hasChanged || !pendingUndoText.equals(before) ? pendingUndoText.addTo(whole()) : stored;
     if (!whole.equals(stored)) {
       stored = whole;
       actions.addFirst(new MachineAction.Save(whole));
@@ -195,8 +195,8 @@ final class WorkflowState {
     return shown().orElse(progress.status());
   }
 
-  PendingUndoSuffix pendingUndoSuffix() {
-    return pendingUndoSuffix;
+  PendingUndoStatusText pendingUndoText() {
+    return pendingUndoText;
   }
 
   /// {@return why the workflow has no result}

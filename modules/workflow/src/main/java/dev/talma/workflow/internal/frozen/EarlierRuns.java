@@ -9,14 +9,14 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Misuse;
 import dev.talma.workflow.internal.run.CallRecorder;
-import dev.talma.workflow.internal.run.FrozenRules;
+import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Replay;
 import java.time.Instant;
 import java.util.Optional;
 
 /// What the calls of a restarted or forked workflow take over from its earlier runs.
-record EarlierRuns(Lineage lineage) implements FrozenRules.Reruns {
+record EarlierRuns(Lineage lineage) implements NonStrictAndRerunHooks.Reruns {
   @Override
   public String key(String firstKey) {
     return lineage.keys().getOrDefault(firstKey, firstKey);
@@ -97,7 +97,7 @@ record EarlierRuns(Lineage lineage) implements FrozenRules.Reruns {
 
   @Override
   public void afterRepeatedStart(
-      CallRecorder calls, FrozenRules.Start start, Command.Answer answer) {
+      CallRecorder calls, NonStrictAndRerunHooks.Start start, Command.Answer answer) {
     var children = new ChildPivots(calls, lineage);
     if (answer.reason().isPresent()) {
       if (!children.takeEarlierEnd(start.end()) && start.isChild()) {

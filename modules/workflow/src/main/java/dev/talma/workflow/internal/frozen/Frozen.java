@@ -3,11 +3,11 @@ package dev.talma.workflow.internal.frozen;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.run.CallRecorder;
-import dev.talma.workflow.internal.run.FrozenRules;
+import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
 import dev.talma.workflow.internal.run.UndoRegistry;
 
 /// Chooses the frozen rules for one run.
-public final class Frozen implements FrozenRules {
+public final class Frozen implements NonStrictAndRerunHooks {
   private final Lineage lineage;
   private final NonStrict.Memory memory = new NonStrict.Memory();
 

@@ -9,7 +9,7 @@ import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.StepRules;
 import dev.talma.workflow.internal.run.CallRecorder;
 import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
-import dev.talma.workflow.internal.run.FrozenRules;
+import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
 import dev.talma.workflow.internal.run.RunContext;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /// its function catches, gets each cancellation only once, and need not declare what its children mean.
 ///
 /// *Threading*: the runner.
-final class NonStrict implements FrozenRules.Mode {
+final class NonStrict implements NonStrictAndRerunHooks.Mode {
   private final CallRecorder calls;
   private final ChildPivots children;
   private final Memory memory;

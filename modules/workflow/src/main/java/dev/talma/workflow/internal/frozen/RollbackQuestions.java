@@ -9,7 +9,7 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.run.CallRecorder;
 import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
-import dev.talma.workflow.internal.run.FrozenRules;
+import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Replay;
 import dev.talma.workflow.internal.run.Rollback;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// belongs to no call has the place 0.
 ///
 /// *Threading*: the runner.
-final class RollbackQuestions implements FrozenRules.RollbackChecks {
+final class RollbackQuestions implements NonStrictAndRerunHooks.RollbackChecks {
   private static final String OTHER_RESULTS =
       "Its step stands from an earlier run, whose results differ from those of this run. So the undo could miss it, for example by another id. Take it back by hand, and skip this undo";
 

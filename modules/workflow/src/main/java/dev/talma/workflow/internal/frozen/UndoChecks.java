@@ -10,7 +10,7 @@ import dev.talma.workflow.internal.model.Remains;
 import dev.talma.workflow.internal.model.StepRules;
 import dev.talma.workflow.internal.run.CallRecorder;
 import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
-import dev.talma.workflow.internal.run.FrozenRules;
+import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Rollback;
 import dev.talma.workflow.internal.run.UndoRegistry;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 /// those of children whose meaning the program has not declared.
 ///
 /// *Threading*: the runner.
-final class UndoChecks implements FrozenRules.Checks {
+final class UndoChecks implements NonStrictAndRerunHooks.Checks {
   final CallRecorder calls;
   final UndoRegistry undos;
   final Lineage lineage;
@@ -80,7 +80,7 @@ final class UndoChecks implements FrozenRules.Checks {
   }
 
   @Override
-  public FrozenRules.RollbackChecks ofRollback(Rollback rollback, Phase phase) {
+  public NonStrictAndRerunHooks.RollbackChecks ofRollback(Rollback rollback, Phase phase) {
     return new RollbackQuestions(this, rollback, phase, undeclared);
   }
 

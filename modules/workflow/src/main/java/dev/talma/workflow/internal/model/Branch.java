@@ -18,7 +18,8 @@ public final class Branch {
   /// @param wanted the limit for which the step is queued
   /// @param numbers present if this value stands for all open steps with these numbers, such as
   ///   `4-250,253-900`. They are queued for one limit, and none has made an attempt
-  /// @param wholeFailure present if the failure is [shortened][StepFailures]: the hash of its whole trace
+  /// @param wholeFailure present if the failure is [shortened][StepFailureCompactor]: the hash of
+  ///   its whole trace
   public record Stored(
       Pending pending,
       Next next,

@@ -156,7 +156,7 @@ public record Progress(
   public Stream<Failure> failures() {
     return Stream.concat(
         parts().bug().stream(),
-        failingCalls(StepFailures.restore(parts().branches()))
+        failingCalls(StepFailureCompactor.restore(parts().branches()))
             .flatMap(it -> it.failure().stream()));
   }
 

@@ -33,7 +33,7 @@ public abstract class ApiAccess {
 
   protected abstract <T> StepRules<T> rules(StepOptions<T> options);
 
-  protected abstract Attempt attempt(RunningAttempt attempt);
+  protected abstract Attempt attempt(StepAttemptContext attempt);
 
   protected abstract StepFailedException failed(Call call, Failure why);
 

@@ -61,7 +61,7 @@ final class AttemptExecutor<T> {
   private final RetryRule rule;
   private final StepRules<?> options;
   private final AttemptLog log;
-  private final HaltedAttemptGuard haltGuard;
+  private final UnstorableOutcomeGuard haltGuard;
 
   private Pending pending;
 
@@ -97,7 +97,7 @@ final class AttemptExecutor<T> {
             calls.mode.waitsForHelp(),
             calls.self.type().keepTrying());
     this.log = new AttemptLog(calls, call, rule, options);
-    this.haltGuard = new HaltedAttemptGuard(calls, call);
+    this.haltGuard = new UnstorableOutcomeGuard(calls, call);
     this.pending = calls.pending(call, Optional.empty());
     if (pending.failure().isEmpty() && context.run.next() == Frontier.Next.BEGUN) {
       // A crash has hidden when the first attempt began.
@@ -289,8 +289,8 @@ final class AttemptExecutor<T> {
     try {
       result =
           ScopedValue.where(
-                  RunningAttempt.CURRENT,
-                  new RunningAttempt(calls.self, before, context, attempt, stepKey()))
+                  StepAttemptContext.CURRENT,
+                  new StepAttemptContext(calls.self, before, context, attempt, stepKey()))
               .call(
                   () ->
                       isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before));

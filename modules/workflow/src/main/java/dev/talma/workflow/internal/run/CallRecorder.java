@@ -46,8 +46,8 @@ public final class CallRecorder {
   public final TimeSource time;
   public final CancellationScope cancellationScope;
   public final ChildWorkflowTracker children;
-  final FrozenRules.Mode mode;
-  final FrozenRules.Reruns reruns;
+  final NonStrictAndRerunHooks.Mode mode;
+  final NonStrictAndRerunHooks.Reruns reruns;
   private final Thread thread = Thread.currentThread();
 
   /// The step or undo whose code runs now.
@@ -177,8 +177,8 @@ public final class CallRecorder {
     if (isOwnThread()) {
       return;
     }
-    if (RunningAttempt.CURRENT.isBound() && RunningAttempt.CURRENT.get().isOf(self)) {
-      RunningAttempt outer = RunningAttempt.CURRENT.get();
+    if (StepAttemptContext.CURRENT.isBound() && StepAttemptContext.CURRENT.get().isOf(self)) {
+      StepAttemptContext outer = StepAttemptContext.CURRENT.get();
       throw outer.misuse(
           new Misuse(
               "The %s is called inside the parallel %s. Steps cannot be nested: to run a sequence of steps in parallel with the function, use flow.child"

@@ -19,7 +19,7 @@ public final class CancellationScope {
   private static final int MAX_CAUGHT = 100;
 
   private final RunContext context;
-  private final FrozenRules.Mode mode;
+  private final NonStrictAndRerunHooks.Mode mode;
   private boolean isPastPivot;
   private boolean hasReturned;
   private boolean isRollingBack;
@@ -29,7 +29,7 @@ public final class CancellationScope {
   /// The call that has first thrown the cancellation.
   private Optional<Call> cancelledAt = Optional.empty();
 
-  CancellationScope(RunContext context, FrozenRules.Mode mode, boolean isPastPivot) {
+  CancellationScope(RunContext context, NonStrictAndRerunHooks.Mode mode, boolean isPastPivot) {
     this.context = context;
     this.mode = mode;
     this.isPastPivot = isPastPivot;

@@ -25,7 +25,7 @@ import java.util.function.Function;
 /// [CallRecorder#stored] ends the execution at the first call without a stored result, so no step
 /// runs.
 public record DryRun<I, R>(
-    WorkflowRef<I, R> self, LocalRuns runs, Function<Progress, FrozenRules> frozen) {
+    WorkflowRef<I, R> self, LocalRuns runs, Function<Progress, NonStrictAndRerunHooks> frozen) {
 
   /// Throws the exception that would make the workflow stuck, or that the reader of a value would
   /// get.

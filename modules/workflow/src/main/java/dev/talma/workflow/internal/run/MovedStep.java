@@ -9,7 +9,7 @@ import dev.talma.NodeLostException;
 import dev.talma.TalmaException;
 import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
-import dev.talma.workflow.internal.decide.StepHandoffDecider;
+import dev.talma.workflow.internal.decide.StepDrainDecider;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.RunReport;
 import dev.talma.workflow.internal.model.RunUpdate;
@@ -95,7 +95,7 @@ final class MovedStep {
     try {
       follow(workflow.actor().ask(new Command.StepRuns(id)));
       rejectedHeartbeats = 0;
-      awaitedUntil = time.nanoTime() + StepHandoffDecider.SILENCE.toNanos();
+      awaitedUntil = time.nanoTime() + StepDrainDecider.SILENCE.toNanos();
     } catch (TalmaException failure) {
       rejectedHeartbeats = isRejection(failure) ? rejectedHeartbeats + 1 : 0;
     }

@@ -78,7 +78,7 @@ public final class Replay {
   }
 
   /// @param id see `Workflow.id()`
-  /// @param keys see [FrozenRules.Reruns#key]
+  /// @param keys see [NonStrictAndRerunHooks.Reruns#key]
   /// @param pending the call after the last one of the journal
   Replay(String id, UnaryOperator<String> keys, List<Entry> journal, Optional<Pending> pending) {
     this.keys = keys;

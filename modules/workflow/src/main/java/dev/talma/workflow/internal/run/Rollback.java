@@ -38,7 +38,7 @@ public final class Rollback {
   /// @param isUncaughtStep whether the function has let the failure of a step pass
   RunReport.Finished run(Phase phase, Failure why, boolean isUncaughtStep) {
     calls.cancellationScope.beginRollback();
-    FrozenRules.RollbackChecks checks = flow.checks.ofRollback(this, phase);
+    NonStrictAndRerunHooks.RollbackChecks checks = flow.checks.ofRollback(this, phase);
     Encoded stored = calls.stored(calls.call(Kind.THROW, phase.name()), () -> calls.failed(why));
     note(calls.context.converted(() -> calls.codecs.failure(stored)).message());
 

@@ -57,7 +57,7 @@ final class WorkflowFacade implements Workflow {
   final UndoRegistry undos;
   final FailedCallCompensator failedCalls;
   final OpenPromises promises;
-  final FrozenRules.Checks checks;
+  final NonStrictAndRerunHooks.Checks checks;
   private final CallsInUndo inUndo;
   private final WrapperInvoker<?> wrapper;
   private int published;
@@ -285,7 +285,9 @@ final class WorkflowFacade implements Workflow {
   @Override
   public Instant now() {
     // the result of a step is stored
-    return RunningAttempt.CURRENT.isBound() ? calls.time.now() : storedTime("now", Duration.ZERO);
+    return StepAttemptContext.CURRENT.isBound()
+        ? calls.time.now()
+        : storedTime("now", Duration.ZERO);
   }
 
   private Instant storedTime(String name, Duration ahead) {
@@ -301,8 +303,8 @@ final class WorkflowFacade implements Workflow {
     return ApiAccess.get().attempt(runningAttempt());
   }
 
-  private static RunningAttempt runningAttempt() {
-    return RunningAttempt.CURRENT.orElseThrow(
+  private static StepAttemptContext runningAttempt() {
+    return StepAttemptContext.CURRENT.orElseThrow(
         () ->
             new IllegalStateException(
                 "flow.attempt() works only inside a step, on the thread of that step"));
@@ -311,10 +313,10 @@ final class WorkflowFacade implements Workflow {
   @Override
   public void progress(Object value) {
     Class<?> given = Objects.requireNonNull(value, "the progress").getClass();
-    if (RunningAttempt.CURRENT.isBound()) {
+    if (StepAttemptContext.CURRENT.isBound()) {
       Supplier<Encoded> encode =
           () -> calls.self.encoded(calls.self.type().progressClass(given), value);
-      RunningAttempt attempt = runningAttempt();
+      StepAttemptContext attempt = runningAttempt();
       attempt.store(Optional.empty(), attempt.converted(encode));
       return;
     }
@@ -367,7 +369,7 @@ final class WorkflowFacade implements Workflow {
     StepRules<? super R> options = ApiAccess.get().rules(calls.given(given, "options"));
     Call await = awaitCall(other);
     Call call = new Call(Kind.START, await.name());
-    var starter = new WorkflowStarter(this, calls, waits);
+    var starter = new StartWorkflowCalls(this, calls, waits);
     starter.requireDeclared(call, options);
     if (options.role() == StepRules.Role.POINT_OF_NO_RETURN) {
       passPivot(call.name());
@@ -420,7 +422,7 @@ final class WorkflowFacade implements Workflow {
   public <I> void start(WorkflowType<I, ?> type, String name, I input) {
     WorkflowRef<I, ?> other = other(type, name);
     Encoded outcome =
-        new WorkflowStarter(this, calls, waits)
+        new StartWorkflowCalls(this, calls, waits)
             .start(other, input, Encoded.NOTHING, StepRules.standard(ExternalServiceRules.NONE));
     Encoded _ = calls.successful(new Call(Kind.START, other.id().toString()), outcome);
   }
@@ -430,7 +432,8 @@ final class WorkflowFacade implements Workflow {
   public <R> R await(WorkflowType<?, R> type, String name) {
     WorkflowRef<?, R> other = other(type, name);
     Call call = awaitCall(other);
-    Optional<ParallelPromise<?>> promise = new WorkflowStarter(this, calls, waits).promiseFor(call);
+    Optional<ParallelPromise<?>> promise =
+        new StartWorkflowCalls(this, calls, waits).promiseFor(call);
     if (promise.isPresent()) {
       return (R) promise.get().get();
     }

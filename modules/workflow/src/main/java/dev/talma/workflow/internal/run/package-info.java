@@ -9,7 +9,7 @@
 /// | an undo that finds nothing | `AttemptExecutor.foundNothing` |
 /// | a pivot (point of no return) | `WorkflowFacade.passPivot`, then `UndoRegistry` |
 /// | a cancellation | `CancellationScope` |
-/// | parallel steps and children | `ParallelPromise`, `OpenPromises`, `PromiseCoordinator`, `WorkflowStarter` |
+/// | parallel steps and children | `ParallelPromise`, `OpenPromises`, `PromiseCoordinator`, `StartWorkflowCalls` |
 /// | the way of a result to the store | `RunContext`, then `Run` |
 ///
 /// A *run* lasts until the workflow ends, or frees its thread for a long wait. Each *execution* of
@@ -18,8 +18,8 @@
 /// result.
 ///
 /// This package describes a strict workflow. The calls of `mode`, `reruns` and `checks` go to the
-/// `FrozenRules`. For a strict workflow that nobody restarts or forks, their answers are the default
-/// methods there, and `checks.forEach` is a plain loop.
+/// `NonStrictAndRerunHooks`. For a strict workflow that nobody restarts or forks, their answers are
+/// the default methods there, and `checks.forEach` is a plain loop.
 @NullMarked
 package dev.talma.workflow.internal.run;
 

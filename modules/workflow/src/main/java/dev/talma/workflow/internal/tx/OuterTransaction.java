@@ -67,7 +67,7 @@ public final class OuterTransaction {
   /// @param hasLostCommit whether a [Commit] has not reached this transaction before
   public static Way way(boolean hasLostCommit) {
     if (!isActive()) {
-      JtaTransactions.requireNone();
+      JtaTransactionGuard.requireNone();
       return Way.NONE;
     }
     SpringTransactions spring = SPRING.orElseThrow();

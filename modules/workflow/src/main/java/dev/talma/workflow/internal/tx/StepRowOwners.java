@@ -4,7 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
 import dev.talma.jdbc.DirectReads;
-import dev.talma.workflow.internal.model.StoredIdParser;
+import dev.talma.workflow.internal.model.WorkflowIdExtractor;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -124,7 +124,7 @@ final class StepRowOwners {
       for (String fork : forks) {
         stateOf(fork)
             .ifPresentOrElse(
-                state -> own.values().removeIf(it -> StoredIdParser.mayBelongTo(state, it.id)),
+                state -> own.values().removeIf(it -> WorkflowIdExtractor.mayBelongTo(state, it.id)),
                 () -> write(FORK, Set.of(fork), 0));
       }
     }
@@ -151,12 +151,12 @@ final class StepRowOwners {
   private static Optional<Boolean> isStoredByBeginning(Owner owner, @Nullable String beginning) {
     return beginning == null
         ? Optional.of(false)
-        : StoredIdParser.in(beginning).map(owner.id::equals);
+        : WorkflowIdExtractor.in(beginning).map(owner.id::equals);
   }
 
   private boolean isStored(Owner owner) {
     return stateOf(owner.workflow.name())
-        .filter(it -> StoredIdParser.mayBelongTo(it, owner.id))
+        .filter(it -> WorkflowIdExtractor.mayBelongTo(it, owner.id))
         .isPresent();
   }
 

@@ -30,7 +30,7 @@ public record WorkflowDefinition<I, R>(
     ValueType<R> result,
     Workflow.Body<I, R> body,
     Map<String, Class<?>> messages,
-    OperatorMessages operatorMessages,
+    OperatorMessageAllowlist operatorMessages,
     Optional<Class<?>> progress,
     List<Index<? super I>> indexes,
     Optional<Function<I, LimitUse>> limit,

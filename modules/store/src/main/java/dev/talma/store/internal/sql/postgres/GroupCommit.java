@@ -6,7 +6,7 @@ import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.jdbc.StatementSink;
 import dev.talma.store.internal.sql.postgres.CommitShapes.Place;
 import dev.talma.store.internal.sql.postgres.CommitShapes.Statement;
-import dev.talma.store.internal.sql.postgres.PlaceholderExpander.Guard;
+import dev.talma.store.internal.sql.postgres.TableParameterExpander.Guard;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ public final class GroupCommit implements StatementSink {
        union all select null, null from changed having set_config('%s', case when count(*) = ? then %s
         else (select coalesce(json_agg(changed), '[]')::text from changed) end, true) is null\
       """
-          .formatted(PlaceholderExpander.CHANGED, PlaceholderExpander.ALL);
+          .formatted(TableParameterExpander.CHANGED, TableParameterExpander.ALL);
 
   private record Part(Statement statement, ParameterTable rows) {}
 
@@ -147,7 +147,8 @@ public final class GroupCommit implements StatementSink {
         });
   }
 
-  /// The statements of one actor have a [second form][PlaceholderExpander.Form] for a single row.
+  /// The statements of one actor have a [second form][TableParameterExpander.Form] for a single
+  /// row.
   private List<Object> shape() {
     List<Object> shape = new ArrayList<>();
     for (Part part : parts) {

@@ -68,7 +68,7 @@ public final class PostgresDialect implements SqlDialect {
   final SearchPath searchPath = new SearchPath();
   public final WalRewindDetector wal = new WalRewindDetector();
   final Standby standby = new Standby();
-  final PlaceholderExpander placeholders = new PlaceholderExpander(this);
+  final TableParameterExpander placeholders = new TableParameterExpander(this);
   final CommitShapes shapes = new CommitShapes();
 
   /// Whether the program has said that its pooler supports prepared statements.
@@ -86,7 +86,7 @@ public final class PostgresDialect implements SqlDialect {
   private volatile String name = "PostgreSQL";
 
   /// Null until the first connection, and after a failure: another server may answer then.
-  private volatile @Nullable PostgresSettings settings;
+  private volatile @Nullable PostgresTransactionSettings settings;
 
   public PostgresDialect(DataSource source) {
     this(source, false);
@@ -148,7 +148,7 @@ public final class PostgresDialect implements SqlDialect {
       }
       name = about.getURL().replaceFirst("\\?.*", ""); // the rest may contain the password
       Optional<PgConnectionAccess> driver = PgConnectionAccess.of(connection);
-      PostgresSettings known = settings;
+      PostgresTransactionSettings known = settings;
       if (known == null) {
         known = readSettings(connection, driver);
         settings = known;
@@ -160,13 +160,13 @@ public final class PostgresDialect implements SqlDialect {
     }
   }
 
-  private PostgresSettings readSettings(Connection connection, Optional<PgConnectionAccess> driver)
-      throws SQLException {
+  private PostgresTransactionSettings readSettings(
+      Connection connection, Optional<PgConnectionAccess> driver) throws SQLException {
     int timeout = connection.getNetworkTimeout();
     boolean autoCommit = connection.getAutoCommit();
     connection.setNetworkTimeout(Runnable::run, timeout == 0 ? FIRST_ANSWER_MS : timeout);
     connection.setAutoCommit(true);
-    PostgresSettings read = PostgresSettings.read(connection, driver);
+    PostgresTransactionSettings read = PostgresTransactionSettings.read(connection, driver);
     encoding.check(connection, name);
     connection.setAutoCommit(autoCommit);
     connection.setNetworkTimeout(Runnable::run, timeout);
@@ -251,7 +251,8 @@ public final class PostgresDialect implements SqlDialect {
               .replace("$view", word)
               .replace("$query", SqlFunctions.migration(word + ".sql"));
       case "rights" ->
-          SqlFunctions.migration("rights.sql").replace("$helpers", FunctionPrivilegeCheck.HELPERS);
+          SqlFunctions.migration("rights.sql")
+              .replace("$helpers", ExcessFunctionPrivilegeCheck.HELPERS);
       // An administrator of a shared server can hide the sessions from other roles.
       case "seesSessions" ->
           "has_table_privilege('pg_catalog.pg_stat_activity', 'select') and has_function_privilege('pg_catalog.pg_stat_get_activity(integer)', 'execute')";

@@ -8,7 +8,7 @@ import dev.talma.store.internal.sql.jdbc.ParameterTable;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.postgres.Pipeline.Plan;
 import dev.talma.store.internal.sql.postgres.Pipeline.Query;
-import dev.talma.store.internal.sql.postgres.PlaceholderExpander.Guard;
+import dev.talma.store.internal.sql.postgres.TableParameterExpander.Guard;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -47,7 +47,7 @@ public final class PostgresSession extends JdbcSession {
   public static final String PLANNED = "/* planned */ ";
 
   private final PostgresDialect postgres;
-  private final PostgresSettings settings;
+  private final PostgresTransactionSettings settings;
   private final Optional<PgConnectionAccess> driver;
 
   // The properties of the connection as the program has set them.
@@ -85,7 +85,7 @@ public final class PostgresSession extends JdbcSession {
   PostgresSession(
       Connection connection,
       PostgresDialect postgres,
-      PostgresSettings settings,
+      PostgresTransactionSettings settings,
       Optional<PgConnectionAccess> driver)
       throws SQLException {
     super(connection, postgres);
@@ -191,7 +191,7 @@ public final class PostgresSession extends JdbcSession {
       }
     }
     hasFewRows = tables.getFirst().values.size() < FEW_ROWS;
-    return postgres.placeholders.of(new PlaceholderExpander.Form(sql, isScalar, guard), tables);
+    return postgres.placeholders.of(new TableParameterExpander.Form(sql, isScalar, guard), tables);
   }
 
   @Override
@@ -245,7 +245,7 @@ public final class PostgresSession extends JdbcSession {
     var trip = new Pipeline();
     if (!isInTransaction) {
       plan = queries.getFirst().plan();
-      trip.add(PostgresSettings.BEGIN, null);
+      trip.add(PostgresTransactionSettings.BEGIN, null);
       trip.add(
           plan == Plan.USUAL ? opening : opening + ", " + plan.setting,
           row -> hasStandby = row.getBoolean(1));
@@ -302,7 +302,7 @@ public final class PostgresSession extends JdbcSession {
   private void awaitStandby() throws SQLException {
     PreparedStatement statement =
         prepared(
-            PostgresSettings.BEGIN
+            PostgresTransactionSettings.BEGIN
                 + "; "
                 + settings.opening(true, limit, postgres.searchPath.chosen())
                 + "; "

@@ -73,7 +73,7 @@ public final class SqlFunctions {
       return;
     }
     if (!type.sqlCalls().isEmpty()) {
-      FunctionPrivilegeCheck.check(session, type.name());
+      ExcessFunctionPrivilegeCheck.check(session, type.name());
     }
     int _ = session.write(FORGET, type.name());
     Map<String, SqlCall> published = new HashMap<>();

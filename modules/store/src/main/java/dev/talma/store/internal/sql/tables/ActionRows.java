@@ -36,7 +36,7 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
         (select %s from talma_state as s where s.type = a.type and s.name = a.name)
       from talma_action as a where a.expires <= ? order by a.expires limit ? $skip\
       """
-          .formatted(ActorRows.BEGINNING);
+          .formatted(ActorReadQueries.BEGINNING);
 
   private static final String STATE =
       "select body from talma_state where type = ? and name = ? and body is not null";
@@ -114,7 +114,7 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   private static Entry entry(JdbcSession session, ResultSet row) throws SQLException {
     return new Entry(
         text(row, 3),
-        ActorRows.actor(row),
+        ActorReadQueries.actor(row),
         text(row, 4),
         session.dialect.instant(row, 5),
         text(row, 6),
@@ -158,7 +158,7 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   }
 
   /// Deletes old entries. Those of a stored workflow get another day. {@return whether more are due}
-  static boolean clean(JdbcSession session, ActionOwnerCheck owners, Instant now)
+  static boolean clean(JdbcSession session, StaleOperatorActionCheck owners, Instant now)
       throws SQLException {
     List<Expired> due = new ArrayList<>();
     session.read(
@@ -191,7 +191,7 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
 
   /// In doubt, an entry stays as long as its name has a state.
   private static boolean isOfStoredWorkflow(
-      JdbcSession session, ActionOwnerCheck owners, Expired entry) throws SQLException {
+      JdbcSession session, StaleOperatorActionCheck owners, Expired entry) throws SQLException {
     if (entry.instance.isEmpty() || entry.beginning == null) {
       return false;
     }

@@ -128,7 +128,7 @@ public final class AdminRows {
   /// {@return the actor in the first five columns}
   static Row row(JdbcSession session, ResultSet row) throws SQLException {
     return new Row(
-        ActorRows.actor(row),
+        ActorReadQueries.actor(row),
         Optional.ofNullable(row.getString(3)).map(ColumnText::read),
         Optional.ofNullable(row.getString(5)),
         Optional.of(session.dialect.instant(row, 4)));
@@ -140,7 +140,10 @@ public final class AdminRows {
     for (String type : distinct(session, NEXT_TYPE)) {
       session.read(
           REMINDERS,
-          row -> all.add(new Reminder(ActorRows.actor(row), ActorRows.timer(session.dialect, row))),
+          row ->
+              all.add(
+                  new Reminder(
+                      ActorReadQueries.actor(row), ActorReadQueries.timer(session.dialect, row))),
           type,
           limit,
           limit);

@@ -81,10 +81,10 @@ public final class EndedRows implements EndedActors {
   }
 
   /// {@return the marks of changes}
-  private static ParameterTable marks(List<ChangeRows.Entry> changes) {
+  private static ParameterTable marks(List<CommitWriter.Entry> changes) {
     ParameterTable rows =
         new ParameterTable("type text", "name text", "label text", "at timestamptz");
-    for (ChangeRows.Entry each : changes) {
+    for (CommitWriter.Entry each : changes) {
       ActorId actor = each.change().actor();
       JournalChange journal = each.remarks().journal().orElse(null);
       if (journal != null && each.attachments().ended().isPresent()) {
@@ -99,7 +99,7 @@ public final class EndedRows implements EndedActors {
   }
 
   /// Writes the marks of changes.
-  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+  static void write(StatementSink sink, List<CommitWriter.Entry> changes) throws SQLException {
     sink.write(MARK, marks(changes));
   }
 
@@ -128,7 +128,7 @@ public final class EndedRows implements EndedActors {
             "look for ended actors",
             session -> {
               due.clear();
-              session.read(DUE, row -> due.add(ActorRows.actor(row)), type, latest, most);
+              session.read(DUE, row -> due.add(ActorReadQueries.actor(row)), type, latest, most);
               return true;
             });
     try {
@@ -157,7 +157,9 @@ public final class EndedRows implements EndedActors {
       throws SQLException {
     ParameterTable locked = new ParameterTable("type text", "name text", "latest timestamptz");
     session.read(
-        LOCK, ActorRows.names(due), row -> locked.add(row.getString(1), row.getString(2), latest));
+        LOCK,
+        ActorReadQueries.names(due),
+        row -> locked.add(row.getString(1), row.getString(2), latest));
     ParameterTable free = new ParameterTable("type text", "name text");
     session.read(FREE, locked, row -> free.add(row.getString(1), row.getString(2)));
     session.write("delete from talma_entry where $keys", free);
@@ -165,7 +167,7 @@ public final class EndedRows implements EndedActors {
     if (IndexRows.hasAny(session, due.getFirst().type())) {
       IndexRows.forget(session, free);
     }
-    session.write(UNMARK, ActorRows.names(due), latest);
+    session.write(UNMARK, ActorReadQueries.names(due), latest);
     return free.values.size();
   }
 }

@@ -56,18 +56,18 @@ public final class EventWrites {
 
   private EventWrites() {}
 
-  public static boolean adds(ChangeRows.Entry entry) {
+  public static boolean adds(CommitWriter.Entry entry) {
     return !added(entry).isEmpty();
   }
 
-  private static List<Event<String>> added(ChangeRows.Entry entry) {
+  private static List<Event<String>> added(CommitWriter.Entry entry) {
     return entry.remarks().events().map(EventChange::events).orElse(List.of());
   }
 
   /// Deletes the events that changes give up.
-  static void deleteOld(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+  static void deleteOld(StatementSink sink, List<CommitWriter.Entry> changes) throws SQLException {
     Map<ActorId, Long> last = new LinkedHashMap<>();
-    for (ChangeRows.Entry each : changes) {
+    for (CommitWriter.Entry each : changes) {
       EventChange change = each.remarks().events().orElse(null);
       if (change != null && change.deletesUpTo() > 0) {
         last.put(each.change().actor(), change.deletesUpTo());
@@ -77,7 +77,7 @@ public final class EventWrites {
   }
 
   /// Adds the new events of changes to a commit on PostgreSQL.
-  static void add(GroupCommit commit, List<ChangeRows.Entry> changes) {
+  static void add(GroupCommit commit, List<CommitWriter.Entry> changes) {
     ParameterTable rows =
         new ParameterTable(
             "type text",
@@ -86,7 +86,7 @@ public final class EventWrites {
             "place bigint",
             "at timestamptz",
             "body json");
-    for (ChangeRows.Entry each : changes) {
+    for (CommitWriter.Entry each : changes) {
       String type = each.change().actor().type();
       for (Event<String> event : added(each)) {
         long place = rows.values.size();
@@ -103,10 +103,10 @@ public final class EventWrites {
   }
 
   /// Writes the new events of changes that the fence has accepted.
-  static void addSeparately(JdbcSession session, List<ChangeRows.Entry> changes)
+  static void addSeparately(JdbcSession session, List<CommitWriter.Entry> changes)
       throws SQLException {
     Map<String, List<Event<String>>> byType = new HashMap<>();
-    for (ChangeRows.Entry each : changes) {
+    for (CommitWriter.Entry each : changes) {
       if (adds(each)) {
         byType
             .computeIfAbsent(each.change().actor().type(), _ -> new ArrayList<>())
@@ -170,6 +170,8 @@ public final class EventWrites {
   static void lastNumbers(JdbcSession session, List<ActorId> actors, Map<ActorId, Long> last)
       throws SQLException {
     session.read(
-        LAST, ActorRows.names(actors), row -> last.put(ActorRows.actor(row), row.getLong(3)));
+        LAST,
+        ActorReadQueries.names(actors),
+        row -> last.put(ActorReadQueries.actor(row), row.getLong(3)));
   }
 }

@@ -123,7 +123,7 @@ public final class ExpiredRowCleaner {
   private record Sweep(String after, Instant next, int rows) {}
 
   private final Sessions sessions;
-  private final ActionOwnerCheck actionOwnerCheck;
+  private final StaleOperatorActionCheck actionOwnerCheck;
   private final Map<String, Sweep> sweeps = new ConcurrentHashMap<>();
   private final CleanupScanRanges replies =
       new CleanupScanRanges("talma_reply where message is null", "at");
@@ -134,7 +134,7 @@ public final class ExpiredRowCleaner {
   private final CleanupScanRanges empty =
       new CleanupScanRanges("talma_state where expires is not null", "expires");
 
-  public ExpiredRowCleaner(Sessions sessions, ActionOwnerCheck actionOwnerCheck) {
+  public ExpiredRowCleaner(Sessions sessions, StaleOperatorActionCheck actionOwnerCheck) {
     this.actionOwnerCheck = actionOwnerCheck;
     this.sessions = sessions;
   }
@@ -175,7 +175,7 @@ public final class ExpiredRowCleaner {
 
   /// See [Store#keep].
   public void keep(List<ActorId> actors, Instant now) {
-    ParameterTable rows = ActorRows.rows(actors, now);
+    ParameterTable rows = ActorReadQueries.rows(actors, now);
     sessions.write(
         "keep the rows of running actors",
         session -> {

@@ -52,7 +52,7 @@ public final class FailureRows {
   private FailureRows() {}
 
   /// Writes the failures of changes.
-  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+  static void write(StatementSink sink, List<CommitWriter.Entry> changes) throws SQLException {
     ParameterTable ended = new ParameterTable("id text");
     ParameterTable rows =
         new ParameterTable(
@@ -70,7 +70,7 @@ public final class FailureRows {
             "retries bigint",
             "at timestamptz",
             "error text");
-    for (ChangeRows.Entry entry : changes) {
+    for (CommitWriter.Entry entry : changes) {
       ActorId actor = entry.change().actor();
       Remarks remarks = entry.remarks();
       remarks.endedFailures().forEach(id -> ended.addFor(actor, ColumnText.write(id)));
@@ -95,7 +95,7 @@ public final class FailureRows {
     }
     sink.write(END, ended);
     sink.write(PUT, rows);
-    ErasedRows.dropFailures(sink, changes);
+    SqlActorEraser.dropFailures(sink, changes);
   }
 
   /// See `Store.failures`. Inside [JdbcSession#together], the list is filled at the end of that
@@ -103,7 +103,8 @@ public final class FailureRows {
   public static List<StoredFailure> of(JdbcSession session, List<ActorId> owners)
       throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
-    session.read(OF_OWNERS, ActorRows.names(owners), row -> found.add(read(session.dialect, row)));
+    session.read(
+        OF_OWNERS, ActorReadQueries.names(owners), row -> found.add(read(session.dialect, row)));
     return found;
   }
 
@@ -139,14 +140,14 @@ public final class FailureRows {
     try {
       return parse(dialect, row);
     } catch (DateTimeException | IllegalArgumentException e) {
-      throw ActorRows.unreadable("talma_failure", row, e);
+      throw ActorReadQueries.unreadable("talma_failure", row, e);
     }
   }
 
   private static StoredFailure parse(SqlDialect dialect, ResultSet row) throws SQLException {
     return new StoredFailure(
         ColumnText.read(row.getString(3)),
-        ActorRows.actor(row),
+        ActorReadQueries.actor(row),
         new ActorId(row.getString(4), ColumnText.read(row.getString(5))),
         Optional.ofNullable(row.getString(6)).map(ColumnText::read),
         row.getLong(7),

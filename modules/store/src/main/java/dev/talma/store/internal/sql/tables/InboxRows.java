@@ -180,7 +180,10 @@ public final class InboxRows implements InboxStore, SqlCatalog {
   @Override
   public List<Waiting> waiting(int limit) {
     return poll(
-        WAITING, limit, row -> new Waiting(ActorRows.actor(row), row.getLong(3)), Waiting::first);
+        WAITING,
+        limit,
+        row -> new Waiting(ActorReadQueries.actor(row), row.getLong(3)),
+        Waiting::first);
   }
 
   private interface Parser<T> {
@@ -215,7 +218,9 @@ public final class InboxRows implements InboxStore, SqlCatalog {
     return poll(
         OLDEST,
         limit,
-        row -> new StoredMessage(row.getLong(3), ActorRows.actor(row), dialect.instant(row, 4), ""),
+        row ->
+            new StoredMessage(
+                row.getLong(3), ActorReadQueries.actor(row), dialect.instant(row, 4), ""),
         StoredMessage::number);
   }
 
@@ -256,7 +261,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
   }
 
   /// Deletes the messages that changes have taken.
-  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+  static void write(StatementSink sink, List<CommitWriter.Entry> changes) throws SQLException {
     ParameterTable ids = new ParameterTable("id bigint");
     changes.forEach(
         each -> each.remarks().taken().forEach(id -> ids.addFor(each.change().actor(), id)));

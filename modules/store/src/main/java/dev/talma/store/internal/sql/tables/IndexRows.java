@@ -144,7 +144,7 @@ public final class IndexRows implements IndexStore {
     JdbcSession.RowReader reader =
         row -> {
           if (stale.size() < REPAIRED) {
-            ActorId actor = ActorRows.actor(row);
+            ActorId actor = ActorReadQueries.actor(row);
             names.add(actor.name());
             String state = row.getString(5);
             if (state != null) {
@@ -197,7 +197,7 @@ public final class IndexRows implements IndexStore {
 
   private static Stale state(ResultSet row) throws SQLException {
     return new Stale(
-        ActorRows.actor(row),
+        ActorReadQueries.actor(row),
         row.getLong(3),
         row.getLong(4),
         Objects.requireNonNullElse(row.getString(5), ""));
@@ -225,7 +225,7 @@ public final class IndexRows implements IndexStore {
               sessions.write(
                   "fill an index",
                   session -> {
-                    session.write(LOCK, ActorRows.names(List.of(stale.actor())));
+                    session.write(LOCK, ActorReadQueries.names(List.of(stale.actor())));
                     return repair.attempt(session, Map.of(stale, its));
                   }));
       return true;
@@ -241,8 +241,10 @@ public final class IndexRows implements IndexStore {
   private static Map<Stale, Set<String>> repair(
       JdbcSession session, String index, Map<Stale, Set<String>> keys) throws SQLException {
     Map<ActorId, Stale> present = new HashMap<>();
-    ParameterTable names = ActorRows.names(keys.keySet().stream().map(Stale::actor).toList());
-    session.read(ROWS + " $skip", names, row -> present.put(ActorRows.actor(row), state(row)));
+    ParameterTable names =
+        ActorReadQueries.names(keys.keySet().stream().map(Stale::actor).toList());
+    session.read(
+        ROWS + " $skip", names, row -> present.put(ActorReadQueries.actor(row), state(row)));
     Map<Stale, Set<String>> locked = new HashMap<>();
     var replacement = new Replacement();
     for (var each : keys.entrySet()) {
@@ -302,9 +304,9 @@ public final class IndexRows implements IndexStore {
   }
 
   /// Writes the keys of changes.
-  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+  static void write(StatementSink sink, List<CommitWriter.Entry> changes) throws SQLException {
     var replacement = new Replacement();
-    for (ChangeRows.Entry each : changes) {
+    for (CommitWriter.Entry each : changes) {
       each.remarks().keys().forEach((index, keys) -> replacement.addOfChange(each, index, keys));
     }
     replacement.write(sink);
@@ -331,7 +333,7 @@ public final class IndexRows implements IndexStore {
         new ParameterTable(
             "type text", "name text", "index_name text", "epoch bigint", "revision bigint");
 
-    void addOfChange(ChangeRows.Entry entry, String index, Set<String> its) {
+    void addOfChange(CommitWriter.Entry entry, String index, Set<String> its) {
       Change change = entry.change();
       if (index.endsWith(InputIndexes.SEPARATOR)) {
         Instant start =

@@ -100,7 +100,7 @@ public record InputIndexRows(Sessions sessions, IndexRows ofStates) implements I
   private void forgetOrphans(String type, String after, String last) {
     List<ActorId> found = orphans(type, after, last);
     while (!found.isEmpty()) {
-      ParameterTable names = ActorRows.names(found);
+      ParameterTable names = ActorReadQueries.names(found);
       boolean _ =
           sessions.write(
               "check an index",
@@ -119,7 +119,7 @@ public record InputIndexRows(Sessions sessions, IndexRows ofStates) implements I
           List<ActorId> found = new ArrayList<>();
           session.read(
               ORPHANS,
-              row -> found.add(ActorRows.actor(row)),
+              row -> found.add(ActorReadQueries.actor(row)),
               type,
               ColumnText.write(after),
               ColumnText.write(last),
@@ -178,10 +178,11 @@ public record InputIndexRows(Sessions sessions, IndexRows ofStates) implements I
   private static Map<Stale, Set<String>> replace(
       JdbcSession session, String index, Map<Stale, Set<String>> keys) throws SQLException {
     Set<ActorId> held = new HashSet<>();
-    ParameterTable names = ActorRows.names(keys.keySet().stream().map(Stale::actor).toList());
-    session.read(LOCK, names, row -> held.add(ActorRows.actor(row)));
+    ParameterTable names =
+        ActorReadQueries.names(keys.keySet().stream().map(Stale::actor).toList());
+    session.read(LOCK, names, row -> held.add(ActorReadQueries.actor(row)));
     Map<ActorId, Long> starts = new HashMap<>();
-    session.read(STARTS, names, row -> starts.put(ActorRows.actor(row), row.getLong(3)));
+    session.read(STARTS, names, row -> starts.put(ActorReadQueries.actor(row), row.getLong(3)));
     Map<Stale, Set<String>> locked = new HashMap<>();
     var replacement = new IndexRows.Replacement();
     keys.forEach(

@@ -336,12 +336,14 @@ public final class InstanceRows implements Instances {
       return Map.of(); // the role may lack the right to read the instances, too
     }
     ParameterTable rows =
-        ActorRows.names(actors).plus("pinned boolean", i -> pinned.contains(actors.get(i).type()));
+        ActorReadQueries.names(actors)
+            .plus("pinned boolean", i -> pinned.contains(actors.get(i).type()));
     return sessions.read(
         "read the holders of actors",
         session -> {
           Map<ActorId, Long> holders = new HashMap<>();
-          session.read(HOLDERS, rows, row -> holders.put(ActorRows.actor(row), row.getLong(3)));
+          session.read(
+              HOLDERS, rows, row -> holders.put(ActorReadQueries.actor(row), row.getLong(3)));
           return holders;
         });
   }

@@ -96,10 +96,10 @@ public final class JournalRows {
       throws SQLException {
     session.read(
         HEADS,
-        ActorRows.names(actors),
+        ActorReadQueries.names(actors),
         row ->
             heads.put(
-                ActorRows.actor(row),
+                ActorReadQueries.actor(row),
                 new JournalHead(
                     row.getLong(5),
                     Optional.ofNullable(row.getString(3)).map(ColumnText::read),
@@ -219,10 +219,10 @@ public final class JournalRows {
   }
 
   /// Writes the labels and the marks "has work" of changes that the fence has accepted.
-  static void mark(JdbcSession session, List<ChangeRows.Entry> changes) throws SQLException {
+  static void mark(JdbcSession session, List<CommitWriter.Entry> changes) throws SQLException {
     ParameterTable marks =
         new ParameterTable("type text", "name text", "label text", "has_work boolean");
-    for (ChangeRows.Entry each : changes) {
+    for (CommitWriter.Entry each : changes) {
       JournalChange journal = each.remarks().journal().orElse(null);
       if (journal != null) {
         ActorId actor = each.change().actor();
@@ -237,19 +237,19 @@ public final class JournalRows {
   }
 
   /// Writes the entries of changes.
-  static void write(StatementSink sink, List<ChangeRows.Entry> changes) throws SQLException {
+  static void write(StatementSink sink, List<CommitWriter.Entry> changes) throws SQLException {
     List<ActorId> cleared = new ArrayList<>();
-    for (ChangeRows.Entry each : changes) {
+    for (CommitWriter.Entry each : changes) {
       if (each.remarks().journal().filter(JournalChange::clears).isPresent()) {
         cleared.add(each.change().actor());
       }
     }
-    sink.write(CLEAR, ActorRows.names(cleared));
+    sink.write(CLEAR, ActorReadQueries.names(cleared));
     sink.write(APPEND, entries(changes));
   }
 
   /// {@return the new entries of changes}
-  private static ParameterTable entries(List<ChangeRows.Entry> changes) {
+  private static ParameterTable entries(List<CommitWriter.Entry> changes) {
     ParameterTable rows =
         new ParameterTable(
             "type text",
@@ -259,7 +259,7 @@ public final class JournalRows {
             "body json",
             "times text",
             "next text");
-    for (ChangeRows.Entry each : changes) {
+    for (CommitWriter.Entry each : changes) {
       ActorId actor = each.change().actor();
       for (JournalEntry entry :
           each.remarks().journal().map(JournalChange::entries).orElse(List.of())) {

@@ -115,7 +115,7 @@ public final class LoadRows {
       JdbcSession session, List<ActorId> actors, Instant now, Set<String> pinned, Parts parts)
       throws SQLException {
     session.dialect.nextEpoch(session);
-    ParameterTable rows = ActorRows.rows(actors, now);
+    ParameterTable rows = ActorReadQueries.rows(actors, now);
     boolean isOneStatement = session.dialect.writesGroupsAtOnce();
     if (!isOneStatement) {
       session.write(LOAD_ONE, rows);
@@ -137,7 +137,7 @@ public final class LoadRows {
   static List<Loaded> loadStored(
       JdbcSession session, List<ActorId> actors, Instant now, boolean arePinned, Parts parts)
       throws SQLException {
-    ParameterTable rows = ActorRows.rows(actors, now);
+    ParameterTable rows = ActorReadQueries.rows(actors, now);
     String sql = arePinned ? LOAD_STORED_FREE : LOAD_STORED;
     States states = reader -> session.read(sql, List.of(rows, rows), reader);
     return orHeld(actors, read(session, states, actors, parts));
@@ -152,13 +152,13 @@ public final class LoadRows {
     session.dialect.nextEpoch(session);
     session.write(
         session.dialect.writesGroupsAtOnce() ? LOAD : LOAD_ONE,
-        ActorRows.rows(List.of(actor), now));
+        ActorReadQueries.rows(List.of(actor), now));
   }
 
   /// See [Store#read].
   public static Optional<Loaded> read(JdbcSession session, ActorId actor) throws SQLException {
     List<ActorId> one = List.of(actor);
-    States states = reader -> session.read(READ, ActorRows.rows(one, Instant.now()), reader);
+    States states = reader -> session.read(READ, ActorReadQueries.rows(one, Instant.now()), reader);
     var parts = new Parts(Integer.MAX_VALUE, false, (_, _) -> {});
     return Optional.ofNullable(read(session, states, one, parts).get(actor));
   }
@@ -173,7 +173,7 @@ public final class LoadRows {
     session.together(
         actors.size(),
         () -> {
-          states.read(row -> loaded.put(ActorRows.actor(row), state(row)));
+          states.read(row -> loaded.put(ActorReadQueries.actor(row), state(row)));
           if (!parts.skipsNew) {
             readParts(session, actors, parts, loaded);
           }
@@ -205,23 +205,23 @@ public final class LoadRows {
       JdbcSession session, List<ActorId> actors, Parts parts, Map<ActorId, Loaded> loaded)
       throws SQLException {
     SqlDialect dialect = session.dialect;
-    ParameterTable names = ActorRows.names(actors);
+    ParameterTable names = ActorReadQueries.names(actors);
     session.read(
         TIMERS,
         names,
         row -> {
-          Loaded its = loaded.get(ActorRows.actor(row));
+          Loaded its = loaded.get(ActorReadQueries.actor(row));
           if (its != null) {
-            its.timers().add(ActorRows.timer(dialect, row));
+            its.timers().add(ActorReadQueries.timer(dialect, row));
           }
         });
     session.read(
         dialect.firstMessages(parts.mostMessages),
         names,
         row -> {
-          Loaded its = loaded.get(ActorRows.actor(row));
+          Loaded its = loaded.get(ActorReadQueries.actor(row));
           if (its != null) {
-            its.outbox().add(ActorRows.message(dialect, row));
+            its.outbox().add(ActorReadQueries.message(dialect, row));
           }
         });
     parts.further.read(session, actors);

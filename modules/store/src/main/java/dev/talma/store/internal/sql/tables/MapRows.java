@@ -48,15 +48,15 @@ public final class MapRows {
     return session.finds("$exists", "talma_row");
   }
 
-  static boolean puts(ChangeRows.Entry entry) {
+  static boolean puts(CommitWriter.Entry entry) {
     return entry.rows().stream().anyMatch(update -> !update.put().isEmpty());
   }
 
   /// {@return the rows that some changes put}
-  private static ParameterTable put(List<ChangeRows.Entry> entries) {
+  private static ParameterTable put(List<CommitWriter.Entry> entries) {
     ParameterTable rows =
         new ParameterTable("type text", "name text", "map text", "key text", "body json");
-    for (ChangeRows.Entry entry : entries) {
+    for (CommitWriter.Entry entry : entries) {
       ActorId actor = entry.change().actor();
       String name = ColumnText.write(actor.name());
       for (RowStore.Update update : entry.rows()) {
@@ -67,11 +67,11 @@ public final class MapRows {
   }
 
   /// Writes the rows of changes.
-  static void write(StatementSink sink, List<ChangeRows.Entry> all) throws SQLException {
-    List<ChangeRows.Entry> entries = all.stream().filter(it -> !it.rows().isEmpty()).toList();
+  static void write(StatementSink sink, List<CommitWriter.Entry> all) throws SQLException {
+    List<CommitWriter.Entry> entries = all.stream().filter(it -> !it.rows().isEmpty()).toList();
     ParameterTable cleared = new ParameterTable("type text", "name text", "map text");
     ParameterTable removed = new ParameterTable("type text", "name text", "map text", "key text");
-    for (ChangeRows.Entry entry : entries) {
+    for (CommitWriter.Entry entry : entries) {
       ActorId actor = entry.change().actor();
       String name = ColumnText.write(actor.name());
       for (RowStore.Update update : entry.rows()) {
@@ -87,7 +87,7 @@ public final class MapRows {
     StoredMapMarkerColumns.unmark(sink, actors(entries.stream().filter(it -> !puts(it))));
   }
 
-  static List<ActorId> actors(Stream<ChangeRows.Entry> entries) {
+  static List<ActorId> actors(Stream<CommitWriter.Entry> entries) {
     return entries.map(entry -> entry.change().actor()).toList();
   }
 

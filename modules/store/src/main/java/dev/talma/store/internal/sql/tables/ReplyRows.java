@@ -46,7 +46,7 @@ public final class ReplyRows {
                     Objects.requireNonNullElse(row.getString(5), ""),
                     session.dialect.instant(row, 4)));
           } catch (DateTimeException e) {
-            throw ActorRows.unreadable("talma_reply", row, e);
+            throw ActorReadQueries.unreadable("talma_reply", row, e);
           }
         });
   }
@@ -88,7 +88,7 @@ public final class ReplyRows {
         row -> {
           RequestId request =
               requireNonNull(
-                  written.get(new RequestId(ActorRows.actor(row), row.getString(3))),
+                  written.get(new RequestId(ActorReadQueries.actor(row), row.getString(3))),
                   "a request that was not asked for");
           session.awaitSafety();
           replies.put(request, reader.read(request, row));

@@ -91,19 +91,19 @@ public final class StoredMapMarkerColumns {
     Set<ActorId> expiring = new HashSet<>();
     session.read(
         OPEN,
-        ActorRows.names(withRows),
+        ActorReadQueries.names(withRows),
         row -> {
           if (row.getBoolean(3)) {
-            marked.add(ActorRows.actor(row));
+            marked.add(ActorReadQueries.actor(row));
           }
           if (row.getBoolean(4)) {
-            expiring.add(ActorRows.actor(row));
+            expiring.add(ActorReadQueries.actor(row));
           }
         });
     requireDeclared(session, marked, declared);
     List<Loaded> loaded = load.run(session);
     if (!marked.isEmpty()) {
-      session.write(CLOSE, ActorRows.names(marked));
+      session.write(CLOSE, ActorReadQueries.names(marked));
       deleteRows(
           session,
           IntStream.range(0, actors.size())
@@ -130,7 +130,7 @@ public final class StoredMapMarkerColumns {
         NEXT_MAP,
         places,
         row -> {
-          ActorId actor = ActorRows.actor(row);
+          ActorId actor = ActorReadQueries.actor(row);
           String map = row.getString(3);
           if (map != null && !declared.apply(actor).contains(map)) {
             throw SizeLimits.undeclaredRows(actor, map);
@@ -144,24 +144,24 @@ public final class StoredMapMarkerColumns {
   }
 
   static void mark(JdbcSession session, List<ActorId> actors) throws SQLException {
-    session.write(MARK, ActorRows.names(actors));
+    session.write(MARK, ActorReadQueries.names(actors));
   }
 
   /// Takes the mark from the actors that have no rows left.
   static void unmark(StatementSink sink, List<ActorId> actors) throws SQLException {
-    sink.write(UNMARK, ActorRows.names(actors));
+    sink.write(UNMARK, ActorReadQueries.names(actors));
   }
 
   /// Locks an actor, and deletes its rows. {@return whether it had any}
   static boolean erase(JdbcSession session, ActorId actor) throws SQLException {
-    session.read(OPEN, ActorRows.names(List.of(actor)), _ -> {});
+    session.read(OPEN, ActorReadQueries.names(List.of(actor)), _ -> {});
     boolean hadRows = hasAny(session, actor);
     deleteRows(session, List.of(actor));
     return hadRows;
   }
 
   private static void deleteRows(JdbcSession session, List<ActorId> actors) throws SQLException {
-    session.write(DELETE, ActorRows.names(actors));
+    session.write(DELETE, ActorReadQueries.names(actors));
     unmark(session::write, actors);
   }
 
@@ -174,9 +174,9 @@ public final class StoredMapMarkerColumns {
     Instant ended = now.minus(Store.LEASE);
     candidates.values.forEach(row -> names.add(row[0], row[1], ended));
     List<ActorId> expired = new ArrayList<>();
-    session.read(FENCE_EXPIRED, names, row -> expired.add(ActorRows.actor(row)));
+    session.read(FENCE_EXPIRED, names, row -> expired.add(ActorReadQueries.actor(row)));
     int[] deleted = {0};
-    session.read(DELETE_SOME, ActorRows.names(expired), _ -> deleted[0]++);
+    session.read(DELETE_SOME, ActorReadQueries.names(expired), _ -> deleted[0]++);
     unmark(session::write, expired);
     return deleted[0] >= CleanupScanRanges.MOST;
   }

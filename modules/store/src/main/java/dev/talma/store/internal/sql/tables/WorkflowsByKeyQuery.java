@@ -273,7 +273,7 @@ public record WorkflowsByKeyQuery(
                       new Contents(state, input));
                 }
               };
-          session.read(CONTENTS, ActorRows.names(workflows), reader);
+          session.read(CONTENTS, ActorReadQueries.names(workflows), reader);
           return found;
         });
   }
@@ -293,7 +293,8 @@ public record WorkflowsByKeyQuery(
                       new Head(state, JournalRows.tagOf(row)));
                 }
               };
-          session.read(JournalRows.forTool(session, HEADS), ActorRows.names(workflows), reader);
+          session.read(
+              JournalRows.forTool(session, HEADS), ActorReadQueries.names(workflows), reader);
           return found;
         });
   }

@@ -1,0 +1,196 @@
+package dev.talma.cluster.internal.link;
+
+import dev.talma.remote.RoomClaim;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.NavigableSet;
+import java.util.SequencedSet;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Shares the free room of one connection among the readers of all streams that may drop events, first
+/// come, first served.
+///
+/// Each source repeats its requests at its own pace. So free room is *reserved* for the claims at the
+/// head of the queue until their sources come back. For example, A, B and C wait in this order, and
+/// two events fit. If the source of C asks first, it gets no room, and A and B get reservations.
+///
+/// Room that is too small for the first claim would stay unused, so a smaller event may take it. At
+/// most as many bytes as that claim needs can overtake it, so that small events cannot starve it.
+///
+/// An event of more than half of the limit fits only into a connection that is almost empty, which
+/// may never happen. Such events have a separate queue, so that they hold up no smaller event.
+///
+/// *Threading*: any thread may use a claim, but only one at a time.
+final class StreamFairShareQueue {
+  /// A claim that is not repeated for this time no longer holds up others, because its source may
+  /// have been killed. If the claim is repeated later, it returns to its place.
+  static final long EXPIRY_NANOS = 500_000_000;
+
+  /// The room that is shared.
+  interface Connection {
+    /// {@return whether so many frames with this total length would be accepted now}
+    boolean hasRoom(int frames, long bytes);
+  }
+
+  private final Connection connection;
+  private final long maxSmallBytes;
+  private final LongSupplier clock;
+  private final Line small = new Line();
+  private final Line large = new Line();
+
+  // The lock of this object guards this field, the lines, and the claims that are in a line.
+  private long lastTicket;
+
+  /// @param maxBytes the limit of the connection
+  /// @param clock gives the time in nanoseconds
+  StreamFairShareQueue(Connection connection, long maxBytes, LongSupplier clock) {
+    this.connection = connection;
+    this.maxSmallBytes = maxBytes / 2;
+    this.clock = clock;
+  }
+
+  /// @param queues false if the claim gets any free room, also reserved room
+  /// @param isReaderBusy whether the other node has paused the messages for this reader
+  RoomClaim newClaim(boolean queues, BooleanSupplier isReaderBusy) {
+    return new Claim(queues, isReaderBusy);
+  }
+
+  private final class Claim implements RoomClaim {
+    private final boolean queues;
+    private final BooleanSupplier isReaderBusy;
+
+    /// The order of arrival; 0 unless the reader waits. Only the source writes this field.
+    private long ticket;
+
+    private @Nullable Line line;
+    private int bytes;
+    private long requestedAt;
+
+    /// The bytes of later claims that have overtaken this one at the head of its line.
+    private long overtakenBy;
+
+    Claim(boolean queues, BooleanSupplier isReaderBusy) {
+      this.queues = queues;
+      this.isReaderBusy = isReaderBusy;
+    }
+
+    @Override
+    public boolean request(int size, boolean isEstimate) {
+      if (isReaderBusy.getAsBoolean()) {
+        release(); // this reader could not use a reservation
+        return false;
+      }
+      int knownSize = isEstimate ? 0 : size;
+      if (!queues) {
+        return connection.hasRoom(1, knownSize);
+      }
+      Line chosen = size > maxSmallBytes ? large : small;
+      boolean nobodyWaits = ticket == 0 && small.isEmpty && chosen.isEmpty;
+      if (nobodyWaits && connection.hasRoom(1, knownSize)) {
+        return true;
+      }
+      synchronized (StreamFairShareQueue.this) {
+        if (ticket == 0) {
+          ticket = ++lastTicket;
+          overtakenBy = 0;
+        }
+        boolean keepsReservation = chosen.reserved.contains(this);
+        leaveLine();
+        bytes = size;
+        requestedAt = clock.getAsLong();
+        chosen.add(this, keepsReservation);
+        chosen.reserveFreeRoom(requestedAt);
+        chosen.overtakeIfSmall(this);
+        // Ordinary messages do not queue, so they may have taken reserved room.
+        return chosen.reserved.contains(this) && connection.hasRoom(1, size);
+      }
+    }
+
+    @Override
+    public void release() {
+      if (ticket != 0) {
+        synchronized (StreamFairShareQueue.this) {
+          leaveLine();
+          ticket = 0;
+        }
+      }
+    }
+
+    private void leaveLine() {
+      if (line != null) {
+        line.remove(this);
+      }
+    }
+
+    private boolean hasExpired(long now) {
+      return now - requestedAt > EXPIRY_NANOS;
+    }
+  }
+
+  private final class Line {
+    private final NavigableSet<Claim> waiting =
+        new TreeSet<>(Comparator.comparingLong(claim -> claim.ticket));
+
+    /// The claims that have room. Each request moves its claim to the end.
+    private final SequencedSet<Claim> reserved = new LinkedHashSet<>();
+
+    private long reservedBytes;
+    private volatile boolean isEmpty = true;
+
+    void add(Claim claim, boolean hasRoom) {
+      if (hasRoom) {
+        reserved.add(claim);
+        reservedBytes += claim.bytes;
+      } else {
+        waiting.add(claim);
+      }
+      claim.line = this;
+      isEmpty = false;
+    }
+
+    void remove(Claim claim) {
+      if (reserved.remove(claim)) {
+        reservedBytes -= claim.bytes;
+      } else {
+        waiting.remove(claim);
+      }
+      claim.line = null;
+      isEmpty = waiting.isEmpty() && reserved.isEmpty();
+    }
+
+    void reserveFreeRoom(long now) {
+      while (!reserved.isEmpty() && reserved.getFirst().hasExpired(now)) {
+        remove(reserved.getFirst());
+      }
+      while (!waiting.isEmpty()) {
+        Claim first = waiting.getFirst();
+        if (first.hasExpired(now)) {
+          remove(first);
+        } else if (fitsBesideReserved(first)) {
+          add(waiting.removeFirst(), true);
+        } else {
+          return;
+        }
+      }
+    }
+
+    void overtakeIfSmall(Claim claim) {
+      if (reserved.contains(claim)) {
+        return;
+      }
+      Claim first = waiting.getFirst();
+      if (first.overtakenBy + claim.bytes < first.bytes && fitsBesideReserved(claim)) {
+        first.overtakenBy += claim.bytes;
+        waiting.remove(claim);
+        add(claim, true);
+      }
+    }
+
+    private boolean fitsBesideReserved(Claim claim) {
+      return connection.hasRoom(reserved.size() + 1, reservedBytes + claim.bytes);
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package dev.talma.cluster.internal.sharding;
+
+import dev.talma.ActorRef;
+import dev.talma.cluster.internal.link.Detour;
+import dev.talma.cluster.internal.link.NodeLog;
+import dev.talma.cluster.internal.link.NodeMessage;
+import dev.talma.cluster.internal.link.PeerLink;
+import dev.talma.cluster.internal.link.RemoteTarget;
+import dev.talma.cluster.internal.placement.ActorLocation;
+import dev.talma.cluster.internal.placement.RoutingTable;
+import dev.talma.remote.RoutableEnvelope;
+import dev.talma.remote.Stay;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+
+/// Brings messages to the actors that [stay][Stay] on their former owner. All nodes send to the new
+/// owner, which keeps the messages in their order, and the former owner fetches them from there.
+///
+/// *Threading*: the thread of the [PlacementDriver]; any thread may call [#hold] and [#isSpared].
+final class FormerOwnerMessageRelay {
+  private final NamedActorRouter router;
+  private final EnvelopeDispatcher dispatcher;
+  private final PlacementDriver driver;
+  private final AtomicLong ids = new AtomicLong();
+  private final Map<Long, CompletableFuture<Boolean>> unanswered = new ConcurrentHashMap<>();
+  private final Set<String> reportedTypes = new HashSet<>();
+
+  FormerOwnerMessageRelay(
+      NamedActorRouter router, EnvelopeDispatcher dispatcher, PlacementDriver driver) {
+    this.router = router;
+    this.dispatcher = dispatcher;
+    this.driver = driver;
+  }
+
+  /// {@return completes when all messages that the actors want have arrived, and says whether
+  /// there were any}
+  CompletableFuture<Boolean> fetch(PeerLink link, List<Activation> busy) {
+    List<Detour.Wanted> wanted = new ArrayList<>();
+    for (Activation each : busy) {
+      Optional<Stay> stay = stayOf(each);
+      if (link.knowsDetours()) {
+        stay.flatMap(it -> wanted(each.to().target(), it)).ifPresent(wanted::add);
+      } else {
+        stay.ifPresent(Stay::applyShutdownLimit);
+      }
+    }
+    return wanted.isEmpty()
+        ? CompletableFuture.completedFuture(false)
+        : ask(link, id -> new Detour.Fetch(id, wanted));
+  }
+
+  Optional<Stay> stayOf(Activation activation) {
+    return Optional.<ActorRef<?>>ofNullable(activation.actor()).flatMap(dispatcher.gateway()::stay);
+  }
+
+  /// Whether a message needs no detour, because an actor that is still here sends it to itself.
+  boolean isSpared(NamedRoute to, RoutableEnvelope envelope) {
+    if (!envelope.kind().isMessage() || envelope.from().isEmpty()) {
+      return false;
+    }
+    Activation activation = router.activations().find(to.target());
+    return activation != null
+        && activation.last() == envelope.from().get()
+        && stayOf(activation).map(Stay::takesOwnMessage).orElse(true);
+  }
+
+  private Optional<Detour.Wanted> wanted(RemoteTarget.Named actor, Stay stay) {
+    Optional<Stay.Demand> demand = stay.takeDemand();
+    if (demand.isPresent()
+        && stay.isOverdue()
+        && driver.leaveReason().isEmpty()
+        && reportedTypes.add(actor.type())) {
+      NodeLog.staysOnOldNode(actor);
+    }
+    return demand.map(it -> new Detour.Wanted(actor.type(), actor.name(), it.senders()));
+  }
+
+  /// {@return completes when a node has handled all that this one has sent, and sends no further
+  /// message for a named actor}
+  CompletableFuture<Boolean> hold(PeerLink link) {
+    return ask(link, Detour.Hold::new);
+  }
+
+  private CompletableFuture<Boolean> ask(PeerLink link, LongFunction<Detour> question) {
+    long id = ids.incrementAndGet();
+    var answer = new CompletableFuture<Boolean>();
+    unanswered.put(id, answer);
+    var _ = answer.whenComplete((_, _) -> unanswered.remove(id));
+    tell(link, question.apply(id));
+    return answer;
+  }
+
+  private void tell(PeerLink link, Detour detour) {
+    boolean _ = dispatcher.encoder().tell(link.peer(), new NodeMessage.OfDetour(detour));
+  }
+
+  void received(PeerLink link, Detour detour) {
+    switch (detour) {
+      case Detour.Fetch(long id, List<Detour.Wanted> wanted) -> {
+        List<ShardEnvelope> shardEnvelopes =
+            wanted.stream().flatMap(each -> take(link, each).stream()).toList();
+        shardEnvelopes.forEach(
+            shardEnvelope -> shardEnvelope.prepare(dispatcher, link, false).run());
+        tell(link, new Detour.Done(id, !shardEnvelopes.isEmpty()));
+      }
+      case Detour.Hold(long id) -> {
+        router.unrouted().retire(link);
+        tell(link, new Detour.Done(id, false));
+      }
+      case Detour.Done(long id, boolean hasSent) ->
+          Optional.ofNullable(unanswered.get(id)).ifPresent(it -> it.complete(hasSent));
+    }
+  }
+
+  private List<ShardEnvelope> take(PeerLink link, Detour.Wanted wanted) {
+    var target = new RemoteTarget.Named(wanted.type(), wanted.name());
+    Activation waiting = router.activations().find(target);
+    RoutingTable routing = driver.routing();
+    if (waiting != null
+        && !link.isBusy(target)
+        && waiting.to().locate(routing) instanceof ActorLocation.Later
+        && routing.formerOwner(waiting.to().key()).equals(Optional.of(link.peer()))) {
+      return waiting.remove(
+          shardEnvelope ->
+              wanted.senders().map(paths -> isFrom(shardEnvelope, paths)).orElse(true));
+    }
+    return List.of();
+  }
+
+  private static boolean isFrom(ShardEnvelope shardEnvelope, Set<String> paths) {
+    return shardEnvelope instanceof ShardEnvelope.OfMessage it
+        && it.envelope().from().filter(sender -> paths.contains(sender.path())).isPresent();
+  }
+}

@@ -1,0 +1,84 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.codec.format.copy.Copier;
+import dev.talma.codec.format.copy.MutationListeners;
+import dev.talma.durable.Translator.Snapshot;
+import java.util.IdentityHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A [Snapshot] that a [Copier] has made.
+///
+/// @param records the copy of each record in `state` that can change
+record ChangeDetectionSnapshot(
+    ActorJsonCodec.Kind kind,
+    Object state,
+    Object copy,
+    IdentityHashMap<Object, Object> records,
+    boolean reportsChanges)
+    implements Snapshot {
+
+  /// {@return the snapshot of a state that the program has not got yet} The program gets the copy.
+  static ChangeDetectionSnapshot beginningWith(ActorJsonCodec.Kind kind, Object stored) {
+    return beginningWith(kind, stored, new Copier.Pass());
+  }
+
+  private static ChangeDetectionSnapshot beginningWith(
+      ActorJsonCodec.Kind kind, Object stored, Copier.Pass pass) {
+    Object state = kind.copy(stored, null, pass);
+    var records = new IdentityHashMap<Object, Object>(pass.copies().size());
+    pass.copies().forEach((original, copied) -> records.put(copied, original));
+    return new ChangeDetectionSnapshot(kind, state, stored, records, false);
+  }
+
+  static ChangeDetectionSnapshot of(
+      ActorJsonCodec.Kind kind, Object state, @Nullable Object former, Copier.Pass pass) {
+    return new ChangeDetectionSnapshot(
+        kind, state, kind.copy(state, former, pass), pass.copies(), false);
+  }
+
+  /// A constructor may replace a change-tracking collection. So only a further pass over the state
+  /// of the program shows whether all its parts report their changes.
+  static ChangeDetectionSnapshot tracking(
+      ActorJsonCodec.Kind kind, Object value, boolean isLoaded, Runnable listener) {
+    ChangeDetectionSnapshot loaded =
+        isLoaded
+            ? beginningWith(kind, value, new Copier.Pass(MutationListeners.adding(listener)))
+            : null;
+    if (loaded != null && loaded.state == value) {
+      return loaded;
+    }
+    MutationListeners check = MutationListeners.checking(listener);
+    ChangeDetectionSnapshot checked =
+        of(kind, loaded == null ? value : loaded.state, null, new Copier.Pass(check));
+    ChangeDetectionSnapshot first = loaded == null ? checked : loaded;
+    return new ChangeDetectionSnapshot(
+        kind, first.state, first.copy, first.records, check.isComplete());
+  }
+
+  @Override
+  public boolean hasChanged() {
+    try {
+      return !kind.copier().isSame(state, copy);
+    } catch (RuntimeException _) { // a converter refuses the new value; `next` reports that
+      return true;
+    }
+  }
+
+  @Override
+  public Snapshot next(Object next) {
+    return of(kind, next, copy, new Copier.Pass(records));
+  }
+
+  @Override
+  public Snapshot restored() {
+    return beginningWith(kind, copy);
+  }
+
+  @Override
+  public List<Object> changeableParts() {
+    MutationListeners check = MutationListeners.checking(() -> {});
+    Object _ = kind.copy(state, null, new Copier.Pass(check));
+    return check.silent;
+  }
+}

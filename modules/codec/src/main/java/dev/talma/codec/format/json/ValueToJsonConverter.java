@@ -1,0 +1,113 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.codec.format.types.WriteContext;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+
+/// Writes and reads the values of one type as JSON.
+interface ValueToJsonConverter {
+
+  /// Writes a value.
+  ///
+  /// @throws UnwritableException if the value contains something that cannot be written as JSON
+  void write(Object value, To to);
+
+  /// {@return the value that a JSON node describes}
+  ///
+  /// @throws JsonMisfit if the node does not describe a value of this type
+  Object read(JsonNode node, From from);
+
+  /// Contains the JSON output, and the present depth of nested values.
+  final class To {
+    final JsonGenerator out;
+
+    /// Gets each record that is written; null if the value has no unknown fields.
+    final @Nullable RecordLocations locations;
+
+    private int depth;
+
+    To(JsonGenerator out, @Nullable RecordLocations locations) {
+      this.out = out;
+      this.locations = locations;
+    }
+
+    void enter(String what) {
+      if (++depth > WriteContext.DEPTH) {
+        throw WriteContext.tooDeep(what);
+      }
+    }
+
+    void leave() {
+      depth--;
+    }
+  }
+
+  /// Contains the present depth of nested values while JSON is read.
+  final class From {
+    /// Gets the fields that the present classes lack; null if such fields are ignored.
+    final UnknownFields.@Nullable Found unknown;
+
+    /// Gets each record that is read, with the stored fields that it lacks; null in most reads.
+    @Nullable BiConsumer<LocalRecord, Map<String, JsonNode>> onLacking;
+
+    private final Merges merges;
+    private int depth;
+
+    /// Where equal entries may become one.
+    enum Merges {
+      EVERYWHERE,
+      IN_SETS,
+      NOWHERE
+    }
+
+    From(UnknownFields.@Nullable Found unknown) {
+      this(unknown, Merges.EVERYWHERE);
+    }
+
+    From(UnknownFields.@Nullable Found unknown, Merges merges) {
+      this.unknown = unknown;
+      this.merges = merges;
+    }
+
+    /// {@return the beginning of a text that another program has written}
+    static From foreign() {
+      return new From(null, Merges.IN_SETS);
+    }
+
+    boolean isForeign() {
+      return merges == Merges.IN_SETS;
+    }
+
+    /// Called for each map, whose equal keys have merged.
+    void keptKeys(int count, int stored) {
+      if (isForeign() && count < stored) {
+        throw new JsonMisfit(
+            "only %d of %d keys differ, so a value would be lost. Write each key once"
+                .formatted(count, stored));
+      }
+      kept(count, stored);
+    }
+
+    /// Called for each set, whose equal entries have merged.
+    void kept(int count, int stored) {
+      if (merges == Merges.NOWHERE && count < stored) {
+        throw new JsonMisfit(
+            "only %d of %d stored entries are left, because the others are equal now. Keep the list, or the field that tells them apart"
+                .formatted(count, stored));
+      }
+    }
+
+    void enter() {
+      if (++depth > WriteContext.DEPTH) {
+        throw new JsonMisfit("the value is nested more than " + WriteContext.DEPTH + " deep");
+      }
+    }
+
+    void leave() {
+      depth--;
+    }
+  }
+}

@@ -1,0 +1,383 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.ActorRef;
+import dev.talma.codec.format.json.JsonNode.Items;
+import dev.talma.codec.format.json.JsonNode.Text;
+import dev.talma.codec.format.types.JavaType;
+import dev.talma.codec.format.types.JavaType.ArrayType;
+import dev.talma.codec.format.types.JavaType.CollectionType;
+import dev.talma.codec.format.types.JavaType.ConvertedType;
+import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.NamedType;
+import dev.talma.codec.format.types.JavaType.OptionalType;
+import dev.talma.codec.format.types.JavaType.PlainType;
+import dev.talma.codec.format.types.JavaType.RefType;
+import dev.talma.codec.format.types.LocalEnum;
+import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.codec.format.types.LocalTypeDescriptor;
+import dev.talma.codec.format.types.LocalUnion;
+import dev.talma.codec.format.types.LocalValueDescriptor;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Scalar;
+import dev.talma.codec.format.types.SubstituteConversion;
+import dev.talma.codec.format.types.UnsupportedTypeErrors;
+import dev.talma.codec.format.types.UnwritableException;
+import dev.talma.codec.format.types.ValueWriterFactory;
+import dev.talma.codec.format.types.WriteContext;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.References;
+import java.lang.reflect.Array;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Creates a [ValueToJsonConverter] for each type.
+final class ValueToJsonConverters {
+  private final References references;
+  private final Map<LocalTypeDescriptor, ValueToJsonConverter> byDescriptor = new HashMap<>();
+
+  /// @param references converts references to named actors into their type and name, and back
+  ValueToJsonConverters(References references) {
+    this.references = references;
+  }
+
+  /// {@return the converter for a type}
+  ///
+  /// @param where the place of the type in words, for error messages, such as "field price of
+  ///   shop.Item"
+  ValueToJsonConverter of(JavaType type, String where) {
+    return switch (type) {
+      case PlainType(Scalar kind, _) when kind == Scalar.CAUSE ->
+          JsonThrowableConverter.causes(of(JsonThrowableConverter.CAUSE, where));
+      case PlainType(Scalar kind, _) when kind == Scalar.EXIT_REASON ->
+          JsonThrowableConverter.reasons(of(JsonThrowableConverter.REASON, where));
+      case PlainType(Scalar kind, _) -> new JsonScalarConverter(kind);
+      case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
+          collection(kind, of(element, "an element of " + where), where);
+      case ArrayType(Class<?> component, JavaType element) ->
+          component == byte.class
+              ? bytes()
+              : array(component, of(element, "an element of " + where), where);
+      case MapType(boolean sorted, JavaType key, JavaType value) ->
+          new JsonMapConverter(
+              sorted,
+              of(key, "a key of " + where),
+              of(value, "a value of " + where),
+              text(key),
+              needsProgram(key),
+              where);
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
+          mapped(
+              conversion.isJson ? new JacksonValueConverter(conversion) : of(substitute, where),
+              conversion.isOfProgram(),
+              conversion::toSubstitute,
+              it -> restore(conversion, it));
+      case OptionalType optional ->
+          new JsonOptionalConverter(
+              optional, of(optional.value(), where), optional.value() instanceof OptionalType);
+      case RefType _ -> ofText(text(type), "a reference such as \"account:alice\"");
+      case NamedType(LocalEnum constants) -> ofText(text(type), "a constant of " + constants.name);
+      case NamedType(LocalTypeDescriptor descriptor) -> of(descriptor);
+    };
+  }
+
+  /// {@return a converter that writes each value as another value}
+  static ValueToJsonConverter mapped(
+      ValueToJsonConverter other, Function<Object, Object> there, Function<Object, Object> back) {
+    return mapped(other, /* isOfProgram= */ false, there, back);
+  }
+
+  private static ValueToJsonConverter mapped(
+      ValueToJsonConverter other,
+      boolean isOfProgram,
+      Function<Object, Object> there,
+      Function<Object, Object> back) {
+    return new ValueToJsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        if (isOfProgram) {
+          BoundedJsonWriter.beforeConverter(to);
+        }
+        other.write(there.apply(value), to);
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        return back.apply(other.read(node, from));
+      }
+    };
+  }
+
+  private static boolean needsProgram(JavaType type) {
+    return type instanceof ConvertedType(SubstituteConversion conversion, JavaType substitute)
+        && (conversion.isOfProgram() || needsProgram(substitute));
+  }
+
+  private static Object restore(SubstituteConversion conversion, Object substitute) {
+    try {
+      return conversion.fromSubstitute(substitute);
+    } catch (MalformedException e) {
+      throw new JsonMisfit(SchemaCompatibility.lower(String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  private ValueToJsonConverter of(LocalTypeDescriptor descriptor) {
+    ValueToJsonConverter known = byDescriptor.get(descriptor);
+    if (known != null) {
+      return known;
+    }
+    return switch (descriptor) {
+      case LocalRecord record -> record(record);
+      case LocalUnion union -> {
+        JsonSealedTypeConverter converter = new JsonSealedTypeConverter(union);
+        byDescriptor.put(descriptor, converter);
+        converter.link(this);
+        yield converter;
+      }
+      case LocalEnum _, LocalValueDescriptor _ ->
+          throw new IllegalStateException(descriptor + " has no shape");
+    };
+  }
+
+  JsonRecordConverter record(LocalRecord record) {
+    if (byDescriptor.get(record) instanceof JsonRecordConverter known) {
+      return known;
+    }
+    JsonRecordConverter converter = new JsonRecordConverter(record);
+    byDescriptor.put(record, converter); // before link(), because a field may refer to this record
+    converter.link(this);
+    return converter;
+  }
+
+  /// Converts values to strings and back, so that the values can be field names of a JSON object.
+  ///
+  /// @param isFree whether the strings can contain arbitrary characters
+  /// @param text converts a value to a string
+  /// @param value converts a string to a value, or throws a [JsonMisfit]
+  record TextConverter(
+      boolean isFree, Function<Object, String> text, Function<String, Object> value) {}
+
+  /// {@return the converter from values of a type to strings; null if they cannot be converted to
+  /// strings}
+  private @Nullable TextConverter text(JavaType type) {
+    return switch (type) {
+      case PlainType(Scalar kind, _) when kind != Scalar.CAUSE && kind != Scalar.EXIT_REASON -> {
+        JsonScalarConverter scalar = new JsonScalarConverter(kind);
+        yield new TextConverter(
+            kind == Scalar.STRING || kind == Scalar.CHAR, scalar::text, scalar::value);
+      }
+      case RefType _ -> new TextConverter(true, this::identify, this::refer);
+      case NamedType(LocalEnum constants) ->
+          new TextConverter(
+              false, value -> nameOf(constants, value), text -> constant(constants, text));
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) -> {
+        TextConverter inner = text(substitute);
+        yield inner == null
+            ? null
+            : new TextConverter(
+                inner.isFree,
+                value -> inner.text.apply(conversion.toSubstitute(value)),
+                text -> restore(conversion, inner.value.apply(text)));
+      }
+      default -> null;
+    };
+  }
+
+  private static ValueToJsonConverter ofText(@Nullable TextConverter converter, String needed) {
+    if (converter == null) {
+      throw new IllegalStateException(needed + " is no text");
+    }
+    return new ValueToJsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        to.out.writeString(converter.text.apply(value));
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        if (node instanceof Text(String text)) {
+          return converter.value.apply(text);
+        }
+        throw JsonMisfit.of(node, needed);
+      }
+    };
+  }
+
+  private String identify(Object value) {
+    return references.identify((ActorRef<?>) value).toString();
+  }
+
+  private Object refer(String text) {
+    int colon = text.indexOf(':'); // names of types contain no colon
+    if (colon < 0) {
+      throw new JsonMisfit(
+          "there is "
+              + new Text(text).words()
+              + ", which names no actor, because it has no colon. Write the type and the name, such as"
+              + " account:alice");
+    }
+    try {
+      return references.refer(new ActorId(text.substring(0, colon), text.substring(colon + 1)));
+    } catch (RuntimeException e) {
+      throw new JsonMisfit(
+          "there is the reference " + new Text(text).words() + ", which cannot be resolved: " + e,
+          e);
+    }
+  }
+
+  static String nameOf(LocalEnum constants, Object value) {
+    int place = constants.constants().indexOf(value);
+    if (place < 0) {
+      throw new ClassCastException(value + " is no constant of " + constants.name);
+    }
+    return constants.names().get(place);
+  }
+
+  static Object constant(LocalEnum constants, String text) {
+    int place = constants.names().indexOf(text);
+    if (place < 0) {
+      throw new JsonMisfit(
+          "there is "
+              + new Text(text).words()
+              + ", which is no constant of "
+              + constants.name
+              + ". If the constant was renamed, give it the annotation @KnownAs(\""
+              + text
+              + "\")");
+    }
+    return constants.constants().get(place);
+  }
+
+  private static ValueToJsonConverter bytes() {
+    return new ValueToJsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        BoundedJsonWriter.beforeWriting(((byte[]) value).length, to);
+        to.out.writeString(Base64.getEncoder().encodeToString((byte[]) value));
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        if (!(node instanceof Text(String text))) {
+          throw JsonMisfit.of(node, "a text of bytes in base 64");
+        }
+        try { // PostgreSQL breaks the line after 76 characters
+          return Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
+        } catch (IllegalArgumentException e) {
+          throw new JsonMisfit("the bytes are not in base 64. Correct the text", e);
+        }
+      }
+    };
+  }
+
+  private static ValueToJsonConverter array(
+      Class<?> component, ValueToJsonConverter element, String where) {
+    return new ValueToJsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        int count = Array.getLength(value);
+        items(
+            IntStream.range(0, count).<Object>mapToObj(i -> Array.get(value, i)).toList(),
+            element,
+            where,
+            to);
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        Object[] elements = elements(node, element, from);
+        Object array = Array.newInstance(component, elements.length);
+        for (int i = 0; i < elements.length; i++) {
+          Array.set(array, i, elements[i]);
+        }
+        return array;
+      }
+    };
+  }
+
+  private static ValueToJsonConverter collection(
+      JavaType.CollectionKind kind, ValueToJsonConverter element, String where) {
+    return new ValueToJsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        if (value instanceof SortedSet<?> sorted) {
+          ValueWriterFactory.checkOrder(sorted.comparator(), where);
+        }
+        items((Collection<?>) value, element, where, to);
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        Object[] elements = elements(node, element, from);
+        Object collection = kind.of(elements);
+        from.kept(((Collection<?>) collection).size(), elements.length);
+        return collection;
+      }
+    };
+  }
+
+  private static void items(
+      Collection<?> values,
+      ValueToJsonConverter element,
+      String where,
+      ValueToJsonConverter.To to) {
+    to.enter(where);
+    to.out.writeStartArray();
+    String place = "an element of " + where;
+    for (Object each : values) {
+      write(element, each, place, to);
+    }
+    to.out.writeEndArray();
+    to.leave();
+  }
+
+  /// Writes an element, or a field that has a value. An element must not be null.
+  static void write(
+      ValueToJsonConverter converter,
+      @Nullable Object value,
+      String where,
+      ValueToJsonConverter.To to) {
+    if (value == null) {
+      throw WriteContext.missing(where);
+    }
+    try {
+      converter.write(value, to);
+    } catch (UnwritableException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw new UnwritableException(
+          UnsupportedTypeErrors.atStart(where) + " cannot be written: " + e.getMessage(), e);
+    }
+  }
+
+  private static Object[] elements(
+      JsonNode node, ValueToJsonConverter element, ValueToJsonConverter.From from) {
+    if (!(node instanceof Items(List<JsonNode> items))) {
+      throw JsonMisfit.of(node, "an array");
+    }
+    from.enter();
+    Object[] elements = new Object[items.size()];
+    for (int i = 0; i < elements.length; i++) {
+      elements[i] = read(element, items.get(i), "[" + i + "]", from);
+    }
+    from.leave();
+    return elements;
+  }
+
+  /// {@return an element or a field of a value} If the element or field cannot be read, the
+  /// exception names its place.
+  static Object read(
+      ValueToJsonConverter converter, JsonNode node, String place, ValueToJsonConverter.From from) {
+    try {
+      return converter.read(node, from);
+    } catch (JsonMisfit e) {
+      throw e.in(place);
+    }
+  }
+}

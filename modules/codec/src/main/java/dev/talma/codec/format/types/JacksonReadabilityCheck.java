@@ -1,0 +1,115 @@
+package dev.talma.codec.format.types;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Finds out before the first value whether Jackson can read a class. Jackson reports a missing
+/// constructor only when it reads, so the probe lets it read an empty object in each place.
+final class JacksonReadabilityCheck {
+  private final SubstituteConversion conversion;
+  private final String where;
+  private final Consumer<String> warnings;
+  private final Set<Class<?>> seen = new HashSet<>();
+
+  private JacksonReadabilityCheck(
+      SubstituteConversion conversion, String where, Consumer<String> warnings) {
+    this.conversion = conversion;
+    this.where = where;
+    this.warnings = warnings;
+  }
+
+  /// @param warnings gets a sentence for each class with fields that Jackson does not seem to see
+  /// @throws IllegalArgumentException if Jackson cannot read or write the class
+  static void check(SubstituteConversion conversion, String where, Consumer<String> warnings) {
+    new JacksonReadabilityCheck(conversion, where, warnings)
+        .visit(conversion.type, conversion.type.getSimpleName(), "", "");
+  }
+
+  /// @param before the JSON before a value in this place
+  /// @param after the JSON after it
+  private void visit(Type type, String path, String before, String after) {
+    Class<?> raw = TypeNormalizer.raw(type);
+    if (type instanceof TypeNormalizer.Generic(_, List<Type> arguments)
+        && !JacksonBridge.isBean(raw)) {
+      if (Collection.class.isAssignableFrom(raw)) {
+        visit(arguments.getLast(), path, before + "[", "]" + after);
+      } else if (Map.class.isAssignableFrom(raw)) {
+        visit(arguments.getLast(), path, before + "{\"0\":", "}" + after);
+      }
+    } else if (seen.add(raw)) {
+      String written = rewrite(before + "{}" + after, path);
+      if (JacksonBridge.isBean(raw)) {
+        checkFields(raw, path, written);
+        for (Field each : OptionalLibraryReflection.fields(raw)) {
+          if (!JsonIgnoreWarnings.isIgnored(each) && !isHidden(each)) {
+            visit(
+                TypeNormalizer.normal(each.getGenericType(), ReplyType.arguments(type)),
+                path + "." + each.getName(),
+                before + "{\"" + each.getName() + "\":",
+                "}" + after);
+          }
+        }
+      }
+    }
+  }
+
+  /// {@return what Jackson writes for what it has read; empty if the class refuses these data}
+  private String rewrite(String json, String path) {
+    try {
+      return (String) conversion.toSubstitute(conversion.fromSubstitute(json));
+    } catch (MalformedException | UnwritableException e) {
+      for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+        if (cause.getClass().getSimpleName().equals("InvalidDefinitionException")) {
+          throw refusal(path, String.valueOf(cause.getMessage()).lines().findFirst().orElse(""));
+        }
+      }
+      return "";
+    }
+  }
+
+  private void checkFields(Class<?> type, String path, String written) {
+    List<String> hidden =
+        OptionalLibraryReflection.fields(type).stream()
+            .filter(it -> isHidden(it) && !written.contains('"' + it.getName() + '"'))
+            .map(Field::getName)
+            .toList();
+    if (hidden.isEmpty() || written.isEmpty()) {
+      return;
+    }
+    String names = String.join(", ", hidden);
+    if (written.equals("{}") && hidden.size() == OptionalLibraryReflection.fields(type).size()) {
+      throw refusal(path, "it sees none of the fields " + names);
+    }
+    warnings.accept(
+        "The field %s of %s has no getter, so Jackson may not store it. Write @JsonProperty before it, or make it transient"
+            .formatted(names, type.getName()));
+  }
+
+  static boolean isHidden(Field field) {
+    return !Modifier.isPublic(field.getModifiers())
+        && !field.getDeclaringClass().isRecord()
+        && OptionalLibraryReflection.getter(field).isEmpty()
+        && Stream.of(field.getAnnotations())
+            .noneMatch(it -> it.annotationType().getName().contains(".jackson."));
+  }
+
+  private IllegalArgumentException refusal(String path, String why) {
+    String advice =
+        UnsupportedTypeErrors.converterOfSupertype(conversion.type)
+            .orElse(
+                "Give the class getters, and a constructor without parameters or a @JsonCreator. "
+                    + UnsupportedTypeErrors.REGISTER);
+    return UnsupportedTypeErrors.of(
+        "is of type %s, and Jackson cannot convert %s: %s. %s"
+            .formatted(conversion.type.getName(), path, why, advice),
+        where);
+  }
+}

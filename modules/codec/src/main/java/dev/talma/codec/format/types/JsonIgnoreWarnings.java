@@ -1,0 +1,50 @@
+package dev.talma.codec.format.types;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Finds fields that Jackson's annotations exclude. The codec stores them nevertheless.
+public final class JsonIgnoreWarnings {
+  private static final String IGNORE = "com.fasterxml.jackson.annotation.JsonIgnore";
+  private static final ClassMemo<Field, Boolean> IGNORED = new ClassMemo<>();
+
+  private JsonIgnoreWarnings() {}
+
+  /// {@return a warning for each such field of a record}
+  public static Stream<String> of(LocalRecord record) {
+    return record.components().stream()
+        .flatMap(it -> Stream.ofNullable(it.field()))
+        .filter(JsonIgnoreWarnings::isIgnored)
+        .map(
+            it ->
+                "The field %s of %s has @JsonIgnore, but Talma stores it. If it must not be stored, %s"
+                    .formatted(
+                        it.getName(),
+                        record.name,
+                        it.getDeclaringClass().isRecord()
+                            ? "take it out of the record, or call Converters.register"
+                            : "write @Transient before it"));
+  }
+
+  static boolean isIgnored(Field field) {
+    return IGNORED.get(field.getDeclaringClass(), field, () -> hasAnnotation(field));
+  }
+
+  private static boolean hasAnnotation(Field field) {
+    Class<?> owner = field.getDeclaringClass();
+    List<AnnotatedElement> places = new ArrayList<>(List.of(field));
+    OptionalLibraryReflection.getter(field).ifPresent(places::add);
+    if (owner.isRecord()) {
+      places.add(OptionalLibraryReflection.method(owner, field.getName()));
+    }
+    return places.stream()
+            .flatMap(it -> OptionalLibraryReflection.annotation(it, IGNORE).stream())
+            .anyMatch(it -> OptionalLibraryReflection.element(it, "value").equals(true))
+        || OptionalLibraryReflection.annotation(owner, IGNORE + "Properties").stream()
+            .flatMap(it -> Stream.of((String[]) OptionalLibraryReflection.element(it, "value")))
+            .anyMatch(field.getName()::equals);
+  }
+}

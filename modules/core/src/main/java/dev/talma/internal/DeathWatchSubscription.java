@@ -1,0 +1,77 @@
+package dev.talma.internal;
+
+import dev.talma.Cancellable;
+import dev.talma.Down;
+import dev.talma.ExitReason;
+import dev.talma.internal.support.StackReserve;
+import dev.talma.spi.Tracing.Trace;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A monitor: the watcher gets a message or a signal when the watched actor ends.
+final class DeathWatchSubscription implements Cancellable {
+  final ActorCell<?> watcher;
+
+  /// The watched actor. When the watched actor has moved to another node, this field refers to the
+  /// successor there. The thread that ends the moved actor changes the field.
+  volatile AbstractActorRef<?> watched;
+
+  /// Turns the end of the watched actor into a message for the watcher; null if the watcher gets a
+  /// [Down] signal instead.
+  final @Nullable Function<? super Down, ?> mapping;
+
+  /// The trace of the action that has begun the monitor. The message about the end belongs to this
+  /// trace, too.
+  final Trace trace;
+
+  /// True if the monitor is over. For example, the watcher has cancelled the monitor, or knows that
+  /// the watched actor has ended. Only the watcher uses this field.
+  boolean over;
+
+  DeathWatchSubscription(
+      ActorCell<?> watcher,
+      AbstractActorRef<?> watched,
+      @Nullable Function<? super Down, ?> mapping) {
+    this.watcher = watcher;
+    this.watched = watched;
+    this.mapping = mapping;
+    this.trace = Telemetry.current(watcher.system);
+  }
+
+  /// Begins to watch. Only the watcher calls this.
+  void begin() {
+    watcher.resources().watches.add(this);
+    if (!watched.addMonitor(this)) {
+      tell(ExitReason.noProcess());
+    }
+  }
+
+  /// Called when the watched actor has moved to another node. From now on, the monitor watches the
+  /// successor on that node.
+  void follow(AbstractActorRef<?> successor) {
+    watched = successor;
+    if (!successor.addMonitor(this)) {
+      tell(ExitReason.noProcess());
+    }
+  }
+
+  void tell(ExitReason reason) {
+    watcher.deliver(new SignalEnvelope.WatchDown(this, reason));
+  }
+
+  @Override
+  public void cancel() {
+    watcher.requireSelf("The cancel of a monitor");
+    StackReserve.require();
+    if (!over) {
+      watcher.resources().watches.remove(this);
+      drop();
+    }
+  }
+
+  /// Ends the monitor, but does not remove it from [ActorResources#watches].
+  void drop() {
+    over = true;
+    watched.removeMonitor(this);
+  }
+}

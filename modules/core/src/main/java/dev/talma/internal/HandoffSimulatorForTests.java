@@ -1,0 +1,137 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.remote.AskFailure;
+import dev.talma.streams.Subscribe;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Simulates a handoff after the messages of each actor whose type has [trial
+/// moves][dev.talma.ActorType#withTrialMoves()], without another node. So a test finds what a real
+/// move would lose.
+///
+/// A trial move ends the run and begins the next one in the same cell. So the mailbox and the
+/// monitors of other actors remain, just as they survive a real move. The next run gets what a real
+/// move carries: a copy of the state that has passed the codec, and the timers with a key.
+///
+/// A real move starts its actor on a node that continues to run. So a system completes the trial moves
+/// that have begun before it shuts down, and begins no more. Each system has one object for this.
+///
+/// *Threading*: only the receiver of an actor may call a method for that actor.
+final class HandoffSimulatorForTests {
+  private static final ExitReason REASON = ExitReason.shutdown("moved to another node");
+
+  /// How long a shutdown waits for the moves, whose initialization code could block forever.
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+  /// The actors whose next run has not finished its initialization code.
+  @GuardedBy("this")
+  private final Set<ActorCell<?>> moving = new HashSet<>();
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  /// Prevents further trial moves, and waits for those in progress, at most for [#MAX_WAIT] of real
+  /// time. [LocalSystem#close()] calls this before it stops any actor.
+  synchronized void close() {
+    isClosed = true;
+    long end = System.nanoTime() + MAX_WAIT.toNanos();
+    try {
+      while (!moving.isEmpty() && end - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Registers a trial move. {@return false if the system shuts down, or the actor is moving
+  /// already}
+  private synchronized boolean tryBegin(ActorCell<?> cell) {
+    return !isClosed && moving.add(cell);
+  }
+
+  private synchronized void complete(ActorCell<?> cell) {
+    if (moving.remove(cell)) {
+      notifyAll();
+    }
+  }
+
+  /// Completes the trial move of an actor, if one is in progress, because the actor has started,
+  /// crashed or ended.
+  static void completeIfMoving(ActorRuntime<?> cell) {
+    if (isFor(cell)) {
+      cell.system.handoffSimulator.complete(cell);
+    }
+  }
+
+  /// Whether the type of an actor has trial moves.
+  static boolean isFor(ActorRuntime<?> cell) {
+    ActorResources has = cell.resourcesIfAny();
+    return has != null && has.isOnTrial();
+  }
+
+  /// Whether a run ends for a trial move.
+  static boolean isReason(@Nullable ExitReason reason) {
+    return reason == REASON;
+  }
+
+  /// Begins a trial move by ending the run, unless the actor has open work, for which a real move
+  /// would wait, too.
+  ///
+  /// The initialization code runs again after a move. If the messages that it causes led to a move,
+  /// the moves would never end. So a run first needs a message from outside, or from a timer that
+  /// has moved.
+  static void beginIfPossible(ActorRuntime<?> cell, @Nullable Envelope handled) {
+    ActorResources has = cell.resources();
+    if (cell.runEndReason == null) {
+      completeIfMoving(cell);
+    }
+    HandoffBookkeeping state = has.handoff();
+    state.hasHadMessage |= handled != null && isFromOutside(cell, handled);
+    if (state.hasHadMessage
+        && !has.awaitsOutcome()
+        && (cell.waiting() == 0 || cell.childList().isEmpty()) // or a pool would work one by one
+        && cell.lifecycle == LifecycleState.RUNNING
+        && cell.runEndReason == null
+        && !cell.system.isClosing()
+        && cell.system.handoffSimulator.tryBegin(cell)) {
+      cell.runEndReason = REASON;
+    }
+  }
+
+  private static boolean isFromOutside(ActorRuntime<?> cell, Envelope handled) {
+    if (handled instanceof Timer.Tick tick) {
+      return tick.isOfMovedTimer();
+    }
+    return handled.isCounted()
+        && !(handled.message instanceof MovedTimer)
+        && !(handled.message instanceof Subscribe) // each move causes the next subscription
+        && handled.sender != cell
+        && !(handled.sender instanceof ActorCell<?> sender && cell.owns(sender));
+  }
+
+  /// Prepares the next run as a real move would: releases the resources of the run that has ended,
+  /// copies the state through the codec, and puts the moved timers at the front of the mailbox.
+  static void prepareNextRun(ActorRuntime<?> cell) {
+    ActorResources has = cell.resources();
+    Object state = has.stateToLeave();
+    List<MovedTimer<?>> timers = TimersByKey.moving(has);
+    has.handoff().trialMovedAt = cell.system.time().nanoTime();
+    has.endRun(new AskFailure.Stopped(cell, REASON));
+    has.stateSource = null;
+    has.saved = null;
+    cell.commitHooks().prepareRestart();
+    cell.commitHooks().reloadState();
+    if (state != null) {
+      has.begin(HandoffUnmovableChecks.roundTrip(cell, state));
+    }
+    LifecycleTermination.putBackHeld(cell);
+    timers.reversed().forEach(it -> cell.putBack(new Envelope.OfSystem(it, null)));
+  }
+}

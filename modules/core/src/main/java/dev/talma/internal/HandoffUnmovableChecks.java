@@ -1,0 +1,248 @@
+package dev.talma.internal;
+
+import dev.talma.ActorType;
+import dev.talma.internal.named.NamedActorRegistry;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.support.LossySerializationCheck;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Reports what a move would lose, as soon as a named actor has it: in a cluster with one warning for
+/// each type, and under [HandoffSimulatorForTests] with a failure.
+///
+/// A call of the context only [sets a flag][#onCreated] for the kind of thing that it has created.
+/// After the message, a check tests whether that thing still exists. What the initialization code
+/// creates is no loss, because that code runs again after a move. The exceptions are a lock, which
+/// remains held, and a child of an actor with a state, which may refer to the child.
+///
+/// *Threading*: only the receiver of an actor may call a method for that actor.
+public final class HandoffUnmovableChecks {
+  /// The stage of an actor that is not checked: it cannot move, or its behaviour takes care of its
+  /// moves.
+  static final byte UNWATCHED = 0;
+
+  /// The stage of an actor in its initialization code.
+  static final byte STARTING = 1;
+
+  /// The stage of an actor after its initialization code.
+  static final byte RUNNING = 2;
+
+  private static final HandoffUnmovableResource[] LOSSES = HandoffUnmovableResource.values();
+
+  /// The [code][ActorBlueprint#code()] of the children that the initialization code creates again
+  /// as they were.
+  private static final Set<String> HELPERS =
+      Set.of("dev.talma.routing.Router", "dev.talma.otp.Agent");
+
+  /// The code of the workers of `ctx.async`.
+  private static final Set<String> WORKERS = Set.of("dev.talma.Context", TimedWork.class.getName());
+
+  private final NamedActorRegistry registry;
+  private final Map<String, OfType> types = new ConcurrentHashMap<>();
+
+  private static final class OfType {
+    final ActorType<?> type;
+    final Optional<LossySerializationCheck> states;
+    final Set<Object> reported = ConcurrentHashMap.newKeySet();
+
+    /// Why the trial moves have failed; null while they have not.
+    volatile @Nullable String failure;
+
+    OfType(ActorType<?> type) {
+      this.type = type;
+      this.states = type.stateType().map(it -> new LossySerializationCheck(type.name(), it));
+    }
+  }
+
+  public HandoffUnmovableChecks(NamedActorRegistry registry) {
+    this.registry = registry;
+  }
+
+  private static OfType of(ActorRuntime<?> cell) {
+    HandoffUnmovableChecks checks = cell.system.registry().lossChecks;
+    return checks.types.computeIfAbsent(
+        Objects.requireNonNull(cell.id()).type(),
+        name -> new OfType(Objects.requireNonNull(checks.registry.type(name))));
+  }
+
+  /// Flags that the code of an actor has created something that cannot move, for the check after
+  /// the current message.
+  static void onCreated(@Nullable ActorCell<?> actor, HandoffUnmovableResource loss) {
+    if (actor instanceof ActorRuntime<?> cell
+        && (cell.moveStage == RUNNING
+            || (cell.moveStage == STARTING
+                && (loss == HandoffUnmovableResource.LOCK
+                    || (loss == HandoffUnmovableResource.CHILD
+                        && of(cell).type.state().isPresent()))))) {
+      cell.resources().uncheckedLosses |= loss.bit();
+    }
+  }
+
+  /// Flags a new child as a possible loss. Talma's own children are no loss, except for a
+  /// subscription to a topic that was made while the actor handled a message.
+  static void onSpawned(ActorRuntime<?> cell, ActorCell<?> child) {
+    if (cell.moveStage == UNWATCHED) {
+      return;
+    }
+    if (ShutdownStreamFlush.isTopicSubscriber(child)) {
+      onCreated(cell, HandoffUnmovableResource.SUBSCRIPTION);
+    } else if (!isOwnChild(child)
+        && !(cell.moveStage == STARTING && HELPERS.contains(child.blueprint.code()))) {
+      onCreated(cell, HandoffUnmovableResource.CHILD);
+    }
+  }
+
+  /// Whether a child belongs to a stream, a topic or a `ctx.async`.
+  static boolean isOwnChild(ActorCell<?> child) {
+    return ShutdownStreamFlush.stage(child) >= 0 || WORKERS.contains(child.blueprint.code());
+  }
+
+  /// Warns, once for each type, that a timer of the initialization code replaces a moved timer that
+  /// differs from it. That may be what the program wants, so no trial fails for it.
+  static void onMovedTimerReplaced(ActorRuntime<?> cell, MovedTimer<?> timer) {
+    OfType known = of(cell);
+    if (known.reported.add(MovedTimer.class)) {
+      RuntimeLog.logHandoffLoss(
+          cell,
+          known.type,
+          "its timer for %s, because its initialization code sets the same key with another delay or message. Let that code choose the timer by the saved state, or use two keys"
+              .formatted(timer.message().getClass().getSimpleName()));
+    }
+  }
+
+  /// Enters the stage [#STARTING], before the initialization code runs. Throws if a trial move of
+  /// the type has failed. So no further actor of the type starts, and the test fails even if the
+  /// message that has caused the loss got its reply.
+  static void onRunStarting(ActorRuntime<?> cell) {
+    cell.moveStage = STARTING;
+    String failure = HandoffSimulatorForTests.isFor(cell) ? of(cell).failure : null;
+    if (failure != null) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  /// Checks the flagged losses and, from time to time, the state. With trial moves, always checks
+  /// the state, and may begin a move. Runs after the initialization code, and after each message.
+  ///
+  /// @param handled the message; null after the initialization code, or if the message is on hold
+  static void onBetweenMessages(ActorRuntime<?> cell, @Nullable Envelope handled) {
+    cell.moveStage = RUNNING;
+    ActorResources has = cell.resourcesIfAny();
+    if (has == null) {
+      return;
+    }
+    int unchecked = has.uncheckedLosses;
+    // A move waits for open work, whose outcome may give the deferred reply. So check again later.
+    has.uncheckedLosses =
+        has.awaitsOutcome() ? unchecked & HandoffUnmovableResource.DEFERRED_REPLY.bit() : 0;
+    for (int i = 0; unchecked != 0 && i < LOSSES.length; i++) {
+      if ((unchecked & LOSSES[i].bit()) != 0) {
+        check(cell, LOSSES[i]);
+      }
+    }
+    if (has.isOnTrial()) {
+      checkState(cell, true);
+      HandoffSimulatorForTests.beginIfPossible(cell, handled);
+    } else if (handled != null && Integer.bitCount(cell.progress()) == 1) {
+      // after the 1st, 2nd, 4th, 8th… message, so that the other messages cost no lookup
+      checkState(cell, false);
+    }
+  }
+
+  /// Reports a loss if the actor still has the thing in question. Skips a loss that was reported
+  /// before, or that the actor's `ctx.onRestore` can repair.
+  static void check(ActorRuntime<?> cell, HandoffUnmovableResource loss) {
+    OfType known = of(cell);
+    if (!(loss.isRestorable && cell.resources().hasRestoreHook)
+        && !known.reported.contains(loss)
+        && loss.isPresentIn(cell)) {
+      reportLoss(cell, loss, loss.what + ". " + loss.remedy);
+    }
+  }
+
+  /// Checks that the type declares the state, and that the state survives the codec. The store
+  /// checks the states of durable actors at each save; that is repeated here only to fail a trial.
+  private static void checkState(ActorRuntime<?> cell, boolean isTrial) {
+    OfType known = of(cell);
+    boolean isDurable = known.type.isDurable();
+    Object state =
+        !isDurable
+            ? cell.resources().stateToLeave()
+            : isTrial ? cell.commitHooks().lastState() : null;
+    if (state == null || (known.states.isEmpty() && known.type.hasConstantInitialState())) {
+      return;
+    }
+    if (known.type.state().filter(it -> it.isInstance(state)).isEmpty()) {
+      String name = state.getClass().getSimpleName();
+      reportLoss(
+          cell,
+          "state",
+          "its state, because its type does not declare %s. Call withState(%s.class) on the type, or withConstantInitialState() if the actor needs no state"
+              .formatted(state.getClass().getName(), name));
+      return;
+    }
+    LossySerializationCheck states = known.states.orElseThrow();
+    if (isTrial) {
+      states
+          .transfer()
+          .flatMap(it -> it.alteration(state))
+          .ifPresent(why -> reportLoss(cell, "alteration", "the behaviour of its state: " + why));
+    } else if (states.isDue() && !known.reported.contains("state")) {
+      states.check(state);
+    } else {
+      return;
+    }
+    if (!isDurable) {
+      Object _ = roundTrip(cell, state);
+    }
+  }
+
+  /// {@return a copy of a state that has passed the codec, as another node would get it} If the
+  /// state cannot be sent, reports that loss, and returns the state itself unless the report
+  /// throws.
+  static Object roundTrip(ActorRuntime<?> cell, Object state) {
+    try {
+      return of(cell)
+          .states
+          .flatMap(LossySerializationCheck::transfer)
+          .map(it -> it.sent(state))
+          .orElse(state);
+    } catch (IllegalArgumentException unsendable) {
+      reportLoss(cell, "state", "its state, which cannot be sent. " + unsendable.getMessage());
+      return state;
+    }
+  }
+
+  /// Warns if an actor calls `ctx.sender(protocol)` for a local sender, with a protocol that the
+  /// cluster does not know, because a reply would fail after a move. A remote sender needs no
+  /// check: its node reports a message that it cannot read.
+  static void checkReplyProtocol(
+      ActorRuntime<?> cell, AbstractActorRef<?> sender, Class<?> protocol) {
+    if (cell.system.extension().filter(node -> !node.repliesWith(protocol)).isPresent()
+        && cell.moveStage != UNWATCHED
+        && sender instanceof ActorCell<?>
+        && ActorProtocols.declaredFor(sender).isEmpty()
+        && of(cell).reported.add(protocol)) {
+      RuntimeLog.logUnknownReplyProtocol(cell, protocol);
+    }
+  }
+
+  /// Reports a loss: throws if the actor has trial moves, and otherwise logs a warning.
+  ///
+  /// @param kind each kind is logged once for a type
+  private static void reportLoss(ActorRuntime<?> cell, Object kind, String what) {
+    OfType known = of(cell);
+    if (HandoffSimulatorForTests.isFor(cell)) {
+      String failure = "A move of " + cell + " would lose " + what;
+      known.failure = failure;
+      throw new IllegalStateException(failure);
+    }
+    if (known.reported.add(kind)) {
+      RuntimeLog.logHandoffLoss(cell, known.type, what);
+    }
+  }
+}

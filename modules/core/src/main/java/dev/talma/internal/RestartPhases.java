@@ -1,0 +1,73 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.observation.SystemEvent;
+import dev.talma.remote.AskFailure;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Restarts an actor in three phases: [#prepare] releases what the ended run has held,
+/// [#beginDelay] begins the [RestartDelay], and [#beginOrEnd] begins the next run.
+final class RestartPhases {
+  private RestartPhases() {}
+
+  /// Ends the timers, monitors and other resources of the run that has crashed. Called after the
+  /// children have ended. Only the receiver may call this. After the restart delay, another thread
+  /// may be the receiver, so call this method before the delay.
+  static void prepare(ActorRuntime<?> cell, RestartDecision.Again again) {
+    if (HandoffSimulatorForTests.isReason(again.reason())) {
+      HandoffSimulatorForTests.prepareNextRun(cell);
+      return;
+    }
+    ActorResources has = cell.resourcesIfAny();
+    if (has != null) {
+      RuntimeLog.logAbandonedWork(cell, has, again.reason());
+      has.endRun(new AskFailure.Stopped(cell, again.reason()));
+      has.stateSource = null;
+      has.saved = null; // the next run must not inherit this state
+    }
+    cell.commitHooks().prepareRestart();
+    LifecycleTermination.putBackHeld(cell);
+    if (cell.lifecycle == LifecycleState.RUNNING) { // otherwise the actor has an order to end
+      RuntimeLog.logRestart(cell, again.delay());
+      if (again.delay().isPositive()) {
+        cell.system.overload.backsOff(Telemetry.typeOf(cell), cell.toString(), again.delay());
+      }
+      cell.publish(new SystemEvent.Restarting(AbstractActorRef.shown(cell), again.delay()));
+    }
+  }
+
+  /// Begins the delay before the next run. The delay may end before this method returns.
+  static void beginDelay(ActorRuntime<?> cell, RestartDelay delay, Duration length) {
+    if (cell.change(now -> now.restartAfter(delay)) == LifecycleState.RUNNING) {
+      delay.endAfter(length, cell.system.time());
+    } else {
+      delay.end(); // the actor has an order to end
+    }
+  }
+
+  /// Begins the next run after the restart delay, unless the actor has an order to end, or is
+  /// passivated instead.
+  ///
+  /// @return why the actor ends; null if it runs again
+  static @Nullable ExitReason beginOrEnd(ActorRuntime<?> cell) {
+    LifecycleState before = cell.change(LifecycleState::runAgain);
+    if (before.order() != null) {
+      if (cell.move() != null) {
+        cell.resources().handoff().wasRestarting = true;
+      }
+      return before.order().reason();
+    }
+    ExitReason idle = NamedActorPassivation.endBeforeRestart(cell);
+    if (idle != null) {
+      return idle;
+    }
+    cell.reopenToChildren();
+    if (!HandoffSimulatorForTests.isReason(cell.runEndReason)) {
+      cell.system.systemCounters().restarted();
+    }
+    cell.countRestart();
+    return null;
+  }
+}

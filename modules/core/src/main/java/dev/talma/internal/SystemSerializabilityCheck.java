@@ -1,0 +1,96 @@
+package dev.talma.internal;
+
+import dev.talma.ActorType;
+import dev.talma.durable.Rows;
+import dev.talma.durable.Storage;
+import dev.talma.internal.support.LossySerializationCheck;
+import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks the classes of the actor types in the settings, before the first actor runs. It needs no
+/// database, so it also works during an outage.
+public final class SystemSerializabilityCheck {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  private SystemSerializabilityCheck() {}
+
+  /// Checks the registered types.
+  ///
+  /// @throws IllegalArgumentException if the state of a durable type cannot be stored
+  public static void run(LocalSystem system) {
+    SystemSerializabilityCheck checks = new SystemSerializabilityCheck();
+    system.settings().types().forEach(type -> checks.check(system, type));
+    checks.log();
+  }
+
+  /// Implements [ClassCheck#report].
+  public static void report(Type type, String place) {
+    SystemSerializabilityCheck checks = new SystemSerializabilityCheck();
+    checks.refusal(type, place, true).ifPresent(checks::unstorable);
+    checks.log();
+  }
+
+  private void check(LocalSystem system, ActorType<?> type) {
+    boolean isStored = type.isDurable();
+    if (!isStored && system.extension().isPresent()) {
+      return; // the node has refused what it cannot send
+    }
+    String of = " of the actor type \"" + type.name() + "\"";
+    Optional<String> state =
+        type.stateType().flatMap(it -> refusal(it, "the state" + of, isStored));
+    Optional<String> first =
+        state.or(() -> refusal(type.protocol(), "the protocol" + of, isStored));
+    if (!isStored) {
+      first.ifPresent(
+          why -> warnings.add("It works here, but a cluster could not send it. " + why));
+    } else if (first.isPresent() && storeRefuses(system, type)) {
+      if (state.isPresent()) {
+        throw new IllegalArgumentException(
+            "The system does not start, because a state cannot be stored. " + state.get());
+      }
+      unstorable(first.get());
+    }
+    for (Rows<?> rows : type.rows()) {
+      Optional<String> why = refusal(rows.values().type(), "the " + rows + of, true);
+      if (why.isPresent()) {
+        throw new IllegalArgumentException(
+            "The system does not start, because rows cannot be stored. " + why.get());
+      }
+    }
+    type.events().flatMap(it -> refusal(it, "an event" + of, true)).ifPresent(this::unstorable);
+  }
+
+  /// A store of the program may have a format of its own.
+  private static boolean storeRefuses(LocalSystem system, ActorType<?> type) {
+    try {
+      var _ =
+          system.settings().store().orElseThrow().translator(type, Storage.of(system).references());
+      return false;
+    } catch (RuntimeException e) {
+      return e instanceof IllegalArgumentException;
+    }
+  }
+
+  private Optional<String> refusal(Type type, String place, boolean isStored) {
+    try {
+      warnings.addAll(LossySerializationCheck.CODEC.check(type, place, isStored));
+      return Optional.empty();
+    } catch (IllegalArgumentException | TypeNotPresentException | LinkageError e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void unstorable(String why) {
+    warnings.add("It cannot be stored, so its use will fail. " + why);
+  }
+
+  private void log() {
+    warnings.forEach(it -> LOG.warn("A class needs attention. {}", it));
+  }
+}

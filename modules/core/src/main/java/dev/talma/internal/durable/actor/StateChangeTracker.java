@@ -1,0 +1,349 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StateNotStoredException;
+import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.UnitOfWork;
+import dev.talma.remote.AskFailure;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The state of a durable actor, and the decision when a unit of work has to write it.
+///
+/// The program may change its state in place. So the store gets a copy, which is written later and
+/// in another thread. The copy also shows such a change, and takes it back after a crash.
+///
+/// *Threading*: only the actor.
+public final class StateChangeTracker implements UnitOfWorkChangeSource {
+  /// A unit of work that changes nothing renews the expiry after this part of it has passed.
+  private static final int RENEWALS = 100;
+
+  private final ActorType<?> type;
+  private final ActorId id;
+  private final Translator translator;
+  private final UnsavedStateCheck unsaved;
+  private final Consumer<Object> onSave;
+
+  /// The snapshot of `state`; null if there is no state, or if its type cannot change in place.
+  private Translator.@Nullable Snapshot snapshot;
+
+  /// Whether a unit of work that has crashed may have changed `state` in place.
+  private boolean isSpoiled;
+
+  /// The state after the last unit of work; null if there is none.
+  private @Nullable Object state;
+
+  /// Whether the store lacks `state`, and has to get it before an output can show it.
+  private boolean isMissing;
+
+  /// Whether the state was deleted, and has not changed since.
+  private boolean isDeleted;
+
+  /// When the state was last written; null if it was only loaded.
+  private @Nullable Instant written;
+
+  /// The state with which the behaviour would begin if there were no stored state.
+  private @Nullable Object initial;
+
+  /// The state that the behaviour had at the end of the last unit of work.
+  private @Nullable Object sampled;
+
+  /// The argument of the last `save` in the current unit of work; null if there was none.
+  private @Nullable Object saved;
+
+  private boolean deletes;
+
+  /// Whether the current unit of work changes rows.
+  private boolean hasRows;
+
+  /// Whether a state was loaded, and the program has not looked at it.
+  private boolean isUnread;
+
+  /// Whether the program has asked for its state, even if there was none.
+  private boolean wasAskedFor;
+
+  public StateChangeTracker(
+      ActorType<?> type,
+      ActorId id,
+      Translator translator,
+      UnsavedStateCheck unsaved,
+      Consumer<Object> onSave,
+      @Nullable Object loaded) {
+    this.type = type;
+    this.id = id;
+    this.translator = translator;
+    this.unsaved = unsaved;
+    this.onSave = onSave;
+    this.snapshot = loaded == null ? null : translator.snapshot(loaded, true).orElse(null);
+    this.state = snapshot == null ? loaded : snapshot.state();
+    this.isUnread = loaded != null;
+    if (loaded != null) {
+      unsaved.saves(type);
+    }
+  }
+
+  /// Called if the store lacks a part of the loaded state.
+  public void storeBeforeOutput() {
+    isMissing = true;
+  }
+
+  private void replace(@Nullable Object next) {
+    try {
+      if (next == null) {
+        snapshot = null;
+      } else {
+        snapshot =
+            snapshot == null ? translator.snapshot(next, false).orElse(null) : snapshot.next(next);
+      }
+    } catch (IllegalArgumentException refused) {
+      throw new StateNotStoredException(
+          id + " cannot store its state. " + refused.getMessage(), refused);
+    }
+    state = next;
+    if (snapshot != null) {
+      onSave.accept(snapshot.state());
+    }
+  }
+
+  /// {@return the state after the last unit of work, without counting as a read; null if there is
+  /// none}
+  public @Nullable Object present() {
+    return state;
+  }
+
+  /// Replaces the state with what a load would return. Called between two runs.
+  public void reload() {
+    if (state != null) {
+      Object loaded = translator.readState(translator.writeState(state));
+      snapshot = translator.snapshot(loaded, true).orElse(null);
+      state = snapshot == null ? loaded : snapshot.state();
+    }
+  }
+
+  private @Nullable Object copy() {
+    return snapshot == null ? state : snapshot.copy();
+  }
+
+  /// Whether an output may share a changeable part with the state, or with a row.
+  public boolean canChangeInPlace() {
+    return state == null || copy() != state || !type.rows().isEmpty();
+  }
+
+  /// {@return a reply that later units of work cannot change, even if it contains a list of the
+  /// state}
+  public Object detached(Object request, Object reply) {
+    return canChangeInPlace()
+            && request instanceof Request<?, ?> typed
+            && !(reply instanceof AskFailure)
+        ? translator.copyReply(typed, reply)
+        : reply;
+  }
+
+  /// Whether the current unit of work has changed the state in place.
+  public boolean hasChangedInPlace() {
+    return snapshot != null && !isSpoiled && snapshot.hasChanged();
+  }
+
+  /// Lets the current unit of work store its changes in place, even if it has no output.
+  public void saveChangesInPlace() {
+    if (saved == null && !deletes && hasChangedInPlace()) {
+      saved = state;
+    }
+  }
+
+  /// Lets the changes in place share the commit of changed rows, also in the middle of a message.
+  void storeWithRows() {
+    hasRows = true;
+  }
+
+  List<Object> changeablePartsOfMessage(Object message) {
+    try {
+      return translator.changeableParts(message);
+    } catch (IllegalArgumentException unstorable) {
+      return List.of(); // a plain ask need not be storable
+    }
+  }
+
+  /// {@return the changeable parts of the former state, and of the next one}
+  Stream<Object> changeableParts(@Nullable Object present) {
+    return Stream.<@Nullable Object>of(state, saved, present == state ? null : present)
+        .filter(Objects::nonNull)
+        .flatMap(each -> translator.snapshot(each, false).stream())
+        .flatMap(each -> each.changeableParts().stream());
+  }
+
+  /// Whether there is a state, or the program has deleted it or asked for it.
+  public boolean isUsed() {
+    return state != null || isDeleted || wasAskedFor;
+  }
+
+  /// Whether the current unit of work would leave a state if it ended now.
+  boolean isPresent() {
+    return saved != null || (state != null && !deletes);
+  }
+
+  public Optional<Object> get() {
+    unsaved.reads(type);
+    wasAskedFor = true;
+    isUnread = false;
+    return Optional.ofNullable(saved != null || deletes ? saved : state);
+  }
+
+  public void save(Object value) {
+    unsaved.saves(type);
+    if (isUnread) {
+      unsaved.replacesUnread(id);
+    }
+    saved = checked(value);
+    deletes = false;
+  }
+
+  public void delete() {
+    isUnread = false;
+    saved = null;
+    deletes = true;
+  }
+
+  /// Called when a behaviour has made its initial state, and has not yet read the stored state.
+  public void beginsWith(Object value, SharedInitialStateCheck ofAllActors) {
+    initial = value;
+    sampled = state == null ? value : state;
+    if (state == null) {
+      replace(value);
+      initial = copy();
+      if (snapshot != null) {
+        try {
+          ofAllActors.check(id, snapshot);
+        } catch (IllegalStateException shared) {
+          replace(null); // or a restart would go on with it
+          throw shared;
+        }
+      }
+      isMissing = !type.hasConstantInitialState();
+    }
+    unsaved.saves(type);
+  }
+
+  private Object checked(Object value) {
+    Class<?> expected = type.state().orElseThrow();
+    if (expected.isInstance(value)) {
+      return value;
+    }
+    String advice =
+        value.getClass().getName().equals("dev.talma.otp.StateAndData")
+            ? "for a GenStateMachine, write withGenericState(StateAndData.class, State.class, Data.class)"
+            : "name its class in withState, or save another value";
+    throw new IllegalArgumentException(
+        "The type \"%s\" stores states of %s, and this is a %s; %s"
+            .formatted(type.name(), expected.getName(), value.getClass().getName(), advice));
+  }
+
+  /// Whether the behaviour has the state of the last unit of work. If not, a handler has saved a
+  /// state, has stored it at an ask, and has crashed afterwards.
+  public boolean agreesWith(Object present) {
+    return present == state;
+  }
+
+  /// In the middle of a message, a saved state is newer than that of the behaviour, which gets its
+  /// next state only afterwards. If such a unit of work confirms nothing, a change in place waits
+  /// for the end of the message, so that a handler that has only asked can run again.
+  ///
+  /// @throws IllegalArgumentException if the state has the wrong class; nothing has changed then
+  @Override
+  public void endUnitOfWork(End end) {
+    UnitOfWork unit = end.unit();
+    Object present = end.present();
+    boolean isComplete = end.isComplete();
+    boolean isShown = !unit.outputs.isEmpty() || !end.finished().isEmpty();
+    boolean isSaved = saved != null;
+    Object next = saved;
+    if (present != null && (isComplete || present != sampled)) {
+      next = checked(present);
+      sampled = present;
+    }
+    boolean isInPlace =
+        (next == state || (next == null && !deletes))
+            && (isComplete || isShown || hasRows)
+            && hasChangedInPlace();
+    next = isInPlace ? state : next;
+    boolean isNew = next != null && (next != state || isInPlace);
+    if (deletes || isNew || isSaved) {
+      replace(next);
+      // A handler that goes on with the deleted state, or with a constant one, shows nothing new.
+      isMissing =
+          deletes && isNew && !Objects.equals(next, initial) && !type.hasConstantInitialState();
+      isDeleted = deletes;
+      unit.state = deletes ? UnitOfWork.DELETED : copy();
+    }
+    discardUnitOfWork();
+  }
+
+  /// Adds the unchanged state to a unit of work, if the unit can show a state that the store lacks,
+  /// or that may have expired there.
+  void secure(UnitOfWork unit, TimeSource time) {
+    Optional<Duration> expiry = type.stateExpiry();
+    if (unit.state == null && state != null && (unit.hasChange() || !unit.outputs.isEmpty())) {
+      // Rows expire with the state, so a type with rows renews even a constant one.
+      boolean isInitial =
+          copy() == initial && type.hasConstantInitialState() && type.rows().isEmpty();
+      if (isMissing
+          || (expiry.isPresent()
+              && !isDeleted
+              && !isInitial
+              && (unit.hasChange() || isOld(expiry.get(), time)))) {
+        unit.state = copy();
+      }
+    }
+    if (unit.state != null && unit.state != UnitOfWork.DELETED) {
+      isMissing = false;
+      isDeleted = false;
+      written = expiry.isPresent() ? time.now() : null;
+    }
+  }
+
+  private boolean isOld(Duration expiry, TimeSource time) {
+    return written == null
+        || Duration.between(written, time.now()).compareTo(expiry.dividedBy(RENEWALS)) > 0;
+  }
+
+  /// Called before a restart. The next run must not find a state that was deleted.
+  public void endRun() {
+    if (isDeleted) {
+      replace(null);
+      isMissing = false;
+    }
+    rollBack();
+  }
+
+  /// Called when a unit of work has crashed. No change in place counts until [#rollBack()].
+  void spoil() {
+    isSpoiled = true;
+  }
+
+  /// Takes back the changes in place since the last unit of work. The state is another object
+  /// afterwards.
+  public void rollBack() {
+    isSpoiled = false;
+    if (snapshot != null && snapshot.hasChanged()) {
+      snapshot = snapshot.restored();
+      state = snapshot.state();
+      sampled = state;
+    }
+  }
+
+  @Override
+  public void discardUnitOfWork() {
+    hasRows = false;
+    saved = null;
+    deletes = false;
+  }
+}

@@ -1,0 +1,125 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.NotDeliveredException;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Misuse;
+import dev.talma.workflow.internal.model.StepRules;
+import dev.talma.workflow.internal.type.UnregisteredChildTypeCheck;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.util.List;
+import java.util.Optional;
+
+/// Starts other workflows for one execution of the function.
+///
+/// *Threading*: the runner.
+record StartWorkflowCalls(WorkflowFacade flow, CallRecorder calls, WaitCalls waits) {
+  /// {@return the stored outcome of a start}
+  ///
+  /// @param value what the journal has after a start that has worked
+  <I> Encoded start(WorkflowRef<I, ?> other, I input, Encoded value, StepRules<?> options) {
+    Call call = calls.call(Kind.START, other.id().toString());
+    requireOneStart(call, options);
+    boolean isChild = !value.equals(Encoded.NOTHING);
+    Workflow.Step<Encoded> attempt =
+        key -> {
+          attempt(call, other, input, isChild, options, key);
+          return value;
+        };
+    Encoded outcome =
+        calls.stored(
+            call, () -> new AttemptExecutor<>(flow, call, options, attempt, it -> it).make());
+    if (!outcome.isMark()) {
+      waits.started(call);
+    }
+    return outcome;
+  }
+
+  private <I> void attempt(
+      Call call,
+      WorkflowRef<I, ?> other,
+      I input,
+      boolean isChild,
+      StepRules<?> options,
+      String key) {
+    WorkflowRef<?, ?> self = calls.self;
+    if (other.type().name().equals(self.type().name())
+        && List.of(self.name(), flow.name()).contains(other.name())) {
+      throw new Misuse(
+          "A workflow cannot start another workflow of the same type under its own name. Give the next workflow another name");
+    }
+    UnregisteredChildTypeCheck.check(self.system(), self.type().name(), other.type().name());
+    boolean isRepeat = calls.reruns.firstUse(key).isPresent();
+    boolean isParent = isChild && options.role() != StepRules.Role.INDEPENDENT;
+    var caller =
+        new Command.Caller(
+            self.id().toString(), calls.id, isParent, isRepeat, calls.mode.compensates(options));
+    Command.Answer answer =
+        other.tryStart(
+            input, Optional.of(key).filter(_ -> waits.hasFinished(call)), Optional.of(caller));
+    if (answer.reason().equals(Optional.of(NotDeliveredException.Reason.TOO_LATE))) {
+      throw new Misuse(answer.refusal().orElseThrow());
+    } else if (isRepeat) {
+      boolean mayKeepInput = isParent && !waits.hasFinished(call);
+      calls.reruns.afterRepeatedStart(
+          calls,
+          new NonStrictAndRerunHooks.Start(
+              other, key, waits.keyOfNextStart(call), isChild, mayKeepInput),
+          answer);
+    } else if (answer.refusal().isPresent()) {
+      throw new WorkflowFailedException(answer.refusal().get());
+    }
+  }
+
+  /// Makes the workflow stuck unless the options say in one way what a child means.
+  void requireDeclared(Call start, StepRules<?> options) {
+    boolean isDetached = options.role() != StepRules.Role.TIED;
+    if (isDetached && options.undo().isPresent()) {
+      throw calls.context.fault(
+          new Misuse(
+              "The %s has an undo, and is also declared as independent or as the point of no return. Declare only one of these"
+                  .formatted(start)));
+    }
+    if (!isDetached && options.undo().isEmpty() && calls.mode.needsDeclaredChildren()) {
+      throw calls.context.fault(
+          new Misuse(
+              "The %s does not declare what that child means to this strict workflow, so the child was not started. Give flow.child one of StepOptions.undo(...), StepOptions.independent() and StepOptions.pointOfNoReturn()"
+                  .formatted(start)));
+    }
+  }
+
+  /// A compensated child has one start. For example, a loop cancels a slow payment, and starts the
+  /// same name again. It would get the result of the first payment, which is about to be refunded.
+  private void requireOneStart(Call start, StepRules<?> options) {
+    if (flow.coordinator
+        .lastChild(start.name())
+        .filter(it -> it.hasWatchedUndo() || calls.mode.compensates(options))
+        .isPresent()) {
+      throw secondUse(start, "is started a second time");
+    }
+  }
+
+  /// {@return the one promise of a compensated child, through which `flow.await` has to wait}
+  Optional<ParallelPromise<?>> promiseFor(Call await) {
+    Optional<ParallelPromise<?>> child =
+        flow.coordinator.lastChild(await.name()).filter(ParallelPromise::hasWatchedUndo);
+    if (child.filter(ParallelPromise::isGivenUp).isPresent()) {
+      throw secondUse(await, "is awaited after its promise was cancelled");
+    }
+    return child;
+  }
+
+  private Unwind secondUse(Call call, String what) {
+    calls.cancellationScope
+        .rethrowCancellation(); // a loop that has caught the cancellation gets that again
+    return calls.context.fault(
+        new Misuse(
+            "The child \"%s\" %s. A child with an undo can be started only once under one name, and has only one promise. To try again, put the number of the try into the name of the child"
+                .formatted(PlainText.of(call.name()), what)));
+  }
+}
