@@ -1,7 +1,7 @@
 package dev.talma;
 
-import dev.talma.internal.ActorBlueprint;
 import dev.talma.internal.ActorProtocols;
+import dev.talma.internal.Blueprint;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -61,7 +61,7 @@ public interface Actor<M> {
   /// @throws IllegalArgumentException if the supervision is [Supervision#resume()] and this is an
   ///   actor of the loop style
   default Actor<M> supervised(Supervision supervision) {
-    return ActorBlueprint.of(this).withSupervision(supervision);
+    return Blueprint.of(this).withSupervision(supervision);
   }
 
   /// {@return this actor with a supervision that depends on the exception}
@@ -80,7 +80,7 @@ public interface Actor<M> {
   ///
   /// @param decide returns the supervision for an exception; runs in the actor
   default Actor<M> supervised(Function<? super Throwable, ? extends Supervision> decide) {
-    return ActorBlueprint.of(this).withSupervision(Supervision.byCause(decide));
+    return Blueprint.of(this).withSupervision(Supervision.byCause(decide));
   }
 
   /// {@return this actor with a bounded mailbox} By default, only the memory limits how many
@@ -95,7 +95,7 @@ public interface Actor<M> {
   /// @param overflow what happens to a new message if the mailbox is full
   /// @throws IllegalArgumentException if the capacity is below 1
   default Actor<M> bounded(int capacity, Overflow overflow) {
-    return ActorBlueprint.of(this).withBound(capacity, overflow);
+    return Blueprint.of(this).withBound(capacity, overflow);
   }
 
   /// {@return this actor with its own stop timeout} The owner asks this actor to stop. If the actor
@@ -111,7 +111,7 @@ public interface Actor<M> {
   ///   actor at once and does not ask it to stop
   /// @throws IllegalArgumentException if the timeout is negative
   default Actor<M> stopTimeout(Duration timeout) {
-    return ActorBlueprint.of(this).withStopTimeout(timeout);
+    return Blueprint.of(this).withStopTimeout(timeout);
   }
 
   /// {@return this actor; its asks keep their own timeouts, even after its caller has given up} Use
@@ -125,7 +125,7 @@ public interface Actor<M> {
   /// its children. The actor still skips a request whose caller has given up before the request's turn,
   /// and [Context#timeLeft()] still returns the caller's time.
   default Actor<M> keepsAskTimeouts() {
-    return ActorBlueprint.of(this).withOwnAskTimeouts();
+    return Blueprint.of(this).withOwnAskTimeouts();
   }
 
   /// {@return this actor with a place among the children of its owner} Lists and snapshots show
@@ -136,7 +136,7 @@ public interface Actor<M> {
   ///
   /// @param place the place
   default Actor<M> place(long place) {
-    return ActorBlueprint.of(this).withPlace(place);
+    return Blueprint.of(this).withPlace(place);
   }
 
   /// {@return this actor; it stops all its children at the same time, not one after the other} Each
@@ -144,7 +144,7 @@ public interface Actor<M> {
   /// in the reverse order of their start, and waits for the end of each child. With thousands of
   /// children, the default can take thousands of times as long.
   default Actor<M> stopsChildrenTogether() {
-    return ActorBlueprint.of(this).withChildrenStoppedTogether();
+    return Blueprint.of(this).withChildrenStoppedTogether();
   }
 
   /// {@return the same actor} Tells the compiler the type of the actor's messages. Use this method
@@ -200,7 +200,7 @@ public interface Actor<M> {
   /// @param factory makes the handler
   /// @param <M> the type of the messages
   static <M> Actor<M> handler(Supplier<? extends Handler<M>> factory) {
-    return ActorBlueprint.handler(factory);
+    return Blueprint.handler(factory);
   }
 
   /// {@return an actor of the handler style} This method does the same as
@@ -218,7 +218,7 @@ public interface Actor<M> {
   /// @param factory makes the handler
   /// @param <M> the type of the messages
   static <M> Actor<M> handler(Class<M> protocol, Supplier<? extends Handler<M>> factory) {
-    return ActorBlueprint.of(Actor.<M>handler(factory)).withProtocol(protocol);
+    return Blueprint.of(Actor.<M>handler(factory)).withProtocol(protocol);
   }
 
   /// {@return an actor of the handler style whose state is one value} For each message, the
@@ -246,7 +246,7 @@ public interface Actor<M> {
   /// @param <S> the type of the state
   static <M, S> Actor<M> stateful(Supplier<? extends S> initial, Step<M, S> step) {
     Objects.requireNonNull(initial, "initial");
-    return ActorBlueprint.handler(() -> new StatefulHandler<>(ctx -> initial.get(), step), step);
+    return Blueprint.handler(() -> new StatefulHandler<>(ctx -> initial.get(), step), step);
   }
 
   /// {@return an actor whose state is one value} This method does the same as [#stateful(Supplier,
@@ -275,7 +275,7 @@ public interface Actor<M> {
   static <M, S> Actor<M> stateful(
       Class<M> protocol, Function<? super Context<M>, ? extends S> start, Step<M, S> step) {
     Objects.requireNonNull(start, "start");
-    return ActorBlueprint.<M>handler(() -> new StatefulHandler<>(start, step), step)
+    return Blueprint.<M>handler(() -> new StatefulHandler<>(start, step), step)
         .withProtocol(protocol);
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 /// or to `Actor.stateful`.
 public final class ActorProtocols {
   /// For the class of an actor's code, the protocols that `Actor.of` has got with it. That method
-  /// returns the same actor, so it cannot keep them in an [ActorBlueprint].
+  /// returns the same actor, so it cannot keep them in an [Blueprint].
   private static final ClassValue<Set<Class<?>>> DECLARED =
       new ClassValue<>() {
         @Override
@@ -26,7 +26,7 @@ public final class ActorProtocols {
 
   /// Notes the protocol of `Actor.of`. It checks no message.
   public static void declare(Actor<?> actor, Class<?> protocol) {
-    Class<?> code = actor instanceof ActorBlueprint<?> it ? it.codeClass() : actor.getClass();
+    Class<?> code = actor instanceof Blueprint<?> it ? it.codeClass() : actor.getClass();
     if (protocol != Object.class) {
       DECLARED.get(code).add(protocol);
     }

@@ -35,7 +35,7 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
   final long id;
 
   /// Loses its code when the actor has ended. Another thread may use either value.
-  ActorBlueprint<?> blueprint;
+  Blueprint<?> blueprint;
 
   /// The siblings before and after this actor. The lock of the owner's [ChildrenContainer] guards
   /// both fields.
@@ -49,7 +49,7 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
       LocalSystem system,
       @Nullable ActorCell<?> owner,
       @Nullable String givenName,
-      ActorBlueprint<?> blueprint) {
+      Blueprint<?> blueprint) {
     super(system);
     this.owner = owner;
     this.givenName = givenName;
@@ -65,7 +65,7 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
     return givenName;
   }
 
-  public final ActorBlueprint<?> blueprint() {
+  public final Blueprint<?> blueprint() {
     return blueprint;
   }
 

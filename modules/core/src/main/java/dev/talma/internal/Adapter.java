@@ -28,7 +28,7 @@ public final class Adapter<T> extends HandlerCell<T> {
   private Function<? super T, ?> function;
 
   private Adapter(ActorRuntime<?> actor, Function<? super T, ?> function) {
-    super(actor.system, actor, null, ActorBlueprint.handler(Adapter::passive), Adapter::passive);
+    super(actor.system, actor, null, Blueprint.handler(Adapter::passive), Adapter::passive);
     this.actor = actor;
     this.run = actor.restarts();
     this.function = function;

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The children of one actor. A linked list holds all children in the order of
-/// [ActorBlueprint#place()]. Children with the same place are in the order of their start. The
+/// [Blueprint#place()]. Children with the same place are in the order of their start. The
 /// links of the list are fields of the children. A map holds the children with a given name.
 public final class ChildrenContainer {
   /// The shared instance for all actors that have no children and can start no children.

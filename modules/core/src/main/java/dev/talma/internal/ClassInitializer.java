@@ -39,7 +39,6 @@ final class ClassInitializer implements Runnable {
       durable.Store
       durable.StoredFailure$Status
       internal.AbstractActorRef
-      internal.ActorBlueprint
       internal.ActorCell
       internal.ActorCell$1
       internal.ActorProtocols
@@ -48,6 +47,7 @@ final class ClassInitializer implements Runnable {
       internal.AskEnvelope
       internal.AskEnvelope$Duty
       internal.BlockingAsk
+      internal.Blueprint
       internal.ChildStopDeadlockGuard
       internal.ChildStopper
       internal.ChildrenContainer

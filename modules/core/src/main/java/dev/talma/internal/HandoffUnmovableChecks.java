@@ -33,7 +33,7 @@ public final class HandoffUnmovableChecks {
 
   private static final HandoffUnmovableResource[] LOSSES = HandoffUnmovableResource.values();
 
-  /// The [code][ActorBlueprint#code()] of the children that the initialization code creates again
+  /// The [code][Blueprint#code()] of the children that the initialization code creates again
   /// as they were.
   private static final Set<String> HELPERS =
       Set.of("dev.talma.routing.Router", "dev.talma.otp.Agent");

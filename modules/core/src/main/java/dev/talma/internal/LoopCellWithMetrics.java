@@ -22,7 +22,7 @@ final class LoopCellWithMetrics<M> extends LoopCell<M> {
       LocalSystem system,
       @Nullable ActorCell<?> owner,
       @Nullable String givenName,
-      ActorBlueprint<M> blueprint,
+      Blueprint<M> blueprint,
       TelemetrySlowMessages slowMessages) {
     super(system, owner, givenName, blueprint);
     this.slowMessages = slowMessages;

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 ///
 /// *Threading*: one thread at a time.
 public final class ShutdownStreamFlush {
-  /// The [code][ActorBlueprint#code()] of these actors, in the order in which a message passes
+  /// The [code][Blueprint#code()] of these actors, in the order in which a message passes
   /// them.
   private static final List<String> STAGES =
       List.of(

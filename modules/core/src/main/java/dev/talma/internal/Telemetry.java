@@ -134,8 +134,7 @@ public final class Telemetry {
 
   /// {@return an inbox that also counts its messages for the metrics} Actors of the runtime itself
   /// are not counted.
-  Inbox<Envelope> counted(
-      Inbox<Envelope> inbox, @Nullable String segment, ActorBlueprint<?> blueprint) {
+  Inbox<Envelope> counted(Inbox<Envelope> inbox, @Nullable String segment, Blueprint<?> blueprint) {
     if (metrics == null) {
       return inbox;
     }
@@ -174,7 +173,7 @@ public final class Telemetry {
 
   /// {@return the type of an actor in the metrics} The type of a named actor is the name of its
   /// [dev.talma.ActorType]. The type of another actor is the class that contains its code.
-  static String typeOf(@Nullable String segment, ActorBlueprint<?> blueprint) {
+  static String typeOf(@Nullable String segment, Blueprint<?> blueprint) {
     String type = ActorNames.typeIn(segment);
     return type == null ? blueprint.code() : type;
   }

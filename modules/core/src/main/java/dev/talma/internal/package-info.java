@@ -13,16 +13,16 @@
 ///
 /// | subject | begin at | classes |
 /// |---|---|---|
-/// | one actor, and its references | [ActorCell] | `Actor*`, `AbstractActorRef`, `Adapter` |
+/// | one actor, and its references | [ActorCell] | `Actor*`, `AbstractActorRef`, `Adapter`, `Blueprint` |
 /// | the two styles | [HandlerCell], [LoopCell] | `Handler*`, `Loop*` |
 /// | life cycle and supervision | [LifecycleState] | `Lifecycle*`, `Crash*`, `Restart*`, `Kill*` |
 /// | children | [ChildrenContainer] | `Child*` |
 /// | monitors and links | [DeathWatch] | `DeathWatch*` |
 /// | messages and signals | [Envelope] | `Envelope`, `Message*`, `Signal*` |
-/// | asks and replies | [PendingAsk] | `Ask*`, `*Ask`, `OpenAsks`, `Request*`, `Replies`, `AskReplyToHandle` |
+/// | asks and replies | [PendingAsk] | `Ask*`, `*Ask`, `OpenAsks`, `Request*`, `Replies` |
 /// | load shedding | [LoadShedder] | `LoadShed*` |
 /// | timers | [Timer] | `Time*` |
-/// | streams and topics | [StreamOutlet] | `Stream*`, `StreamTopicRelay` |
+/// | streams and topics | [StreamOutlet] | `Stream*` |
 /// | named actors | [NamedActorInitializer] | `Named*` |
 /// | durable actors | [EffectGate], [DurableEffectGate] | `Durable*`, `EffectGate` |
 /// | instances without a cluster | [InstanceFailoverMonitor] | `Instance*` |
