@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 /// or to `Actor.stateful`.
 public final class ActorProtocols {
   /// For the class of an actor's code, the protocols that `Actor.of` has got with it. That method
-  /// returns the same actor, so it cannot keep them in an [Blueprint].
+  /// returns the same actor, so it cannot keep them in a [Blueprint].
   private static final ClassValue<Set<Class<?>>> DECLARED =
       new ClassValue<>() {
         @Override

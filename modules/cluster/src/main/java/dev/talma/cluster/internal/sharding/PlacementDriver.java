@@ -16,6 +16,7 @@ import dev.talma.cluster.internal.placement.PlacementMessage;
 import dev.talma.cluster.internal.placement.RoutingTable;
 import dev.talma.cluster.internal.placement.ShardTransfer;
 import dev.talma.cluster.internal.remoting.OutboundEncoder;
+import dev.talma.jdbc.WarmUp;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Runs the [Placement] state machine of this node: passes events to it, and carries out its
 /// [PlacementAction]s, most of them through [Actors]. This class also has the read-write lock that
@@ -43,7 +43,6 @@ import org.slf4j.LoggerFactory;
 ///
 /// *Invariant*: no thread blocks or runs code of the program while it holds one of the locks.
 public final class PlacementDriver {
-  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
   private static final long POLL_NANOS = 500_000;
   private static final Duration LEASE_CHECK = Duration.ofMillis(10);
 
@@ -77,6 +76,7 @@ public final class PlacementDriver {
     void review();
   }
 
+  private final Logger log = WarmUp.logger("dev.talma.cluster");
   private final Placement placement;
   private final PeerLinks links;
   private final OutboundEncoder encoder;
@@ -309,9 +309,9 @@ public final class PlacementDriver {
     } finally {
       lock.unlockWrite(stamp);
     }
-    if (LOG.isDebugEnabled()) {
+    if (log.isDebugEnabled()) {
       actions.forEach(
-          it -> LOG.debug("Placement on {}: {}", placement.self(), PlainText.of(it.toString())));
+          it -> log.debug("Placement on {}: {}", placement.self(), PlainText.of(it.toString())));
     }
   }
 

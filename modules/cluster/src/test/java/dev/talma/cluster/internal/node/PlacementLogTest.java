@@ -1,10 +1,17 @@
-package dev.talma.cluster;
+package dev.talma.cluster.internal.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorType;
+import dev.talma.SystemSettings;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.cluster.NodeId;
+import dev.talma.jdbc.WarmUp;
 import dev.talma.support.LoggedErrors;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +44,29 @@ class PlacementLogTest {
       }
       log.awaitLine(
           "DEBUG Placement on %s: Tell[peer=%s, message=Received".formatted(staying, leaving));
+    }
+  }
+
+  @Test
+  void temporaryNodeOfWarmUpLogsNoAction() {
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.DEBUG)) {
+      var formed = new CompletableFuture<List<String>>();
+      WarmUp.Part part =
+          () -> {
+            formNode();
+            formed.complete(log.all("Placement on " + OneNode.SELF));
+          };
+      WarmUp.before(SystemSettings.defaults(), List.of(part), () -> true);
+      assertEquals(List.of(), formed.join());
+
+      formNode();
+      log.awaitLine("DEBUG Placement on " + OneNode.SELF);
+    }
+  }
+
+  private static void formNode() {
+    try (var node = new OneNode(ROOM)) {
+      node.form();
     }
   }
 }
