@@ -2,7 +2,7 @@ package dev.talma;
 
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.Store;
-import dev.talma.internal.DurableCompanions;
+import dev.talma.internal.DurableTypeServices;
 import dev.talma.internal.support.SafeToString;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.PlainText;
@@ -258,7 +258,7 @@ public final class SystemSettings {
   private static final class Values {
     private Duration askTimeout = Duration.ofSeconds(5);
     private Duration stopTimeout = Duration.ofSeconds(5);
-    private Duration shutdownTimeout = DurableCompanions.DEFAULT_SHUTDOWN_TIMEOUT;
+    private Duration shutdownTimeout = DurableTypeServices.DEFAULT_SHUTDOWN_TIMEOUT;
     private TimeSource timeSource = TimeSource.system();
     private boolean logContext;
     private Optional<Boolean> defaultRetryLanes = Optional.empty();

@@ -93,7 +93,7 @@ public class AskEnvelope extends Envelope {
   @Override
   public void onTaken() {
     pending.onRequestTaken();
-    if (pending instanceof RemoteAsk) {
+    if (pending instanceof InboundRemoteAsk) {
       ChildStopDeadlockGuard.takenAfterDetour(sender);
     }
   }

@@ -41,8 +41,8 @@ final class AskTimeoutDiagnosis {
   /// See [dev.talma.AskTimeoutException#isOverload()].
   static boolean explains(PendingAsk outer) {
     for (PendingAsk ask = outer; ask != null; ask = ask.inner) {
-      AskTimeoutDiagnosis progressCheck = ask.timeoutDiagnosis;
-      if (progressCheck == null ? ask.isLate : progressCheck.hasQueued(ask)) {
+      AskTimeoutDiagnosis timeoutDiagnosis = ask.timeoutDiagnosis;
+      if (timeoutDiagnosis == null ? ask.isLate : timeoutDiagnosis.hasQueued(ask)) {
         return true;
       }
     }
@@ -63,10 +63,10 @@ final class AskTimeoutDiagnosis {
 
   /// Whether the request of an ask that has timed out is certainly never handled.
   static boolean isUnhandled(PendingAsk ask) {
-    AskTimeoutDiagnosis progressCheck = ask.timeoutDiagnosis;
-    return progressCheck != null
-        && progressCheck.cell != null
-        && progressCheck.cell.move() == null
+    AskTimeoutDiagnosis timeoutDiagnosis = ask.timeoutDiagnosis;
+    return timeoutDiagnosis != null
+        && timeoutDiagnosis.cell != null
+        && timeoutDiagnosis.cell.move() == null
         && !ask.isReached;
   }
 }

@@ -52,7 +52,7 @@ final class ClassInitializer implements Runnable {
       internal.ChildStopper
       internal.ChildrenContainer
       internal.DeathWatchSubscribers
-      internal.DurableCompanions
+      internal.DurableTypeServices
       internal.HandlerCell
       internal.HandlerCell$Phase
       internal.HandoffDelay
@@ -120,8 +120,8 @@ final class ClassInitializer implements Runnable {
       internal.durable.jobs.IndexBackfill
       internal.durable.jobs.RetentionSweep
       internal.durable.jobs.StoreCleanup
-      internal.durable.jobs.StoreMonitor
       internal.durable.jobs.StorePollingScheduler
+      internal.durable.jobs.StuckWorkMonitor
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
       internal.named.AlwaysRunningActors

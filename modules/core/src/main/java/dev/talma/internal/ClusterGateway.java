@@ -176,8 +176,9 @@ public final class ClusterGateway implements Gateway {
       long nanosLeft,
       PendingReply.Outcome outcome) {
     @Nullable ActorRef<?> from = sender.orElse(null);
-    RemoteAsk ask =
-        new RemoteAsk(system, request, nanosLeft, Telemetry.read(system, trace), taken, outcome);
+    InboundRemoteAsk ask =
+        new InboundRemoteAsk(
+            system, request, nanosLeft, Telemetry.read(system, trace), taken, outcome);
     if (!isSystem) {
       return new AskEnvelope(request, from, ask);
     }

@@ -44,7 +44,7 @@ public final class NamedActorPassivation {
 
   /// Tracks an actor whose initialization code has not succeeded yet. Null if the actor has started
   /// once, has moved here, or never restarts.
-  private volatile @Nullable NamedFailedStartPassivation namedStartFailures;
+  private volatile @Nullable NamedFailedStartPassivation failedStartPassivation;
 
   @GuardedBy("this")
   private boolean cancelled;
@@ -62,7 +62,7 @@ public final class NamedActorPassivation {
   static void begin(ActorCell<?> cell, Duration limit, boolean hasMoved) {
     NamedActorPassivation made = new NamedActorPassivation(cell, Nanos.of(limit));
     if (!hasMoved && !(cell.supervision() instanceof Supervision.Plain)) {
-      made.namedStartFailures = new NamedFailedStartPassivation();
+      made.failedStartPassivation = new NamedFailedStartPassivation();
     }
     cell.resources().passivation = made;
     made.scheduleCheckAtTimeout();
@@ -157,7 +157,7 @@ public final class NamedActorPassivation {
   static void onStarted(ActorCell<?> cell) {
     NamedActorPassivation passivation = of(cell);
     if (passivation != null) {
-      passivation.namedStartFailures = null;
+      passivation.failedStartPassivation = null;
     }
   }
 
@@ -166,7 +166,7 @@ public final class NamedActorPassivation {
   static void onAskExpired(ActorCell<?> cell, AskEnvelope ask) {
     NamedActorPassivation passivation = of(cell);
     NamedFailedStartPassivation starts =
-        passivation == null ? null : passivation.namedStartFailures;
+        passivation == null ? null : passivation.failedStartPassivation;
     if (starts != null) {
       starts.onAskExpired(ask);
     }
@@ -184,7 +184,7 @@ public final class NamedActorPassivation {
   static @Nullable ExitReason endBeforeRestart(ActorRuntime<?> cell) {
     NamedActorPassivation passivation = of(cell);
     NamedFailedStartPassivation starts =
-        passivation == null ? null : passivation.namedStartFailures;
+        passivation == null ? null : passivation.failedStartPassivation;
     if (passivation == null || starts == null || !starts.isIdle(cell, passivation.limit)) {
       return null;
     }

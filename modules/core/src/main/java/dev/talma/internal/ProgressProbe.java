@@ -54,10 +54,10 @@ public record ProgressProbe(long nanos)
     @Override
     boolean deliverLocally(ActorCell<?> cell, boolean atOnce) {
       onTaken();
-      var progressCheck = new AskTimeoutDiagnosis(cell);
+      var timeoutDiagnosis = new AskTimeoutDiagnosis(cell);
       Runnable reply =
           () -> {
-            boolean _ = pending.complete(progressCheck.hasSeenProgress() && cell.waiting() > 0);
+            boolean _ = pending.complete(timeoutDiagnosis.hasSeenProgress() && cell.waiting() > 0);
           };
       Cancellable _ =
           cell.system

@@ -84,7 +84,7 @@ public final class MemoryStore implements Store {
   private final MemoryStoredMaps maps = new MemoryStoredMaps(this::call, entries, this::compared);
   private final MemoryErasure erasure =
       new MemoryErasure(entries, failures, events, inbox, new MemoryActionLog(this::call));
-  private final StaleOperatorActionCheck actionOwnerCheck = new StaleOperatorActionCheck();
+  private final StaleOperatorActionCheck staleActionCheck = new StaleOperatorActionCheck();
   private long epoch;
   private int commits;
   private int waiting;
@@ -183,7 +183,7 @@ public final class MemoryStore implements Store {
   @Override
   public Translator translator(ActorType<?> type, References references) {
     maps.learn(type);
-    actionOwnerCheck.learn(type);
+    staleActionCheck.learn(type);
     return compared(type, type.name(), JsonTranslator.of(type, references));
   }
 
@@ -468,7 +468,7 @@ public final class MemoryStore implements Store {
   public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
     return call(
         () -> {
-          erasure.actions().clean(entries, actionOwnerCheck, now);
+          erasure.actions().clean(entries, staleActionCheck, now);
           for (MemoryActorData entry : entries.values()) {
             entry.expire(now);
             entry

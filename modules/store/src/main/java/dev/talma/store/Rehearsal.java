@@ -5,9 +5,9 @@ import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.StoreException;
 import dev.talma.store.internal.rehearsal.RehearsalChecks;
-import dev.talma.store.internal.rehearsal.RehearsalRows;
-import dev.talma.store.internal.rehearsal.RehearsalRows.Table;
 import dev.talma.store.internal.rehearsal.SchemaCheckingStubStore;
+import dev.talma.store.internal.rehearsal.StoredValueScanner;
+import dev.talma.store.internal.rehearsal.StoredValueScanner.Table;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import dev.talma.store.internal.sql.postgres.PostgresDialect;
@@ -164,7 +164,7 @@ public final class Rehearsal {
     SqlDialect opened = dialect.get();
     try (var sessions = new Sessions(opened)) {
       var rows =
-          new RehearsalRows(
+          new StoredValueScanner(
               sessions,
               opened,
               settings.types().stream()
@@ -203,7 +203,7 @@ public final class Rehearsal {
 
   private void scan(
       Table table,
-      RehearsalRows rows,
+      StoredValueScanner rows,
       RehearsalChecks checks,
       Consumer<? super RehearsalReport> progress) {
     for (String type : rows.types(table)) {

@@ -93,7 +93,7 @@ final class BlockedWorkerMonitor implements Runnable {
           if (fallAsleep() && open) {
             LockSupport.parkNanos(
                 this,
-                LONGEST_SLEEP_NANOS); // Dispatcher.isDisturbed is set without a call of awake()
+                LONGEST_SLEEP_NANOS); // Dispatcher.hasLostWakeUp is set without a call of awake()
           }
           sleeping = false;
           quiet = 0;

@@ -10,7 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// The queues in which virtual threads wait for a carrier thread.
+/// Keeps busy actors from starving the virtual threads that wait in the queues of the carriers.
 ///
 /// The JDK's scheduler is a `ForkJoinPool`. A carrier reads one queue until that queue is empty, which a
 /// thread that yields prevents. So no yield reaches an *outsider*: a virtual thread that a socket, a

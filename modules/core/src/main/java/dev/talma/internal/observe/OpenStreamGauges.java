@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/// The streams whose readers are in one system, by the type of the watched actor.
+/// Counts the streams whose readers are in one system, by the type of the watched actor.
 ///
 /// *Threading*: any thread.
 public final class OpenStreamGauges {

@@ -112,9 +112,9 @@ final class NodeWiring {
   private final ExportedActors exportedActors;
   private final boolean isDevelopment;
   private final ProtocolVersions versions;
-  private final ConflictingMemberDetector joinCheck;
+  private final ConflictingMemberDetector conflictDetector;
   private final AddressChecks addressChecks = new AddressChecks(this::identify);
-  private final NeverConnectedClientDetector unconnectedClients =
+  private final NeverConnectedClientDetector neverConnectedClients =
       new NeverConnectedClientDetector();
   private @Nullable NettyNetwork network;
 
@@ -198,7 +198,7 @@ final class NodeWiring {
           views.updateReport(report -> report.withSuspects(all));
           unreachableMembers.suspects(all.keySet());
         });
-    this.joinCheck =
+    this.conflictDetector =
         new ConflictingMemberDetector(
             id,
             member -> views.isConfirmed(member.id()) && refusal(member).isPresent(),
@@ -421,7 +421,7 @@ final class NodeWiring {
   private void check() {
     if (isOpen()) {
       Optional<View> view = views.view();
-      joinCheck
+      conflictDetector
           .living(view, this::hasSession, views.reachesEngine(), System.nanoTime())
           .flatMap(this::refusal)
           .or(
@@ -434,7 +434,7 @@ final class NodeWiring {
     boolean storeFails = gateway.storeFails();
     views.updateReport(report -> report.withStoreFails(storeFails));
     pendingAsks.sweep(encoder::reaches);
-    unconnectedClients.check(this);
+    neverConnectedClients.check(this);
     unreachableMembers.report(addressChecks.failures());
   }
 

@@ -43,13 +43,13 @@ public final class PendingRemoteAsks {
   private Set<NodeId> suspects = Set.of();
 
   /// @param request the class of the request, which declares the type of the reply
-  /// @param forwardedAskTracker the nodes that may have got the request
+  /// @param locator the nodes that may have got the request
   /// @param target the actor that was asked, for error messages
   /// @param early the outcomes from nodes that have not got the request, as far as this node knows
   private record Waiting(
       PendingReply reply,
       Class<?> request,
-      ForwardedAskLocator forwardedAskTracker,
+      ForwardedAskLocator locator,
       Object target,
       String lost,
       Map<NodeId, Consumer<PendingReply>> early) {
@@ -60,17 +60,17 @@ public final class PendingRemoteAsks {
     Waiting with(NodeId from, Consumer<PendingReply> outcome) {
       Map<NodeId, Consumer<PendingReply>> more = new HashMap<>(early);
       more.put(from, outcome);
-      return new Waiting(reply, request, forwardedAskTracker, target, lost, more);
+      return new Waiting(reply, request, locator, target, lost, more);
     }
 
     /// {@return the outcome; empty if the ask still waits}
     Optional<Consumer<PendingReply>> outcome() {
       for (var each : early.entrySet()) {
-        if (forwardedAskTracker.knows(each.getKey())) {
+        if (locator.knows(each.getKey())) {
           return Optional.of(each.getValue());
         }
       }
-      return forwardedAskTracker.isOver()
+      return locator.isOver()
           ? Optional.of(asker -> asker.fail(new AskFailure.NodeLost(target, lost)))
           : Optional.empty();
     }
@@ -141,7 +141,7 @@ public final class PendingRemoteAsks {
 
   private void end(long correlation, NodeId from, Consumer<PendingReply> outcome) {
     Waiting asked = waiting.get(correlation);
-    if (asked != null && asked.forwardedAskTracker.knows(from)) {
+    if (asked != null && asked.locator.knows(from)) {
       end(correlation, outcome);
     } else {
       change(correlation, open -> open.with(from, outcome));
@@ -155,10 +155,10 @@ public final class PendingRemoteAsks {
         asked -> {
           Loss loss = losses.get(to);
           return loss == null || loss.last < correlation
-              ? asked.with(asked.forwardedAskTracker.moved(from, to), asked.lost)
+              ? asked.with(asked.locator.moved(from, to), asked.lost)
               // The other node was lost after the ask had begun. The ask fails, whether the request
               // was forwarded before or after the loss.
-              : asked.with(asked.forwardedAskTracker.given(from), loss.why);
+              : asked.with(asked.locator.given(from), loss.why);
         });
   }
 
@@ -177,9 +177,8 @@ public final class PendingRemoteAsks {
       change(
           correlation,
           asked ->
-              asked.forwardedAskTracker.counts().getOrDefault(node, 0) != 0
-                      && targets.test(asked.target)
-                  ? asked.with(asked.forwardedAskTracker.without(node), why)
+              asked.locator.counts().getOrDefault(node, 0) != 0 && targets.test(asked.target)
+                  ? asked.with(asked.locator.without(node), why)
                   : asked);
     }
   }
@@ -228,7 +227,7 @@ public final class PendingRemoteAsks {
   public void sweep(Predicate<NodeId> isConnected) {
     Set<NodeId> apart = new HashSet<>();
     for (Waiting asked : waiting.values()) {
-      for (NodeId holder : asked.forwardedAskTracker.holders()) {
+      for (NodeId holder : asked.locator.holders()) {
         if (!isConnected.test(holder)) {
           apart.add(holder);
         }

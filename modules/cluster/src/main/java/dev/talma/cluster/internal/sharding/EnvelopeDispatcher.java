@@ -24,7 +24,7 @@ public final class EnvelopeDispatcher {
   private final Gateway gateway;
   private final OutboundEncoder encoder;
   private final TrafficCounters traffic;
-  private final LinkedActorLocations namedLinks = new LinkedActorLocations();
+  private final LinkedActorLocations linkedLocations = new LinkedActorLocations();
 
   public EnvelopeDispatcher(Gateway gateway, OutboundEncoder encoder, TrafficCounters traffic) {
     this.gateway = gateway;
@@ -44,8 +44,8 @@ public final class EnvelopeDispatcher {
     return traffic;
   }
 
-  LinkedActorLocations namedLinks() {
-    return namedLinks;
+  LinkedActorLocations linkedLocations() {
+    return linkedLocations;
   }
 
   /// {@return an envelope from another node, converted for an actor of this node}
@@ -87,9 +87,9 @@ public final class EnvelopeDispatcher {
         .ifPresent(
             target -> {
               if (isLink) {
-                namedLinks.begin(here, target, source);
+                linkedLocations.begin(here, target, source);
               } else {
-                namedLinks.end(here, target);
+                linkedLocations.end(here, target);
               }
             });
     boolean delivered = gateway.deliver(here, envelope);
@@ -142,7 +142,7 @@ public final class EnvelopeDispatcher {
       envelope.onTaken();
       return () -> {
         if (shardEnvelope.source().equals(encoder.self())) {
-          namedLinks.sends(envelope, to.target(), link.peer());
+          linkedLocations.sends(envelope, to.target(), link.peer());
         }
         encoder.sendSurely(encoded);
       };

@@ -282,7 +282,7 @@ public final class NamedActorRouter implements Activations.Relatives {
       RoutableEnvelope envelope,
       OutboundEncoder.@Nullable EncodedEnvelope encoded,
       SenderBackPressure wait) {
-    dispatcher.namedLinks().sends(envelope, to.target());
+    dispatcher.linkedLocations().sends(envelope, to.target());
     long stamp = driver.readLock();
     try {
       ActorLocation location = to.locate(driver.routing());
@@ -374,7 +374,7 @@ public final class NamedActorRouter implements Activations.Relatives {
     if (encoded == null || !encoded.isFor(link.get())) {
       return new Outcome.Unwritten(link.get());
     }
-    dispatcher.namedLinks().sends(envelope, to.target(), owner);
+    dispatcher.linkedLocations().sends(envelope, to.target(), owner);
     return switch (dispatcher.encoder().offer(encoded)) {
       case ACCEPTED -> Outcome.DONE;
       case CLOSED -> new Outcome.Lost(encoded);

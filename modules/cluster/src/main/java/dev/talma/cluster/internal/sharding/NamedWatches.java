@@ -155,7 +155,7 @@ public final class NamedWatches {
   public void lost(NodeId node) {
     watchers.forget(node, _ -> true);
     former.forget(node, _ -> true);
-    for (LinkedActorLocations.Between link : dispatcher.namedLinks().lost(node)) {
+    for (LinkedActorLocations.Between link : dispatcher.linkedLocations().lost(node)) {
       ActorRef<?> there = router.handle(link.there()).ref();
       dispatcher.exit(link.here(), there);
     }

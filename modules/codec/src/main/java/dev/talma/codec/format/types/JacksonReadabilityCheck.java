@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Finds out before the first value whether Jackson can read a class. Jackson reports a missing
-/// constructor only when it reads, so the probe lets it read an empty object in each place.
+/// constructor only when it reads, so this check lets it read an empty object in each place.
 final class JacksonReadabilityCheck {
   private final SubstituteConversion conversion;
   private final String where;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A message in the wire format of Protocol Buffers, which Kotlin's metadata have.
+/// Reads a message in the wire format of Protocol Buffers, which Kotlin's metadata have.
 final class KotlinMetadataProtobufReader {
   private final Map<Integer, Integer> numbers = new HashMap<>();
   private final Map<Integer, List<byte[]>> blocks = new HashMap<>();

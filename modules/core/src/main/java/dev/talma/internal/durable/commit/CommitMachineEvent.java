@@ -40,7 +40,7 @@ public sealed interface CommitMachineEvent {
   /// @param failure null if the data are loaded
   record Loaded(@Nullable Throwable failure) implements CommitMachineEvent {}
 
-  /// The result of [CommitMachineAction.Write].
+  /// The result of [CommitMachineCommand.Write].
   sealed interface Answer extends CommitMachineEvent {}
 
   record Stored() implements Answer {}
@@ -53,17 +53,17 @@ public sealed interface CommitMachineEvent {
   /// The store has given no answer, because the system closes.
   record Failed(Throwable why) implements Answer {}
 
-  /// The thread of [CommitMachineAction.StartSender] has run all its commands.
+  /// The thread of [CommitMachineCommand.StartSender] has run all its commands.
   record SenderFree() implements CommitMachineEvent {}
 
-  /// The result of [CommitMachineAction.Release].
+  /// The result of [CommitMachineCommand.Release].
   record Released(UnitOfWork batch) implements CommitMachineEvent {}
 
-  /// The result of [CommitMachineAction.Blame].
+  /// The result of [CommitMachineCommand.Blame].
   ///
   /// @param attempts the unit of work that stores the failed attempts
   record Blamed(UnitOfWork attempts, Throwable why) implements CommitMachineEvent {}
 
-  /// The result of [CommitMachineAction.StartTimer].
+  /// The result of [CommitMachineCommand.StartTimer].
   record TimerFired() implements CommitMachineEvent {}
 }

@@ -60,8 +60,8 @@ public final class CommitStateMachine {
   }
 
   /// Takes an event. {@return what has to be done now}
-  public List<CommitMachineAction> on(CommitMachineEvent event) {
-    List<CommitMachineAction> commands = new ArrayList<>(0);
+  public List<CommitMachineCommand> on(CommitMachineEvent event) {
+    List<CommitMachineCommand> commands = new ArrayList<>(0);
     switch (event) {
       case CommitMachineEvent.UnitOfWorkEnded(UnitOfWork unit, boolean mayWait) ->
           add(unit, mayWait, commands);
@@ -70,7 +70,7 @@ public final class CommitStateMachine {
         answer = given;
         if (!hasSender) {
           hasSender = true;
-          commands.add(new CommitMachineAction.StartSender());
+          commands.add(new CommitMachineCommand.StartSender());
         }
       }
       case CommitMachineEvent.Released(UnitOfWork batch) -> {
@@ -107,51 +107,51 @@ public final class CommitStateMachine {
     }
     if (awaited != null
         && (has(awaited.condition()) || event instanceof CommitMachineEvent.Killed)) {
-      commands.add(new CommitMachineAction.Wake(awaited.waiter()));
+      commands.add(new CommitMachineCommand.Wake(awaited.waiter()));
       awaited = null;
     }
     return commands;
   }
 
-  private void add(UnitOfWork unit, boolean mayWait, List<CommitMachineAction> commands) {
+  private void add(UnitOfWork unit, boolean mayWait, List<CommitMachineCommand> commands) {
     if (phase != Phase.OPEN) {
       drop(unit, commands);
     } else if (!isShared && !unit.isInternal() && !unit.hasChange() && isSettled()) {
-      commands.add(new CommitMachineAction.Bypass(unit));
+      commands.add(new CommitMachineCommand.Bypass(unit));
     } else {
       batcher.add(unit);
       if (!mayWait || awaited != null) {
         flush(commands);
       } else if (!hasTimer) {
         hasTimer = true;
-        commands.add(new CommitMachineAction.StartTimer());
+        commands.add(new CommitMachineCommand.StartTimer());
       }
     }
   }
 
-  private void flush(List<CommitMachineAction> commands) {
+  private void flush(List<CommitMachineCommand> commands) {
     batcher.flush();
     writeIfDue(commands);
   }
 
-  private void writeIfDue(List<CommitMachineAction> commands) {
+  private void writeIfDue(List<CommitMachineCommand> commands) {
     if (batcher.isDue()) {
-      commands.add(new CommitMachineAction.Write(batcher.begin()));
+      commands.add(new CommitMachineCommand.Write(batcher.begin()));
     }
   }
 
-  private void takeAnswer(List<CommitMachineAction> commands) {
+  private void takeAnswer(List<CommitMachineCommand> commands) {
     CommitMachineEvent.Answer taken = answer;
     answer = null;
     switch (taken) {
       case null -> {
         hasSender = false;
-        commands.add(new CommitMachineAction.StopSender());
+        commands.add(new CommitMachineCommand.StopSender());
       }
       case CommitMachineEvent.Stored() -> {
         UnitOfWork batch = batcher.stored();
         writeIfDue(commands); // first, so that the store works while the outputs are sent
-        commands.add(new CommitMachineAction.Release(batch));
+        commands.add(new CommitMachineCommand.Release(batch));
       }
       case CommitMachineEvent.Refused(Throwable why) -> refused(why, commands);
       case CommitMachineEvent.Lost() -> end(Phase.LOST, null, commands);
@@ -159,41 +159,41 @@ public final class CommitStateMachine {
     }
   }
 
-  private void refused(Throwable why, List<CommitMachineAction> commands) {
+  private void refused(Throwable why, List<CommitMachineCommand> commands) {
     UnitOfWork batch = batcher.batch();
     if (batch.works.isEmpty()) {
       end(Phase.FAILED, phase == Phase.REFUSING ? cause : why, commands);
     } else if (batcher.halve()) {
       writeIfDue(commands);
     } else {
-      commands.add(new CommitMachineAction.Blame(batch, why));
+      commands.add(new CommitMachineCommand.Blame(batch, why));
     }
   }
 
-  private void end(Phase last, @Nullable Throwable why, List<CommitMachineAction> commands) {
+  private void end(Phase last, @Nullable Throwable why, List<CommitMachineCommand> commands) {
     dropUnits(last, why, commands);
-    commands.add(new CommitMachineAction.EndRun());
+    commands.add(new CommitMachineCommand.EndRun());
   }
 
-  private void dropUnits(Phase next, @Nullable Throwable why, List<CommitMachineAction> commands) {
+  private void dropUnits(Phase next, @Nullable Throwable why, List<CommitMachineCommand> commands) {
     phase = next;
     cause = why;
     batcher.clear().forEach(unit -> drop(unit, commands));
   }
 
-  private void drop(UnitOfWork unit, List<CommitMachineAction> commands) {
+  private void drop(UnitOfWork unit, List<CommitMachineCommand> commands) {
     if (unit.isInternal()) {
-      commands.add(new CommitMachineAction.Abandon(unit));
+      commands.add(new CommitMachineCommand.Abandon(unit));
     } else {
       dropped.addAll(unit.outputs);
     }
   }
 
-  private void discardDropped(ExitReason reason, List<CommitMachineAction> commands) {
+  private void discardDropped(ExitReason reason, List<CommitMachineCommand> commands) {
     if (!dropped.isEmpty()) {
       Throwable failure = failure();
       commands.add(
-          new CommitMachineAction.Discard(
+          new CommitMachineCommand.Discard(
               List.copyOf(dropped),
               failure == null ? reason : ExitReason.crashed(failure),
               isLost()));

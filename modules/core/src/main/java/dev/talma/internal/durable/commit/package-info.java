@@ -1,7 +1,7 @@
 /// Decides when the units of work of an actor are stored, and when their outputs are sent; not
 /// exported.
 ///
-/// [CommitStateMachine] turns each [CommitMachineEvent] into [CommitMachineAction]s. This package
+/// [CommitStateMachine] turns each [CommitMachineEvent] into [CommitMachineCommand]s. This package
 /// has no lock, clock, thread or store.
 @NullMarked
 package dev.talma.internal.durable.commit;

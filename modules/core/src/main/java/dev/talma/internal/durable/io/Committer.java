@@ -9,7 +9,7 @@ import dev.talma.durable.Change;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Store;
 import dev.talma.durable.Translator;
-import dev.talma.internal.durable.commit.CommitMachineAction;
+import dev.talma.internal.durable.commit.CommitMachineCommand;
 import dev.talma.internal.durable.commit.CommitMachineEvent;
 import dev.talma.internal.durable.commit.CommitStateMachine;
 import dev.talma.internal.durable.commit.UnitOfWork;
@@ -304,9 +304,9 @@ public final class Committer {
 
   /// Keeps the store open while the state is not settled. That needs the lock, or another thread
   /// could end the work before it has begun.
-  private synchronized List<CommitMachineAction> decide(CommitMachineEvent event) {
+  private synchronized List<CommitMachineCommand> decide(CommitMachineEvent event) {
     boolean wasSettled = state.isSettled();
-    List<CommitMachineAction> commands = state.on(event);
+    List<CommitMachineCommand> commands = state.on(event);
     if (wasSettled && !state.isSettled()) {
       writer.beginWork();
     } else if (!wasSettled && state.isSettled()) {
@@ -320,36 +320,36 @@ public final class Committer {
   /// @param mayRunProgram whether this thread may call the accessors of the program's state
   private boolean run(CommitMachineEvent event, boolean mayRunProgram) {
     boolean goesOn = true;
-    for (CommitMachineAction command : decide(event)) {
+    for (CommitMachineCommand command : decide(event)) {
       switch (command) {
-        case CommitMachineAction.Write(UnitOfWork batch) -> {
+        case CommitMachineCommand.Write(UnitOfWork batch) -> {
           if (mayRunProgram || batch.state == null) {
             write(batch);
           } else {
             host.inBackground("talma-output", () -> write(batch));
           }
         }
-        case CommitMachineAction.StartSender() -> startSender(event);
-        case CommitMachineAction.StopSender() -> goesOn = false;
-        case CommitMachineAction.Release(UnitOfWork batch) ->
+        case CommitMachineCommand.StartSender() -> startSender(event);
+        case CommitMachineCommand.StopSender() -> goesOn = false;
+        case CommitMachineCommand.Release(UnitOfWork batch) ->
             goesOn = release(batch, mayRunProgram);
-        case CommitMachineAction.Bypass(UnitOfWork unit) ->
+        case CommitMachineCommand.Bypass(UnitOfWork unit) ->
             unit.outputs.forEach(OutputAwaitingCommit::release);
-        case CommitMachineAction.Wake(Runnable waiter) -> waiter.run();
-        case CommitMachineAction.StartTimer() -> {
+        case CommitMachineCommand.Wake(Runnable waiter) -> waiter.run();
+        case CommitMachineCommand.StartTimer() -> {
           Cancellable _ =
               TimeSource.system()
                   .schedule(SHARING, () -> report(new CommitMachineEvent.TimerFired()));
         }
-        case CommitMachineAction.Blame(UnitOfWork refused, Throwable why) -> {
+        case CommitMachineCommand.Blame(UnitOfWork refused, Throwable why) -> {
           UnitOfWork attempts = new UnitOfWork();
           refused.works.forEach(work -> owner.blame(work, why, attempts));
           report(new CommitMachineEvent.Blamed(attempts, why));
         }
-        case CommitMachineAction.Abandon(UnitOfWork unit) ->
+        case CommitMachineCommand.Abandon(UnitOfWork unit) ->
             discard(
                 unit.outputs, new AskFailure.NotSent(actor, "its last changes were not stored"));
-        case CommitMachineAction.Discard(
+        case CommitMachineCommand.Discard(
                 List<OutputAwaitingCommit> outputs,
                 ExitReason reason,
                 boolean isLost) ->
@@ -358,7 +358,7 @@ public final class Committer {
                 isLost && !actor.isKilled()
                     ? new AskFailure.NodeLost(actor, TAKEN_OVER)
                     : new AskFailure.Stopped(actor, reason));
-        case CommitMachineAction.EndRun() ->
+        case CommitMachineCommand.EndRun() ->
             actor.exitReason().ifPresentOrElse(this::tellDropped, actor::nudge);
       }
     }

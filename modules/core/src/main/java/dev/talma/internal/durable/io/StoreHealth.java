@@ -68,7 +68,7 @@ public final class StoreHealth {
     host.problems().clear(Kind.STORE_DOWN, "");
   }
 
-  /// Called when the store has answered a `StoreMonitor`, which follows each look.
+  /// Called when the store has answered a `StuckWorkMonitor`, which follows each look.
   public synchronized void answered() {
     unansweredSince = OptionalLong.empty();
     if (!fails) {

@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Regularly runs a [DueActorPoller] for each durable type, the [StoreCleanup] and the
-/// [StoreMonitor]. The poller starts the actors that have to run even if they get no message: those
-/// with a due reminder, and those whose messages are not confirmed. The [InboxTablePoller] and each
-/// [IndexBackfill] run at the same times.
+/// [StuckWorkMonitor]. The poller starts the actors that have to run even if they get no message:
+/// those with a due reminder, and those whose messages are not confirmed. The [InboxTablePoller]
+/// and each [IndexBackfill] run at the same times.
 ///
 /// *Threading*: any thread.
 public final class StorePollingScheduler {
@@ -44,7 +44,7 @@ public final class StorePollingScheduler {
   private final Map<String, Job> fillers = new ConcurrentHashMap<>();
   private final Map<String, Job> companions = new ConcurrentHashMap<>();
   private final Job cleanUp;
-  private final StoreMonitor monitor;
+  private final StuckWorkMonitor monitor;
   private final Job check;
   private final Job poll = new Job("talma-inbox", this::poll);
   private final InboxTablePoller inbox;
@@ -75,7 +75,7 @@ public final class StorePollingScheduler {
     this.reminderProblems = reminderProblems;
     this.cleanUp =
         new Job("talma-clean-up", new StoreCleanup(writer, host, log, outboxes, types)::run);
-    this.monitor = new StoreMonitor(writer, host, admission);
+    this.monitor = new StuckWorkMonitor(writer, host, admission);
     this.check = new Job("talma-checkup", this::check);
     this.inbox = new InboxTablePoller(writer, host, admission, types, poll::request);
   }

@@ -36,7 +36,7 @@ class CommitModelTest {
           seen.add(command.getClass());
           return List.of(command);
         });
-    assertEquals(Set.of(CommitMachineAction.class.getPermittedSubclasses()), seen);
+    assertEquals(Set.of(CommitMachineCommand.class.getPermittedSubclasses()), seen);
   }
 
   @Test
@@ -44,8 +44,8 @@ class CommitModelTest {
     assertFinds(
         "before its commit",
         command ->
-            command instanceof CommitMachineAction.Write(UnitOfWork batch) && batch.count > 2
-                ? List.of(new CommitMachineAction.Bypass(batch), command)
+            command instanceof CommitMachineCommand.Write(UnitOfWork batch) && batch.count > 2
+                ? List.of(new CommitMachineCommand.Bypass(batch), command)
                 : List.of(command));
   }
 
@@ -54,9 +54,9 @@ class CommitModelTest {
     assertFinds(
         "second outcome",
         command ->
-            command instanceof CommitMachineAction.Release(UnitOfWork batch)
+            command instanceof CommitMachineCommand.Release(UnitOfWork batch)
                     && batch.works.size() > 2
-                ? List.of(command, new CommitMachineAction.Bypass(batch))
+                ? List.of(command, new CommitMachineCommand.Bypass(batch))
                 : List.of(command));
   }
 
@@ -65,7 +65,7 @@ class CommitModelTest {
     assertFinds(
         "no outcome",
         command ->
-            command instanceof CommitMachineAction.Discard discard && discard.isLost()
+            command instanceof CommitMachineCommand.Discard discard && discard.isLost()
                 ? List.of()
                 : List.of(command));
   }
@@ -83,20 +83,20 @@ class CommitModelTest {
         state.on(new CommitMachineEvent.Awaited(DurableActorWaitCondition.ROOM, waiter)));
     state.on(new CommitMachineEvent.Stored());
     assertEquals(
-        List.of(new CommitMachineAction.Release(unit)),
+        List.of(new CommitMachineCommand.Release(unit)),
         state.on(new CommitMachineEvent.SenderFree()));
     assertEquals(
-        List.of(new CommitMachineAction.Wake(waiter)),
+        List.of(new CommitMachineCommand.Wake(waiter)),
         state.on(new CommitMachineEvent.Released(unit)));
   }
 
   private static void assertFinds(
-      String fault, Function<CommitMachineAction, List<CommitMachineAction>> planted) {
+      String fault, Function<CommitMachineCommand, List<CommitMachineCommand>> planted) {
     String found = assertThrows(AssertionError.class, () -> simulate(planted)).getMessage();
     assertTrue(found.contains(fault), found);
   }
 
-  private static void simulate(Function<CommitMachineAction, List<CommitMachineAction>> filter) {
+  private static void simulate(Function<CommitMachineCommand, List<CommitMachineCommand>> filter) {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       try {
         new World(seed, filter).run();
@@ -130,7 +130,7 @@ class CommitModelTest {
 
   private static final class World {
     private final RandomGenerator random;
-    private final Function<CommitMachineAction, List<CommitMachineAction>> filter;
+    private final Function<CommitMachineCommand, List<CommitMachineCommand>> filter;
     private final boolean isShared;
     private final CommitStateMachine state;
     private final List<Effect> effects = new ArrayList<>();
@@ -146,7 +146,7 @@ class CommitModelTest {
     private int lastReleased = -1;
     private int lastInternal = -1;
 
-    World(long seed, Function<CommitMachineAction, List<CommitMachineAction>> filter) {
+    World(long seed, Function<CommitMachineCommand, List<CommitMachineCommand>> filter) {
       this.random = new SplittableRandom(seed);
       this.filter = filter;
       this.isShared = random.nextBoolean();
@@ -247,42 +247,43 @@ class CommitModelTest {
     }
 
     private void report(CommitMachineEvent event, Deque<Runnable> thread) {
-      List<CommitMachineAction> commands =
+      List<CommitMachineCommand> commands =
           state.on(event).stream().flatMap(it -> filter.apply(it).stream()).toList();
       if (event instanceof CommitMachineEvent.SenderFree
-          && !commands.contains(new CommitMachineAction.StopSender())) {
+          && !commands.contains(new CommitMachineCommand.StopSender())) {
         thread.addFirst(() -> report(event, thread));
       }
       commands.reversed().forEach(command -> thread.addFirst(() -> perform(command, thread)));
     }
 
-    private void perform(CommitMachineAction command, Deque<Runnable> thread) {
+    private void perform(CommitMachineCommand command, Deque<Runnable> thread) {
       switch (command) {
-        case CommitMachineAction.Write(UnitOfWork batch) -> {
+        case CommitMachineCommand.Write(UnitOfWork batch) -> {
           assertFalse(isWriting, "two batches are stored at once");
           isWriting = true;
           later(() -> store(of(batch.outputs)));
         }
-        case CommitMachineAction.StartSender() -> later(CommitMachineEvent.SenderFree::new);
-        case CommitMachineAction.StopSender() -> {}
-        case CommitMachineAction.StartTimer() -> later(CommitMachineEvent.TimerFired::new);
-        case CommitMachineAction.Release(UnitOfWork batch) -> {
+        case CommitMachineCommand.StartSender() -> later(CommitMachineEvent.SenderFree::new);
+        case CommitMachineCommand.StopSender() -> {}
+        case CommitMachineCommand.StartTimer() -> later(CommitMachineEvent.TimerFired::new);
+        case CommitMachineCommand.Release(UnitOfWork batch) -> {
           of(batch.outputs).forEach(this::release);
           thread.addFirst(() -> report(new CommitMachineEvent.Released(batch), thread));
         }
-        case CommitMachineAction.Bypass(UnitOfWork unit) -> of(unit.outputs).forEach(this::release);
-        case CommitMachineAction.Blame(UnitOfWork refused, Throwable why) -> {
+        case CommitMachineCommand.Bypass(UnitOfWork unit) ->
+            of(unit.outputs).forEach(this::release);
+        case CommitMachineCommand.Blame(UnitOfWork refused, Throwable why) -> {
           assertTrue(
               of(refused.outputs).stream().allMatch(it -> it.isUnstorable), "good work is blamed");
           UnitOfWork attempts = newUnit(true);
           effects.getLast().isBlame = true;
           report(new CommitMachineEvent.Blamed(attempts, why), thread);
         }
-        case CommitMachineAction.Abandon(UnitOfWork unit) ->
+        case CommitMachineCommand.Abandon(UnitOfWork unit) ->
             of(unit.outputs).forEach(this::discard);
-        case CommitMachineAction.Discard discard -> of(discard.outputs()).forEach(this::discard);
-        case CommitMachineAction.EndRun() -> isToldToEnd = true;
-        case CommitMachineAction.Wake(Runnable waiter) -> waiter.run();
+        case CommitMachineCommand.Discard discard -> of(discard.outputs()).forEach(this::discard);
+        case CommitMachineCommand.EndRun() -> isToldToEnd = true;
+        case CommitMachineCommand.Wake(Runnable waiter) -> waiter.run();
       }
     }
 

@@ -17,7 +17,7 @@ class SharedCommitTest {
     var deletion = new UnitOfWork();
     deletion.confirmed.add(7L);
     assertEquals(
-        List.of(new CommitMachineAction.StartTimer()),
+        List.of(new CommitMachineCommand.StartTimer()),
         state.on(new CommitMachineEvent.UnitOfWorkEnded(deletion, true)));
   }
 
@@ -38,8 +38,8 @@ class SharedCommitTest {
   }
 
   private UnitOfWork writtenAfter(CommitMachineEvent event) {
-    List<CommitMachineAction> commands = state.on(event);
+    List<CommitMachineCommand> commands = state.on(event);
     assertEquals(1, commands.size(), commands::toString);
-    return assertInstanceOf(CommitMachineAction.Write.class, commands.getFirst()).batch();
+    return assertInstanceOf(CommitMachineCommand.Write.class, commands.getFirst()).batch();
   }
 }

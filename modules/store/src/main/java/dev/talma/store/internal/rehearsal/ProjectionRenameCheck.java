@@ -18,7 +18,7 @@ final class ProjectionRenameCheck {
   private record Start(Sort sort, String cause) {}
 
   private final List<ProjectionActors> projections;
-  private final RehearsalRows rows;
+  private final StoredValueScanner rows;
   private final Set<String> ignored;
 
   /// The new projections of each type of actors.
@@ -26,7 +26,7 @@ final class ProjectionRenameCheck {
 
   private final Map<String, Map<String, Long>> readers = new HashMap<>();
 
-  ProjectionRenameCheck(List<ActorType<?>> types, RehearsalRows rows, Set<String> ignored) {
+  ProjectionRenameCheck(List<ActorType<?>> types, StoredValueScanner rows, Set<String> ignored) {
     this.projections = types.stream().flatMap(it -> ProjectionActors.of(it).stream()).toList();
     this.rows = rows;
     this.ignored = ignored;
@@ -35,7 +35,7 @@ final class ProjectionRenameCheck {
   /// Called for each stored event of an actor.
   void count(ActorId actor, RehearsalFindings findings) {
     for (Start start : starts.computeIfAbsent(actor.type(), this::find)) {
-      findings.addExactly(start.sort, RehearsalRows.Table.EVENT.kind, actor, start.cause);
+      findings.addExactly(start.sort, StoredValueScanner.Table.EVENT.kind, actor, start.cause);
     }
   }
 

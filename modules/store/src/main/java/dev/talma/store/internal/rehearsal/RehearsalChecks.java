@@ -16,9 +16,9 @@ import dev.talma.durable.StoreException;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.store.internal.rehearsal.RehearsalFindings.Sort;
-import dev.talma.store.internal.rehearsal.RehearsalRows.Item;
-import dev.talma.store.internal.rehearsal.RehearsalRows.Journalled;
-import dev.talma.store.internal.rehearsal.RehearsalRows.Table;
+import dev.talma.store.internal.rehearsal.StoredValueScanner.Item;
+import dev.talma.store.internal.rehearsal.StoredValueScanner.Journalled;
+import dev.talma.store.internal.rehearsal.StoredValueScanner.Table;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,7 +46,7 @@ public final class RehearsalChecks implements AutoCloseable {
 
   private final Storage storage;
   private final SchemaCheckingStubStore schemas;
-  private final RehearsalRows rows;
+  private final StoredValueScanner rows;
   private final ProjectionRenameCheck projections;
   private final Set<String> ignored;
   private final Duration timeout;
@@ -65,7 +65,7 @@ public final class RehearsalChecks implements AutoCloseable {
   public RehearsalChecks(
       ActorSystem system,
       SchemaCheckingStubStore schemas,
-      RehearsalRows rows,
+      StoredValueScanner rows,
       Set<String> ignored,
       Duration timeout) {
     this.storage = Storage.of(system);

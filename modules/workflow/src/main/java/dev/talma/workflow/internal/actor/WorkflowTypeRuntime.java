@@ -70,7 +70,7 @@ public final class WorkflowTypeRuntime implements Companion, RunQueue.Effects, P
   /// Whether a queued workflow may be neither in the memory of the queue, nor in its search.
   private volatile boolean hasMissed;
 
-  /// Whether a workflow may still wait for one of the [RemovedLimitWaker].
+  /// Whether a workflow may still wait for a removed limit: see [RemovedLimitWaker].
   private volatile boolean hasMissedLimits;
 
   private volatile boolean hasSearchedChildren;

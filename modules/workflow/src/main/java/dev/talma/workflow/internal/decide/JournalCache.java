@@ -38,7 +38,7 @@ public final class JournalCache {
   private int cancellations;
   private boolean hasEnding;
   private boolean hasChildPivot;
-  private PendingUndoFinder pendingUndos = new PendingUndoFinder();
+  private PendingUndoFinder pendingUndoFinder = new PendingUndoFinder();
 
   /// Makes the journal of a workflow that has just been loaded.
   ///
@@ -146,7 +146,7 @@ public final class JournalCache {
     }
     boolean isPossible =
         progress.tied().isPresent() && progress.isOpen() && isStrict() && !hasEnding;
-    return Optional.of(isPossible ? pendingUndos.in(entries, progress) : List.of());
+    return Optional.of(isPossible ? pendingUndoFinder.in(entries, progress) : List.of());
   }
 
   /// Whether the workflow was started by a strict type.
@@ -258,7 +258,7 @@ public final class JournalCache {
     cancellations = 0;
     hasEnding = false;
     hasChildPivot = false;
-    pendingUndos = new PendingUndoFinder();
+    pendingUndoFinder = new PendingUndoFinder();
   }
 
   /// {@return what has become of the cancellation of this workflow}

@@ -68,7 +68,7 @@ final class Execution<I, R> {
     calls.replay.requireEnd();
     Encoded stored = context.converted(() -> calls.codecs.write(type.result(), present(result)));
     var end = new End(new WorkflowStatus(Phase.DONE, "", Optional.empty()), Optional.of(stored));
-    var left = new Uncompensated(flow.undos.results.undoneByCheck.uncompensated(), "");
+    var left = new Uncompensated(flow.undos.results.namedUndoFinder.uncompensated(), "");
     return new RunReport.Finished(flow.checks.annotate(end), Map.of(), left);
   }
 

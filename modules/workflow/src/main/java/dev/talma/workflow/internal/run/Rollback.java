@@ -57,7 +57,7 @@ public final class Rollback {
     return new RunReport.Finished(
         End.without(phase, String.join("; ", detail)),
         undos.results.byStepKey(names),
-        new Uncompensated(undos.results.undoneByCheck.uncompensated(), kept));
+        new Uncompensated(undos.results.namedUndoFinder.uncompensated(), kept));
   }
 
   private Undone undo(RegisteredUndo undo) {

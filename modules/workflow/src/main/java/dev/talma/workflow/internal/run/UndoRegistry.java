@@ -88,7 +88,7 @@ public final class UndoRegistry {
         new RegisteredUndo(
             call, replay.occurrences(call), replay.made(), callOutcome, options, code, false);
     add(undo);
-    results.undoneByCheck.addUndo(call.name());
+    results.namedUndoFinder.addUndo(call.name());
     return undo;
   }
 

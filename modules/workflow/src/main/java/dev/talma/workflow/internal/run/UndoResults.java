@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class UndoResults {
   private static final int MAX_NAMES = 10;
 
-  final UndoneByCheck undoneByCheck;
+  final UnrunNamedUndoFinder namedUndoFinder;
   private final Replay replay;
   private final List<Step> sincePivot = new ArrayList<>();
   private final Map<String, Undone> byName = new HashMap<>();
@@ -32,7 +32,7 @@ final class UndoResults {
 
   UndoResults(Replay replay) {
     this.replay = replay;
-    this.undoneByCheck = new UndoneByCheck(replay, byPlace::containsKey);
+    this.namedUndoFinder = new UnrunNamedUndoFinder(replay, byPlace::containsKey);
   }
 
   void addCall(Call call, StepRules<?> options) {

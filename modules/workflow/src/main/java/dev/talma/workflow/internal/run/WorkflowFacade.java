@@ -247,7 +247,7 @@ final class WorkflowFacade implements Workflow {
     int place = calls.replay.made();
     var end = new CallOutcome.Known(result, () -> Entry.ofCall(context.journal(), place));
     registerUndo(call, options, end, plan.undo, plan.decode);
-    undos.results.undoneByCheck.addStep(call, options, result::isInDoubt);
+    undos.results.namedUndoFinder.addStep(call, options, result::isInDoubt);
     return plan.decode.apply(calls.successful(call, result));
   }
 
@@ -300,10 +300,10 @@ final class WorkflowFacade implements Workflow {
 
   @Override
   public Attempt attempt() {
-    return ApiAccess.get().attempt(runningAttempt());
+    return ApiAccess.get().attempt(attemptContext());
   }
 
-  private static StepAttemptContext runningAttempt() {
+  private static StepAttemptContext attemptContext() {
     return StepAttemptContext.CURRENT.orElseThrow(
         () ->
             new IllegalStateException(
@@ -316,7 +316,7 @@ final class WorkflowFacade implements Workflow {
     if (StepAttemptContext.CURRENT.isBound()) {
       Supplier<Encoded> encode =
           () -> calls.self.encoded(calls.self.type().progressClass(given), value);
-      StepAttemptContext attempt = runningAttempt();
+      StepAttemptContext attempt = attemptContext();
       attempt.store(Optional.empty(), attempt.converted(encode));
       return;
     }
@@ -352,7 +352,7 @@ final class WorkflowFacade implements Workflow {
     ParallelPromise<T> promise =
         coordinator.step(call, options.isInterruptible(), attempts, plan.decode);
     registerUndo(call, options, promise, plan.undo, plan.decode);
-    undos.results.undoneByCheck.addStep(call, options, promise::hasUnusedEffect);
+    undos.results.namedUndoFinder.addStep(call, options, promise::hasUnusedEffect);
     return promise;
   }
 

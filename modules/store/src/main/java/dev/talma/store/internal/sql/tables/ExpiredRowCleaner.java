@@ -123,7 +123,7 @@ public final class ExpiredRowCleaner {
   private record Sweep(String after, Instant next, int rows) {}
 
   private final Sessions sessions;
-  private final StaleOperatorActionCheck actionOwnerCheck;
+  private final StaleOperatorActionCheck staleActionCheck;
   private final Map<String, Sweep> sweeps = new ConcurrentHashMap<>();
   private final CleanupScanRanges replies =
       new CleanupScanRanges("talma_reply where message is null", "at");
@@ -134,8 +134,8 @@ public final class ExpiredRowCleaner {
   private final CleanupScanRanges empty =
       new CleanupScanRanges("talma_state where expires is not null", "expires");
 
-  public ExpiredRowCleaner(Sessions sessions, StaleOperatorActionCheck actionOwnerCheck) {
-    this.actionOwnerCheck = actionOwnerCheck;
+  public ExpiredRowCleaner(Sessions sessions, StaleOperatorActionCheck staleActionCheck) {
+    this.staleActionCheck = staleActionCheck;
     this.sessions = sessions;
   }
 
@@ -147,7 +147,7 @@ public final class ExpiredRowCleaner {
     more |= delete("expired states", expired, CLEAN_STATES, after(now), types);
     more |=
         sessions.write(
-            "delete old actions", session -> ActionRows.clean(session, actionOwnerCheck, now));
+            "delete old actions", session -> ActionRows.clean(session, staleActionCheck, now));
     return more;
   }
 

@@ -347,7 +347,7 @@ public final class IndexRows implements IndexStore {
       }
     }
 
-    /// See [InputIndexRows].
+    /// See [WorkflowInputIndexRows].
     void addOfInput(ActorId workflow, String index, Set<String> its, Instant start) {
       add(workflow, index, its, 0, start.toEpochMilli());
       for (String key : its) {

@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 
-/// Finds workflows in the rows of [InputIndexRows]. Each query follows one index, and checks all other
-/// conditions in subqueries with a value, which are never planned as a join.
+/// Finds workflows in the rows of [WorkflowInputIndexRows]. Each query follows one index, and
+/// checks all other conditions in subqueries with a value, which are never planned as a join.
 ///
 /// @param filling empty for a tool
 public record WorkflowsByKeyQuery(

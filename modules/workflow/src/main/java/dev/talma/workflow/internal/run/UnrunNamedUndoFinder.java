@@ -20,7 +20,7 @@ import java.util.function.IntPredicate;
 /// function still needs that authorization, so it only names the capture.
 ///
 /// *Threading*: the runner.
-final class UndoneByCheck {
+final class UnrunNamedUndoFinder {
   private record Step(Call call, int place, Set<String> undos, BooleanSupplier hasFailed) {}
 
   private final List<Step> steps = new ArrayList<>();
@@ -29,7 +29,7 @@ final class UndoneByCheck {
   private final IntPredicate hasRun;
 
   /// @param hasRun says whether the undo at a place has run, or an operator has stood in for it
-  UndoneByCheck(Replay replay, IntPredicate hasRun) {
+  UnrunNamedUndoFinder(Replay replay, IntPredicate hasRun) {
     this.replay = replay;
     this.hasRun = hasRun;
   }

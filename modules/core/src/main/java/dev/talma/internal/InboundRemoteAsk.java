@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /// An ask from another node. The outcome goes back to that node, which also has the timer for the
 /// timeout.
-final class RemoteAsk extends PendingAsk {
+final class InboundRemoteAsk extends PendingAsk {
   private final Runnable taken;
   private final Outcome origin;
 
   /// @param taken called when the request does not wait on this node any more
-  RemoteAsk(
+  InboundRemoteAsk(
       LocalSystem system,
       Object request,
       long timeoutNanos,

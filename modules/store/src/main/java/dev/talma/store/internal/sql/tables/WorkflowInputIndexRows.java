@@ -32,7 +32,7 @@ import java.util.Set;
 ///
 /// An input never changes, so the start in milliseconds takes the place of the revision, both in
 /// `talma_indexed` and in a [Stale].
-public record InputIndexRows(Sessions sessions, IndexRows ofStates) implements IndexStore {
+public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) implements IndexStore {
   @SuppressWarnings("InlineFormatString") // too long for its calls
   private static final String INPUTS =
       """

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// The [Companion] of each type in one system, and their part of a shutdown.
 ///
 /// *Threading*: any thread.
-public final class DurableCompanions {
+public final class DurableTypeServices {
   /// The value of [SystemSettings#shutdownTimeout()] until the program sets one. Its identity tells
   /// it from an equal timeout that the program has set.
   public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
@@ -34,7 +34,7 @@ public final class DurableCompanions {
   @GuardedBy("this")
   private @Nullable CompletableFuture<Duration> drain;
 
-  DurableCompanions(LocalSystem system) {
+  DurableTypeServices(LocalSystem system) {
     this.system = system;
   }
 

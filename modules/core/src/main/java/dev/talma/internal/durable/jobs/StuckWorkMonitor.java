@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 /// Also carries out the interventions that operators have left in the store.
 ///
 /// *Threading*: [#add] on any thread; [#run] on one background thread at a time.
-final class StoreMonitor {
+final class StuckWorkMonitor {
   private static final Duration OVERDUE = Duration.ofSeconds(30);
 
   private final StoreWriter writer;
@@ -107,7 +107,7 @@ final class StoreMonitor {
     }
   }
 
-  StoreMonitor(StoreWriter writer, SystemHost host, AdmissionControl admission) {
+  StuckWorkMonitor(StoreWriter writer, SystemHost host, AdmissionControl admission) {
     this.admission = admission;
     this.writer = writer;
     this.host = host;

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 
 /// Reads the values in the tables of any released version. Each page is a short transaction, which
 /// has ended before the code of the program sees a row.
-public final class RehearsalRows {
+public final class StoredValueScanner {
   private static final int PAGE = 1_000;
   private static final int PAGE_OF_SAMPLE = 100;
   private static final int JOURNALS = 200;
@@ -104,7 +104,7 @@ public final class RehearsalRows {
   private final String journalSql;
   private final Instant now = Instant.now();
 
-  public RehearsalRows(Sessions sessions, SqlDialect dialect, Set<String> types) {
+  public StoredValueScanner(Sessions sessions, SqlDialect dialect, Set<String> types) {
     this.sessions = sessions;
     this.dialect = dialect;
     boolean _ =

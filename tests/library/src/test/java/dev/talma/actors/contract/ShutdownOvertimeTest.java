@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the extra second of a shutdown. It exists only with the default timeout of 10 s, on real time,
 /// so all systems close at the same time.
 @Tag("long")
-class ShutdownGracePeriodTest {
+class ShutdownOvertimeTest {
   private static final Duration AGES = Duration.ofDays(1);
   private static final Duration USUAL = Duration.ofSeconds(5);
 
