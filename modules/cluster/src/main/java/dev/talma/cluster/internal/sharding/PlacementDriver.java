@@ -20,6 +20,7 @@ import dev.talma.jdbc.WarmUp;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -301,14 +302,12 @@ public final class PlacementDriver {
   /// Passes an event to the placement, and performs its actions under the write lock. The actions
   /// are logged afterwards, because a log may block.
   private void apply(Function<Placement, List<PlacementAction>> event) {
-    List<PlacementAction> actions;
-    long stamp = lock.writeLock();
-    try {
-      actions = event.apply(placement);
-      actions.forEach(this::perform);
-    } finally {
-      lock.unlockWrite(stamp);
-    }
+    List<PlacementAction> actions = new ArrayList<>();
+    runExclusively(
+        () -> {
+          actions.addAll(event.apply(placement));
+          actions.forEach(this::perform);
+        });
     if (log.isDebugEnabled()) {
       actions.forEach(
           it -> log.debug("Placement on {}: {}", placement.self(), PlainText.of(it.toString())));
