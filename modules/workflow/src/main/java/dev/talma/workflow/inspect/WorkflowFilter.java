@@ -3,14 +3,13 @@ package dev.talma.workflow.inspect;
 import dev.talma.admin.InputIndexes;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.internal.model.PhaseLabels;
 import dev.talma.workflow.internal.model.Progress;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,10 +52,6 @@ public record WorkflowFilter(
   /// Last characters for which [#justBefore] has no text that comes first in each store.
   private static final Pattern WITHOUT_PREDECESSOR =
       Pattern.compile("[\\x00\\x01\\p{Cs}\\x{e000}\\x{10000}]+\\z");
-
-  /// The order of names in the databases. `String` sorts an emoji before some other characters.
-  private static final Comparator<String> BY_CODE_POINTS =
-      Comparator.comparing(name -> name.codePoints().toArray(), Arrays::compare);
 
   /// Some matching workflows, sorted by type and name.
   ///
@@ -178,7 +173,7 @@ public record WorkflowFilter(
                   it -> it.actor().name(),
                   it -> it,
                   (_, later) -> later,
-                  () -> new TreeMap<>(BY_CODE_POINTS)))
+                  () -> new TreeMap<>(RowStore.ORDER))) // the databases sort names in this order
           .values()
           .stream()
           .limit(CHUNK)
