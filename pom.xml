@@ -383,7 +383,7 @@
           <configuration>
             <doclint>all</doclint>
             <!-- These are exported only to other modules of Talma. -->
-            <excludePackageNames>dev.talma.admin:dev.talma.codec.format.*:dev.talma.workflow.inspect</excludePackageNames>
+            <excludePackageNames>dev.talma.admin:dev.talma.plumbing:dev.talma.codec.format.*:dev.talma.workflow.inspect</excludePackageNames>
             <failOnError>true</failOnError>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
@@ -452,7 +452,7 @@
               <legacyMode>true</legacyMode>
               <skippedModules>talma-tests-support</skippedModules>
               <!-- what the modules do not export -->
-              <excludePackageNames>*.internal:*.internal.*:dev.talma.admin:dev.talma.admission:dev.talma.workflow.inspect:dev.talma.jdbc:dev.talma.observer.stored:dev.talma.remote:dev.talma.codec.format.*:io.scalecube.*</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:dev.talma.admin:dev.talma.admission:dev.talma.workflow.inspect:dev.talma.jdbc:dev.talma.observer.stored:dev.talma.plumbing:dev.talma.remote:dev.talma.codec.format.*:io.scalecube.*</excludePackageNames>
               <additionalOptions>
                 <!-- The source path of the plugin has module-info.java files. This folder has no sources. -->
                 <additionalOption>-sourcepath</additionalOption>

@@ -20,5 +20,5 @@ module dev.talma.cluster {
   opens dev.talma.cluster.internal.link to
       dev.talma.codec;
 
-  uses dev.talma.spi.SystemProtocol;
+  uses dev.talma.plumbing.SystemProtocol;
 }

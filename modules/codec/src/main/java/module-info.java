@@ -15,6 +15,6 @@ module dev.talma.codec {
   exports dev.talma.codec.format.wire to
       dev.talma.cluster;
 
-  provides dev.talma.spi.ClassCheck with
+  provides dev.talma.plumbing.ClassCheck with
       dev.talma.codec.format.json.CodecCheck;
 }

@@ -29,15 +29,24 @@ module dev.talma {
       dev.talma.spring,
       dev.talma.store,
       dev.talma.workflow;
+  exports dev.talma.plumbing to
+      dev.talma.cluster,
+      dev.talma.codec,
+      dev.talma.observer,
+      dev.talma.opentelemetry,
+      dev.talma.otp,
+      dev.talma.store,
+      dev.talma.testkit,
+      dev.talma.workflow;
   exports dev.talma.remote to
       dev.talma.cluster;
 
   uses dev.talma.jdbc.WarmUp.StoreSource;
   uses dev.talma.jdbc.WarmUp.Work;
-  uses dev.talma.spi.ClassCheck;
+  uses dev.talma.plumbing.ClassCheck;
   uses dev.talma.spi.Schedule.Reader;
   uses dev.talma.spi.ThreadReset;
 
-  provides dev.talma.spi.SystemProtocol with
+  provides dev.talma.plumbing.SystemProtocol with
       dev.talma.internal.RuntimeProtocol;
 }

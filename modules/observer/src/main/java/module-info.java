@@ -13,6 +13,6 @@ module dev.talma.observer {
   opens dev.talma.observer to
       dev.talma.codec; // which converts the questions and replies
 
-  provides dev.talma.spi.SystemProtocol with
+  provides dev.talma.plumbing.SystemProtocol with
       dev.talma.observer.ObserverProtocol;
 }

@@ -11,6 +11,6 @@ module dev.talma.otp {
   opens dev.talma.otp to
       dev.talma.codec; // which writes casts for other nodes
 
-  provides dev.talma.spi.SystemProtocol with
+  provides dev.talma.plumbing.SystemProtocol with
       dev.talma.otp.ServerProtocol;
 }

@@ -1,6 +1,6 @@
 package dev.talma;
 
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

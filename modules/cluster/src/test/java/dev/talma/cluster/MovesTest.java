@@ -15,7 +15,7 @@ import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.DeadLetter;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;

@@ -47,7 +47,7 @@ public class AskEnvelope extends Envelope {
     this.pending = pending;
   }
 
-  /// A request to the behaviour that the actor is built on, see [dev.talma.spi.SystemMessage].
+  /// A request to the behaviour that the actor is built on, see [dev.talma.plumbing.SystemMessage].
   static final class OfSystem extends AskEnvelope {
     OfSystem(Object message, @Nullable ActorRef<?> sender, PendingAsk pending) {
       super(message, sender, pending);

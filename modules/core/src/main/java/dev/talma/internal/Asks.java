@@ -13,7 +13,7 @@ import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.remote.AskFailure;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemRequest;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.talma.internal;
 
 import dev.talma.Done;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemRequest;
 
-/// A stored [dev.talma.spi.Cast] as it goes to another node. A node of an older release does not
+/// A stored [dev.talma.plumbing.Cast] as it goes to another node. A node of an older release does not
 /// know this class, and so cannot mistake the cast for a plain message.
 ///
 /// @param delivery the message that the cast carries

@@ -42,7 +42,7 @@ final class ChildPoolHealthChecks {
     has.progressAtCrash = actor.progress();
   }
 
-  /// See [dev.talma.spi.BehaviourContext#keepsFailing].
+  /// See [dev.talma.plumbing.BehaviourContext#keepsFailing].
   static boolean keepsFailing(ActorRuntime<?> worker) {
     ActorResources has = worker.resourcesIfAny();
     return has != null

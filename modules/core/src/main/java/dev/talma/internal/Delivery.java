@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.Done;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemRequest;
 
 /// A stored message as it goes to another node. [StoredMessageTransport.Header] explains the
 /// fields.

@@ -4,7 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemRequest;
 import org.jspecify.annotations.Nullable;
 
 /// See [StoredMessageTransport#probe]. Only the reply to a [Request] can go to another node.

@@ -9,8 +9,8 @@ import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.stored.CommitWaits;
 import dev.talma.internal.stored.TransientOutputs;
 import dev.talma.internal.work.DurableWork;
-import dev.talma.spi.Cast;
-import dev.talma.spi.Poll;
+import dev.talma.plumbing.Cast;
+import dev.talma.plumbing.Poll;
 import org.jspecify.annotations.Nullable;
 
 /// Buffers the outputs of a durable actor (messages, requests, replies and stop signals) until

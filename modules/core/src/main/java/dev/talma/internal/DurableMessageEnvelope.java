@@ -4,7 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.remote.PendingReply;
-import dev.talma.spi.Cast;
+import dev.talma.plumbing.Cast;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

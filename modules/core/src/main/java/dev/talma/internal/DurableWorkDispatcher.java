@@ -222,7 +222,7 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// See [dev.talma.spi.BehaviourContext#reject].
+  /// See [dev.talma.plumbing.BehaviourContext#reject].
   static void reject(ActorRuntime<?> cell, RuntimeException cause, boolean isFinal) {
     DurableActor durable = DurableEffectGate.of(cell);
     if (durable == null || !(cell.latest() instanceof DurableMessageEnvelope stored)) {

@@ -8,7 +8,7 @@ import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import dev.talma.remote.RoutableEnvelope;
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.SystemMessage;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Map;
 import java.util.Optional;

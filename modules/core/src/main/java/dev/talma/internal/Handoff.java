@@ -7,7 +7,7 @@ import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.SystemMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.talma.jdbc.Instances.RelayEnvelope;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
-import dev.talma.spi.Poll;
+import dev.talma.plumbing.Poll;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.talma.internal.support.OnDemandPeriodicTask;
 import dev.talma.internal.support.TimeoutCauseFinder;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
-import dev.talma.spi.Poll;
+import dev.talma.plumbing.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.internal.support.StackReserve;
-import dev.talma.spi.Held;
+import dev.talma.plumbing.Held;
 
 /// A message that an actor has put on hold.
 final class MessageStashEntry<M> implements Held<M> {

@@ -1,6 +1,6 @@
 package dev.talma.internal;
 
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.SystemMessage;
 import java.util.Optional;
 
 /// A timer with a key, on its way to the next actor of a name. It travels in front of the waiting

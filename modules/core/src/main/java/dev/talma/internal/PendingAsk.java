@@ -7,7 +7,7 @@ import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
-import dev.talma.spi.Poll;
+import dev.talma.plumbing.Poll;
 import dev.talma.spi.Tracing.Trace;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -4,7 +4,7 @@ import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.TalmaException;
 import dev.talma.internal.stored.DurableSystemHost;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemRequest;
 import java.time.Duration;
 
 /// Asks another node whether an actor works through a queue: see [AskTimeoutDiagnosis]. A node of

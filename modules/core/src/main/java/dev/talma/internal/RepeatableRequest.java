@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Request;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemRequest;
 
 /// A request to a durable actor, with an id. If the request arrives again with the same id, the
 /// actor does not handle it again.

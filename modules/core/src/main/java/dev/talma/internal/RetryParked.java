@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Request;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemRequest;
 
 /// Asks the owner of parked work to let the work come again. The reply says whether it was parked.
 ///

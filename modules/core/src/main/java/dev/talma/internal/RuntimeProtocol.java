@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
-import dev.talma.spi.SystemMessage;
-import dev.talma.spi.SystemProtocol;
+import dev.talma.plumbing.SystemMessage;
+import dev.talma.plumbing.SystemProtocol;
 import java.util.List;
 
 /// The system messages of the runtime itself that may go to other nodes.

@@ -5,7 +5,7 @@ import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.ExitReason;
 import dev.talma.TaskResult;
-import dev.talma.spi.DirectSubscriber;
+import dev.talma.plumbing.DirectSubscriber;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
 import java.util.concurrent.Flow;

@@ -1,12 +1,12 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
-import dev.talma.spi.SystemMessage;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemMessage;
+import dev.talma.plumbing.SystemRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/// Sends system messages: the runtime's part of [dev.talma.spi.SystemMessages].
+/// Sends system messages: the runtime's part of [dev.talma.plumbing.SystemMessages].
 public final class SystemMessageSender {
   private SystemMessageSender() {}
 

@@ -9,7 +9,7 @@ import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.VirtualThreads;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Metrics;
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.SystemMessage;
 import dev.talma.spi.Tracing;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.spi.Tracing.Trace;

@@ -3,8 +3,8 @@ package dev.talma.internal;
 import dev.talma.ActorRef;
 import dev.talma.Done;
 import dev.talma.Request;
-import dev.talma.spi.SystemMessage;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemMessage;
+import dev.talma.plumbing.SystemRequest;
 import java.util.List;
 
 /// What the actor of a topic and its relays send to each other. The protocol of that actor is the

@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.SystemMessage;
 import java.util.List;
 
 /// Follows the asks of blocked actors from node to node, to find a deadlock: see

@@ -1,6 +1,6 @@
 package dev.talma.internal;
 
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.SystemMessage;
 
 /// Starts a named actor that has to run, although no other actor has sent it a message.
 ///

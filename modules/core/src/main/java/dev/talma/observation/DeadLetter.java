@@ -26,8 +26,8 @@ public record DeadLetter(
     OVERFLOW,
     /// The asker had stopped waiting before the target took the request from its mailbox.
     ABANDONED,
-    /// The message is a [SystemMessage][dev.talma.spi.SystemMessage] that the target's behaviour
-    /// does not know, or a message from another node that is not of the target's protocol.
+    /// The message is for a behaviour that the target is not built on, such as a cast to a plain
+    /// actor, or it comes from another node and is not of the target's protocol.
     NOT_UNDERSTOOD,
     /// The message was for an actor on another node. The node of this actor was lost, or there was
     /// no connection.

@@ -150,7 +150,7 @@ public interface Gateway {
   ///
   /// @param message the message
   /// @param sender the sender, if it is an actor
-  /// @param system whether the message is a [dev.talma.spi.SystemMessage]
+  /// @param system whether the message is a [dev.talma.plumbing.SystemMessage]
   /// @param trace the result of [RoutableEnvelope#traceFields(ActorRef)] on the other node
   /// @param taken called when the message does not wait on this node any more; may be called more
   ///   than once
@@ -165,7 +165,7 @@ public interface Gateway {
   ///
   /// @param request the request
   /// @param sender the asker, if it is an actor
-  /// @param system whether the request is a [dev.talma.spi.SystemRequest]
+  /// @param system whether the request is a [dev.talma.plumbing.SystemRequest]
   /// @param trace the result of [RoutableEnvelope#traceFields(ActorRef)] on the other node
   /// @param taken called when the request does not wait on this node any more; may be called more
   ///   than once

@@ -14,7 +14,7 @@ public interface RoutableEnvelope {
   enum Kind {
     /// A message of the actor's protocol.
     MESSAGE,
-    /// A [dev.talma.spi.SystemMessage].
+    /// A [dev.talma.plumbing.SystemMessage].
     SYSTEM_MESSAGE,
     /// A call of [ActorRef#stop(ExitReason)].
     STOP,

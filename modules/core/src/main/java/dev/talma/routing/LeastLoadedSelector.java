@@ -1,7 +1,7 @@
 package dev.talma.routing;
 
 import dev.talma.ActorRef;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,7 +1,7 @@
 package dev.talma.routing;
 
 import dev.talma.ActorRef;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.util.List;
 
 /// Chooses a routee for each message of one router. A selector has the state that a [Routing] needs

@@ -10,7 +10,7 @@ import dev.talma.SystemClosedException;
 import dev.talma.internal.ShutdownStreamFlush;
 import dev.talma.internal.StreamInbox;
 import dev.talma.internal.observe.OpenStreamGauges;
-import dev.talma.spi.DirectSubscriber;
+import dev.talma.plumbing.DirectSubscriber;
 import dev.talma.spi.TimeSource;
 import java.util.Objects;
 import java.util.concurrent.Flow;

@@ -5,7 +5,7 @@ import dev.talma.Context;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.internal.MessageFromRuntime;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

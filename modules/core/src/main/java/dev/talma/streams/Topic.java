@@ -10,7 +10,7 @@ import dev.talma.Done;
 import dev.talma.internal.ShutdownStreamFlush;
 import dev.talma.internal.StreamTopicRelay;
 import dev.talma.internal.TopicMessages.Published;
-import dev.talma.spi.SystemMessages;
+import dev.talma.plumbing.SystemMessages;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -9,7 +9,7 @@ import dev.talma.Overflow;
 import dev.talma.Restart;
 import dev.talma.Selection;
 import dev.talma.Supervision;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;

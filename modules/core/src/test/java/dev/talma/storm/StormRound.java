@@ -6,7 +6,7 @@ import dev.talma.ActorScope;
 import dev.talma.ActorSystem;
 import dev.talma.SystemSettings;
 import dev.talma.observation.SystemEvent;
-import dev.talma.spi.Held;
+import dev.talma.plumbing.Held;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.SplittableRandom;

@@ -25,7 +25,7 @@ import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Ask;
 import dev.talma.observer.Reply.Row;
 import dev.talma.observer.Reply.Work;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -4,7 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
 import dev.talma.ExitReason;
 import dev.talma.NoProcessException;
-import dev.talma.spi.SystemMessages;
+import dev.talma.plumbing.SystemMessages;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -3,7 +3,7 @@ package dev.talma.otp;
 import dev.talma.Actor;
 import dev.talma.Backoff;
 import dev.talma.Handler;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

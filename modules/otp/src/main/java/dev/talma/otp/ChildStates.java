@@ -3,7 +3,7 @@ package dev.talma.otp;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.otp.ChildInfo.State;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.talma.Context;
 import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.NameTakenException;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

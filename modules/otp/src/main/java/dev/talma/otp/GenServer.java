@@ -5,7 +5,7 @@ import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.Signal;
 import dev.talma.TaskResult;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.time.Duration;
 import java.util.function.Consumer;
 

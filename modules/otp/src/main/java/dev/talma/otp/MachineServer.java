@@ -6,7 +6,7 @@ import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.Signal;
 import dev.talma.TaskResult;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package dev.talma.otp;
 
 import dev.talma.Cancellable;
 import dev.talma.TalmaException;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.talma.otp;
 
-import dev.talma.spi.BehaviourContext;
-import dev.talma.spi.Held;
+import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.Held;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.Optional;

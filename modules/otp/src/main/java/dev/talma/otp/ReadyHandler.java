@@ -3,7 +3,7 @@ package dev.talma.otp;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 
 /// A handler that reports the end of its `init` to its supervisor.
 record ReadyHandler<M>(Handler<M> inner, Start.Report report) implements Handler<M> {

@@ -6,8 +6,8 @@ import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.Signal;
-import dev.talma.spi.BehaviourContext;
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.SystemMessage;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -138,7 +138,7 @@ final class ServerHandler<M, S> implements Handler<M> {
         ctx().replySystem(request, true);
         isStarterWaiting = false;
       }
-      case dev.talma.spi.Cast cast -> {
+      case dev.talma.plumbing.Cast cast -> {
         if (isNext(message)) {
           cancelTimeout();
           M ofProtocol = ofProtocol(cast.carried());

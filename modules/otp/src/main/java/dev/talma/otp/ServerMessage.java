@@ -2,15 +2,15 @@ package dev.talma.otp;
 
 import dev.talma.ActorRef;
 import dev.talma.TaskResult;
-import dev.talma.spi.SystemMessage;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemMessage;
+import dev.talma.plumbing.SystemRequest;
 import java.util.Objects;
 
 /// The messages to a server that are not part of its protocol.
 sealed interface ServerMessage extends SystemMessage {
 
   /// A message for `handleCast`.
-  record Cast<M>(M message) implements ServerMessage, dev.talma.spi.Cast {
+  record Cast<M>(M message) implements ServerMessage, dev.talma.plumbing.Cast {
     public Cast {
       Objects.requireNonNull(message, "message");
     }

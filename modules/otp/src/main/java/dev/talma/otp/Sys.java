@@ -4,7 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
-import dev.talma.spi.SystemMessages;
+import dev.talma.plumbing.SystemMessages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

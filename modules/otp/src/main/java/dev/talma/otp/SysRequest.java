@@ -1,6 +1,6 @@
 package dev.talma.otp;
 
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.SystemRequest;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,7 @@
 package dev.talma.otp;
 
-import dev.talma.spi.BehaviourContext;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.SystemRequest;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,7 @@
 package dev.talma.otp;
 
-import dev.talma.spi.Poll;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.Poll;
+import dev.talma.plumbing.SystemRequest;
 
 /// Asks a task to reply when its work has ended.
 record TaskJoin() implements SystemRequest<Boolean>, Poll {

@@ -5,7 +5,7 @@ import dev.talma.ActorRef;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Request;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.Signal;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

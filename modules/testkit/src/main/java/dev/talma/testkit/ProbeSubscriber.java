@@ -2,7 +2,7 @@ package dev.talma.testkit;
 
 import dev.talma.ActorRef;
 import dev.talma.SystemClosedException;
-import dev.talma.spi.DirectSubscriber;
+import dev.talma.plumbing.DirectSubscriber;
 import java.util.concurrent.Flow;
 
 /// Sends the events of a stream to a probe. The stream and the probe end together.

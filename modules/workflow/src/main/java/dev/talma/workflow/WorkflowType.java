@@ -11,7 +11,7 @@ import dev.talma.durable.RetryLanes;
 import dev.talma.durable.SqlCall;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
-import dev.talma.spi.ClassCheck;
+import dev.talma.plumbing.ClassCheck;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.actor.DurableActorSignals;
 import dev.talma.workflow.internal.actor.WorkflowActor;

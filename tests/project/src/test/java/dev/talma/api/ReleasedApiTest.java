@@ -50,7 +50,7 @@ class ReleasedApiTest {
           "dev.talma.durable.Transactions",
           "dev.talma.observation.LoadRecording",
           "dev.talma.observation.Problems",
-          "dev.talma.spi.BehaviourContext",
+          "dev.talma.plumbing.BehaviourContext",
           "dev.talma.workflow.Workflow");
 
   @TempDir Path folder;

@@ -71,6 +71,7 @@ final class Modules {
           "internal",
           "jdbc",
           "observation",
+          "plumbing",
           "remote",
           "routing",
           "spi",

@@ -1,6 +1,6 @@
 package dev.talma.internal.support;
 
-import dev.talma.spi.ClassCheck;
+import dev.talma.plumbing.ClassCheck;
 import dev.talma.spi.PlainText;
 import java.lang.reflect.Type;
 import java.util.List;

@@ -18,7 +18,7 @@ public interface StoredMessageTransport {
 
   /// Sends the message. [DurableWork.Message] has the possible answers.
   ///
-  /// @param isCast whether the receiver gets the message in a [dev.talma.spi.Cast]
+  /// @param isCast whether the receiver gets the message in a [dev.talma.plumbing.Cast]
   void send(Header header, Object message, boolean isCast, Consumer<Object> onAnswer);
 
   /// Asks whether the receiver has taken a message, and has not failed it.

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.ExitReason;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

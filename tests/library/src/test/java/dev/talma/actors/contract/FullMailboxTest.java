@@ -10,7 +10,7 @@ import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.time.Duration;

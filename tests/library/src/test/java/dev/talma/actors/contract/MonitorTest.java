@@ -13,7 +13,7 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Restart;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.time.Duration;

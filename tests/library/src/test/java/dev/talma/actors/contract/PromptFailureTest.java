@@ -7,7 +7,7 @@ import dev.talma.ActorRef;
 import dev.talma.AskException;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.support.FirstSetupIsQuick;
 import dev.talma.testkit.Gate;
 import java.util.List;

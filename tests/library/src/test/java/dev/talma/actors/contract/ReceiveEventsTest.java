@@ -14,7 +14,7 @@ import dev.talma.Overflow;
 import dev.talma.Restart;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.SystemEvent;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Gate;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.talma.ActorRef;
 import dev.talma.Restart;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.AskTimeoutException;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.spi.TimeSource;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;

@@ -1,9 +1,9 @@
 package dev.talma.actors.contract;
 
 import dev.talma.Context;
-import dev.talma.spi.BehaviourContext;
-import dev.talma.spi.SystemMessage;
-import dev.talma.spi.SystemRequest;
+import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.SystemMessage;
+import dev.talma.plumbing.SystemRequest;
 
 /// System messages with code that the receiver runs. System messages do not belong to the actor's
 /// protocol, but a [Cue] does.

@@ -9,7 +9,7 @@ import dev.talma.AskResults;
 import dev.talma.Context;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;

@@ -10,7 +10,7 @@ import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Restart;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.spi.TimeSource;
 import dev.talma.testkit.Await;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.talma.durable.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.talma.spi.SystemProtocol;
+import dev.talma.plumbing.SystemProtocol;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;

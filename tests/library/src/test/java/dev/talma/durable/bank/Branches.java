@@ -18,7 +18,7 @@ import dev.talma.otp.CallResult;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.workflow.Outcome;
 import java.time.Duration;
 import java.util.HashMap;

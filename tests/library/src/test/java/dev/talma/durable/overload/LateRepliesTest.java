@@ -12,7 +12,7 @@ import dev.talma.AskTimeoutException;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
-import dev.talma.spi.Poll;
+import dev.talma.plumbing.Poll;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.FirstSetupIsQuick;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.talma.Backoff;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.Retries;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.LoggedErrors;

@@ -11,7 +11,7 @@ import dev.talma.codec.format.types.ByteOutput;
 import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.remote.RoutableEnvelope;
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.SystemMessage;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -24,7 +24,7 @@ import dev.talma.codec.format.types.MalformedException;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.RoutableEnvelope;
-import dev.talma.spi.SystemMessage;
+import dev.talma.plumbing.SystemMessage;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

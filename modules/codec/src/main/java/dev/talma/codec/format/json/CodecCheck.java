@@ -7,7 +7,7 @@ import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.TypeGraphWalker;
 import dev.talma.codec.format.types.UnsupportedTypeErrors;
 import dev.talma.codec.format.wire.RoundTripSimulator;
-import dev.talma.spi.ClassCheck;
+import dev.talma.plumbing.ClassCheck;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.talma.codec.format.types.MalformedException;
 import dev.talma.codec.format.types.RefCodec;
 import dev.talma.codec.format.types.TypeGraphWalker;
 import dev.talma.codec.format.types.UnwritableException;
-import dev.talma.spi.ClassCheck;
+import dev.talma.plumbing.ClassCheck;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;

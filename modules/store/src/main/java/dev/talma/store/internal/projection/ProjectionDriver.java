@@ -8,7 +8,7 @@ import dev.talma.Mailbox;
 import dev.talma.TalmaException;
 import dev.talma.durable.Storage;
 import dev.talma.durable.StoreException;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.store.Projection;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.talma.workflow.internal.actor;
 
 import dev.talma.ActorRef;
 import dev.talma.Context;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.WorkflowStatus;

@@ -13,7 +13,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.UnreadableStateException;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.decide.MachineAction;

@@ -11,7 +11,7 @@ import dev.talma.ReplyTo;
 import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.internal.limit.Permits.Holder;

@@ -5,7 +5,7 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.jdbc.Pinned;
-import dev.talma.spi.Poll;
+import dev.talma.plumbing.Poll;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.WorkflowStatus;

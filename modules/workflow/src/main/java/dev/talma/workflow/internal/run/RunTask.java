@@ -2,7 +2,7 @@ package dev.talma.workflow.internal.run;
 
 import dev.talma.Context;
 import dev.talma.durable.UnreadableStateException;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.RunReport;

@@ -1,7 +1,7 @@
 package dev.talma.workflow.internal.type;
 
 import dev.talma.ActorSystem;
-import dev.talma.spi.BehaviourContext;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.spi.Tracing;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.workflow.internal.model.Call;

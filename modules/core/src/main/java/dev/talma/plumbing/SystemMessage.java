@@ -1,4 +1,4 @@
-package dev.talma.spi;
+package dev.talma.plumbing;
 
 /// A message for the behaviour that an actor is built on, such as a generic server. A system
 /// message does not belong to the actor's protocol. So its sender need not know the protocol, and

@@ -1,4 +1,4 @@
-package dev.talma.spi;
+package dev.talma.plumbing;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -8,6 +8,7 @@ import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.Signal;
 import dev.talma.internal.Blueprint;
+import dev.talma.spi.Metrics;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;

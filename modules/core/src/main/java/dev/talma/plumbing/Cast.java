@@ -1,4 +1,4 @@
-package dev.talma.spi;
+package dev.talma.plumbing;
 
 /// A system message that carries a message of the actor's protocol, such as the cast to a generic
 /// server. If a durable actor sends a cast to a named actor, the store keeps the carried message.

@@ -1,4 +1,4 @@
-package dev.talma.spi;
+package dev.talma.plumbing;
 
 /// A message on hold: its actor has taken it out of the mailbox, and has not handled it yet. The
 /// message keeps its sender and its pending reply. If the actor restarts, the message goes back to

@@ -1,4 +1,4 @@
-package dev.talma.spi;
+package dev.talma.plumbing;
 
 /// A [SystemMessage] that wants a reply.
 ///

@@ -1,4 +1,4 @@
-package dev.talma.spi;
+package dev.talma.plumbing;
 
 /// Marks a request that only waits until something has ended. Its timeout means "not yet": metrics
 /// count the ask as cancelled, and the request becomes no dead letter.

@@ -1,4 +1,4 @@
-package dev.talma.spi;
+package dev.talma.plumbing;
 
 import dev.talma.internal.SystemSerializabilityCheck;
 import java.lang.reflect.Type;

@@ -1,4 +1,4 @@
-package dev.talma.spi;
+package dev.talma.plumbing;
 
 import dev.talma.ActorType;
 import java.util.List;

@@ -1,0 +1,11 @@
+/// What Talma's own modules share beyond the API of programs. The package is exported only to these
+/// modules, and can change in each release.
+///
+/// - [BehaviourContext] is the context of an actor, with more methods for behaviours such as a
+///   generic server.
+/// - [SystemMessage] and [SystemMessages] are for messages to a behaviour, which do not belong to
+///   the actor's own protocol. A [SystemProtocol] lists those that may go to other nodes.
+@NullMarked
+package dev.talma.plumbing;
+
+import org.jspecify.annotations.NullMarked;
