@@ -2,8 +2,8 @@ package dev.talma.opentelemetry;
 
 import dev.talma.ActorRef;
 import dev.talma.Request;
-import dev.talma.spi.Metrics.AskOutcome;
 import dev.talma.plumbing.SystemRequest;
+import dev.talma.spi.Metrics.AskOutcome;
 import dev.talma.spi.Tracing;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.common.AttributeKey;
