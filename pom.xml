@@ -42,7 +42,7 @@
 
   <properties>
     <!-- The number of the release that this code is, or will become. -->
-    <talma.release>12</talma.release>
+    <talma.release>13</talma.release>
 
     <!-- How many JVMs run the test classes of a module side by side. A module whose tests mostly wait
          sets more. -->
@@ -50,7 +50,7 @@
     <!-- The tests of a module that the gate adds to the quick tier. A module without quick tests sets !long. -->
     <talma.gate.groups>(gate | setups) &amp; !long</talma.gate.groups>
     <!-- The packages of two parts of the deep tier, below dev/talma. The part "cluster" has all others. -->
-    <talma.deep.durable>durable|store|upgrade|regression|cluster/engines|cluster/moves</talma.deep.durable>
+    <talma.deep.durable>durable|store|upgrade|cluster/engines|cluster/moves</talma.deep.durable>
     <talma.deep.workflows>actors|docs|workflows?</talma.deep.workflows>
     <!-- The limits for one JVM with tests, and for one test method, in seconds; 0 for none in the first. -->
     <talma.fork.timeout>1800</talma.fork.timeout>

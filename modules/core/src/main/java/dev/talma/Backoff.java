@@ -1,7 +1,7 @@
 package dev.talma;
 
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.SafeToString;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 

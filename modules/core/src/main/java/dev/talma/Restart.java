@@ -1,6 +1,6 @@
 package dev.talma;
 
-import dev.talma.internal.support.SafeToString;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.talma;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.Store;
 import dev.talma.internal.DurableTypeServices;
-import dev.talma.internal.support.SafeToString;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;

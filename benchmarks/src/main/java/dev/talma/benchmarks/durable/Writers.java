@@ -60,7 +60,7 @@ final class Writers implements AutoCloseable {
   private static List<Row> load(Store store, String prefix) {
     var actors =
         IntStream.range(0, Accounts.COUNT).mapToObj(i -> new ActorId("jdbc", prefix + i)).toList();
-    var loaded = store.load(actors, Instant.now());
+    var loaded = store.load(actors, Instant.now(), 100);
     return IntStream.range(0, Accounts.COUNT)
         .mapToObj(i -> new Row(actors.get(i).name(), loaded.get(i).epoch(), 0, ""))
         .toList();

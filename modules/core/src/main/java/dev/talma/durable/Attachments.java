@@ -36,7 +36,7 @@ public final class Attachments {
     return new Attachments(rows, Optional.of(time));
   }
 
-  /// {@return the changed maps} Only a store with [Store#rows()] gets any.
+  /// {@return the changed maps}
   public List<RowStore.Update> rows() {
     return rows;
   }

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/// The part of a [Store] of format 4 that keeps [events][Event], as JSON.
+/// The part of a [Store] that keeps [events][Event], as JSON.
 ///
 /// An event gets a *position* among the events of its type, but only after its commit, from
 /// [#head]. So a reader that has passed a position never gets a further event below it. Positions

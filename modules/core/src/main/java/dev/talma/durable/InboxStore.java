@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 
-/// The part of a [Store] of format 4 that keeps the messages of [Transactions], until their
+/// The part of a [Store] that keeps the messages of [Transactions], until their
 /// receiver takes them over: see [Remarks#taken()].
 ///
 /// *Threading and failure*: as for [Store], but any thread may call each method.

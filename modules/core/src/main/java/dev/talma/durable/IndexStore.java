@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The part of a [Store] of format 4 that lists actors, and keeps their [indexes][Index].
+/// The part of a [Store] that lists actors, and keeps their [indexes][Index].
 ///
 /// The keys of an actor in an index are *current* if its latest owner has written them, or if they
 /// were [repaired][#repair] and the actor's row has not changed since. So a store recognizes the

@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The parts of a [Change] that only a store of [format][Store#format()] 2 or higher keeps.
+/// Further parts of a [Change], which a store keeps in the same transaction.
 ///
 /// @param failures new entries; each replaces the stored entry with the same id
 /// @param endedFailures the ids of the entries to delete; `failures` contains none of these ids
 /// @param notes notes on the change's replies and late replies, by [StoredReply#request()]
-/// @param journal format 3: the change of the actor's journal; empty if the journal stays as it is
-/// @param keys format 4: for each of these indexes, all keys of the actor. They replace its stored
+/// @param journal the change of the actor's journal; empty if the journal stays as it is
+/// @param keys for each of these indexes, all keys of the actor. They replace its stored
 ///   keys, and are [current][IndexStore] as long as the actor keeps its epoch
-/// @param events format 4: the change of the actor's events; empty if they stay as they are
-/// @param taken format 4: the ids of the messages to delete from the [inbox][InboxStore], because
+/// @param events the change of the actor's events; empty if they stay as they are
+/// @param taken the ids of the messages to delete from the [inbox][InboxStore], because
 ///   the change has them as [sent][Change#sent()] messages
 public record Remarks(
     List<StoredFailure> failures,
@@ -25,7 +25,7 @@ public record Remarks(
     Optional<EventChange> events,
     List<Long> taken) {
 
-  /// Makes remarks without the parts of format 4.
+  /// Makes remarks without keys, events and taken messages.
   ///
   /// @param failures new entries
   /// @param endedFailures the ids of the entries to delete

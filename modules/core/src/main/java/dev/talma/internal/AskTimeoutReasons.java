@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
-import dev.talma.internal.support.SafeToString;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
 import java.time.Duration;

@@ -144,7 +144,7 @@ final class ClassInitializer implements Runnable {
       internal.support.Nanos
       internal.support.RuntimeTimers
       internal.support.SafeLog
-      internal.support.SafeToString
+      plumbing.SafeToString
       internal.support.Spinner
       internal.support.StackReserve
       internal.support.UserCodeTimers

@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.internal.work.CommitHooks;
+import dev.talma.plumbing.SneakyThrow;
 import org.jspecify.annotations.Nullable;
 
 /// Implements [dev.talma.Context#resume]: treats an exception that the actor's code has caught as a
@@ -20,13 +21,13 @@ final class CrashResumption {
         || cell.isEnding()
         || CrashHandler.isFatal(cause)
         || (cell instanceof LoopCell<?> loop && !loop.prepareResume())) {
-      throw rethrow(cause);
+      throw SneakyThrow.of(cause);
     }
     if (cell.commitHooks() != CommitHooks.NONE) {
       if (awaitingRestart(cell) == null) {
         cell.resources().awaitsRestart = cause;
       }
-      throw rethrow(cause);
+      throw SneakyThrow.of(cause);
     }
     LoopSpans.end(cell, cause);
     cell.concludeUnitOfWork(cause);
@@ -47,14 +48,7 @@ final class CrashResumption {
   static void requireNoRestart(ActorRuntime<?> cell) {
     Throwable cause = awaitingRestart(cell);
     if (cause != null) {
-      throw rethrow(cause);
+      throw SneakyThrow.of(cause);
     }
-  }
-
-  /// Throws any exception, also a checked one. It is meant for the runtime, so the methods and lambdas
-  /// between the `catch` and the actor's function need not declare it.
-  @SuppressWarnings("unchecked") // the cast is erased
-  static <E extends Throwable> RuntimeException rethrow(Throwable cause) throws E {
-    throw (E) cause;
   }
 }

@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.MailboxFullException;
 import dev.talma.SystemClosedException;
-import dev.talma.internal.support.SafeToString;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.remote.AskFailure;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -6,7 +6,7 @@ import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.durable.Translator;
-import dev.talma.internal.support.SafeToString;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.remote.AskFailure;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.internal.observe.RuntimeLog;
-import dev.talma.remote.LogThrottle;
+import dev.talma.plumbing.LogThrottle;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 

@@ -7,7 +7,7 @@ import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.TaskResult;
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.SafeToString;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;

@@ -13,8 +13,8 @@ import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
-import dev.talma.internal.support.SafeToString;
 import dev.talma.internal.work.FinalRefusal;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.List;
 

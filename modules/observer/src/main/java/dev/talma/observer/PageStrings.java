@@ -3,6 +3,7 @@ package dev.talma.observer;
 import dev.talma.ActorRef;
 import dev.talma.observation.ActorInspection;
 import dev.talma.observation.ActorInspection.Handled;
+import dev.talma.plumbing.SafeToString;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -24,13 +25,13 @@ final class PageStrings {
   private static final Pattern LIBRARY =
       Pattern.compile(
           "(java|javax|jdk|sun)\\..*"
-              + "|dev\\.talma\\.([A-Z]|(internal|routing|spi|otp|store|cluster)\\.).*");
+              + "|dev\\.talma\\.([A-Z]|(internal|plumbing|routing|spi|otp|store|cluster)\\.).*");
 
   private PageStrings() {}
 
   /// {@return the text of an object, cut after 4,000 characters}
   static String of(Object shown) {
-    return text(shown, "toString", () -> cut(String.valueOf(shown), MAX_LENGTH));
+    return text(shown, "toString", () -> SafeToString.cut(String.valueOf(shown), MAX_LENGTH));
   }
 
   private static String text(Object shown, String method, Supplier<String> text) {
@@ -41,10 +42,6 @@ final class PageStrings {
     } catch (TimeoutException e) {
       return shown.getClass().getName() + " (its " + method + " does not return)";
     }
-  }
-
-  static String cut(String text, int length) {
-    return text.length() <= length ? text : text.substring(0, length) + "…";
   }
 
   /// The texts of an exception.
@@ -63,7 +60,7 @@ final class PageStrings {
             () -> {
               StringWriter text = new StringWriter();
               thrown.printStackTrace(new PrintWriter(text));
-              return cut(text.toString(), MAX_STACK);
+              return SafeToString.cut(text.toString(), MAX_STACK);
             }));
   }
 

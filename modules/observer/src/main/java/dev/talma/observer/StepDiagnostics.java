@@ -3,6 +3,7 @@ package dev.talma.observer;
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.observer.Reply.Trouble;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.inspect.LiveStep;
 import java.time.Duration;
@@ -86,7 +87,7 @@ record StepDiagnostics(WorkflowReader reader, List<LiveStep> running) {
         "Attempt "
             + first.attempt()
             + " has failed with "
-            + PlainText.of(PageStrings.cut(first.error(), SHORT)),
+            + PlainText.of(SafeToString.cut(first.error(), SHORT)),
         "The step is tried again by itself. Repair the cause. The list of workflows finds all with this cause.");
   }
 

@@ -18,6 +18,7 @@ import dev.talma.durable.StoredTimer;
 import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Stored;
 import dev.talma.observer.stored.StoredMaps;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.NewestFirst;
@@ -154,7 +155,7 @@ record StoreReader(ActorSystem system) {
         path(work.receiver()),
         work.reminder().isPresent() ? Optional.empty() : Optional.of(path(work.owner())),
         work.reminder(),
-        PageStrings.cut(work.message(), LONG),
+        SafeToString.cut(work.message(), LONG),
         PlainText.of(work.summary()),
         work.attempts(),
         work.status() == StoredFailure.Status.PARTLY_DONE,
@@ -194,7 +195,7 @@ record StoreReader(ActorSystem system) {
         path(row.actor()),
         row.actor().name(),
         row.label(),
-        PlainText.of(PageStrings.cut(summary, SHORT)),
+        PlainText.of(SafeToString.cut(summary, SHORT)),
         row.changed().map(time -> Math.max(0, -until(time))),
         position.map(Position::call),
         position.flatMap(Position::since).map(time -> Math.max(0, -until(time))));
@@ -354,7 +355,7 @@ record StoreReader(ActorSystem system) {
   private Stored stored(
       Store store, ActorId actor, Loaded data, Optional<Reply.Workflow> workflow) {
     return new Stored(
-        data.state().map(state -> PageStrings.cut(state, LONGEST_STATE)),
+        data.state().map(state -> SafeToString.cut(state, LONGEST_STATE)),
         data.revision(),
         data.timers().stream().map(this::reminder).toList(),
         data.outbox().size(),
@@ -376,7 +377,7 @@ record StoreReader(ActorSystem system) {
         map,
         rows.stream()
             .limit(MAP_ROWS)
-            .map(it -> new RowStore.Row(map, it.key(), PageStrings.cut(it.json(), SHORT)))
+            .map(it -> new RowStore.Row(map, it.key(), SafeToString.cut(it.json(), SHORT)))
             .toList(),
         rows.size() > MAP_ROWS);
   }
@@ -384,7 +385,7 @@ record StoreReader(ActorSystem system) {
   private Alarm reminder(StoredTimer timer) {
     return new Alarm(
         timer.key(),
-        PageStrings.cut(timer.message(), SHORT),
+        SafeToString.cut(timer.message(), SHORT),
         until(timer.due()),
         timer.period().map(Duration::toMillis));
   }

@@ -7,6 +7,7 @@ import dev.talma.observation.Problem;
 import dev.talma.observer.ActorsSnapshot.Busy;
 import dev.talma.observer.Reply.Trouble;
 import dev.talma.observer.Reply.Trouble.Kind;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -257,7 +258,7 @@ final class SystemDiagnostics {
         Kind.CRASHING,
         List.of(path),
         path + " has crashed " + causes.size() + " times in the last minute",
-        "The last exception: " + PlainText.of(PageStrings.cut(causes.getFirst(), SHORT)),
+        "The last exception: " + PlainText.of(SafeToString.cut(causes.getFirst(), SHORT)),
         "The list of crashes shows the messages that led to each crash.",
         Optional.empty(),
         Optional.empty(),

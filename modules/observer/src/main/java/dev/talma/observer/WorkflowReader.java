@@ -4,6 +4,7 @@ import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.workflow.inspect.AllowedSignal;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.KeyFilter;
@@ -97,10 +98,10 @@ record WorkflowReader(ActorSystem system) {
                         it.kind(),
                         it.name(),
                         it.outcome(),
-                        PageStrings.cut(it.value(), SHORT)))
+                        SafeToString.cut(it.value(), SHORT)))
             .toList(),
         whole.hasMore(),
-        whole.result().map(result -> PageStrings.cut(result, LONG)));
+        whole.result().map(result -> SafeToString.cut(result, LONG)));
   }
 
   Reply.Running running(LiveStep step) {

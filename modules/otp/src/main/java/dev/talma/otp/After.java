@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -23,7 +24,7 @@ public sealed interface After {
     public Timeout {
       if (Objects.requireNonNull(time, "time").isNegative()) {
         throw new IllegalArgumentException(
-            "A timeout must not be negative, but is " + TimeText.of(time));
+            "A timeout must not be negative, but is " + SafeToString.of(time));
       }
     }
   }

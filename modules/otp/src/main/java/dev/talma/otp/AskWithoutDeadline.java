@@ -3,6 +3,7 @@ package dev.talma.otp;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
 import dev.talma.Request;
+import dev.talma.plumbing.SneakyThrow;
 import dev.talma.plumbing.SystemMessages;
 import dev.talma.plumbing.SystemRequest;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import dev.talma.Actor;
 import dev.talma.Backoff;
 import dev.talma.Handler;
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -281,7 +282,7 @@ public final class ChildSpec<M> {
         + shutdown
         + (significant ? ", significant" : "")
         + backoff.map(value -> ", " + value).orElse("")
-        + initTimeout.map(value -> ", init timeout " + TimeText.of(value)).orElse("")
+        + initTimeout.map(value -> ", init timeout " + SafeToString.of(value)).orElse("")
         + "]";
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.SneakyThrow;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;

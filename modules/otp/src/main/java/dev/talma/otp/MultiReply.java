@@ -4,6 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.AskException;
 import dev.talma.AskInterruptedException;
 import dev.talma.Request;
+import dev.talma.plumbing.SneakyThrow;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public final class ParallelOptions {
   public ParallelOptions withTimeout(Duration value) {
     if (!Objects.requireNonNull(value, "timeout").isPositive()) {
       throw new IllegalArgumentException(
-          "The timeout must be positive, but is " + TimeText.of(value));
+          "The timeout must be positive, but is " + SafeToString.of(value));
     }
     return new ParallelOptions(limit, Optional.of(value), ordered, isReadByCaller);
   }

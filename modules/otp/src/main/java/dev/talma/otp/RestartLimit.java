@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -18,12 +19,12 @@ record RestartLimit(int restarts, Duration window) {
     }
     if (!Objects.requireNonNull(window, "window").isPositive()) {
       throw new IllegalArgumentException(
-          "The window of the restarts must be positive, but is " + TimeText.of(window));
+          "The window of the restarts must be positive, but is " + SafeToString.of(window));
     }
   }
 
   @Override
   public String toString() {
-    return restarts + " restarts in " + TimeText.of(window);
+    return restarts + " restarts in " + SafeToString.of(window);
   }
 }

@@ -7,6 +7,7 @@ import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.Signal;
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.SneakyThrow;
 import dev.talma.plumbing.SystemMessage;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

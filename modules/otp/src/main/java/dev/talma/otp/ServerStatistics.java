@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 
 /// How much a server has done since its statistics were turned on. Immutable. Two instances are
@@ -35,6 +36,6 @@ public final class ServerStatistics {
   /// {@return the numbers, such as `2 in and 1 out in 1 s`}
   @Override
   public String toString() {
-    return "%d in and %d out in %s".formatted(messagesIn, messagesOut, TimeText.of(time));
+    return "%d in and %d out in %s".formatted(messagesIn, messagesOut, SafeToString.of(time));
   }
 }

@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -15,7 +16,7 @@ public sealed interface Shutdown {
       if (!Objects.requireNonNull(timeout, "timeout").isPositive()) {
         throw new IllegalArgumentException(
             "The time to shut down must be positive, but is "
-                + TimeText.of(timeout)
+                + SafeToString.of(timeout)
                 + "; to kill a child at once, use Shutdown.brutalKill()");
       }
     }

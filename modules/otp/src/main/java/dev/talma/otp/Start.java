@@ -13,6 +13,7 @@ import dev.talma.NoProcessException;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.plumbing.SystemMessages;
 import java.time.Duration;
 import java.util.Objects;
@@ -46,7 +47,7 @@ final class Start {
   static Duration checkInitTimeout(Duration timeout) {
     if (!Objects.requireNonNull(timeout, "init timeout").isPositive()) {
       throw new IllegalArgumentException(
-          "The init timeout must be positive, but is " + TimeText.of(timeout));
+          "The init timeout must be positive, but is " + SafeToString.of(timeout));
     }
     return timeout;
   }
@@ -89,7 +90,7 @@ final class Start {
       ActorRef<?> self = ctx.self();
       AtomicBoolean over = new AtomicBoolean();
       var tooLate =
-          new TimeoutException("init has not returned within " + TimeText.of(initTimeout));
+          new TimeoutException("init has not returned within " + SafeToString.of(initTimeout));
       Runnable kill =
           () -> {
             if (over.compareAndSet(false, true)) {

@@ -1,6 +1,7 @@
 package dev.talma.otp;
 
 import dev.talma.ActorRef;
+import dev.talma.plumbing.SneakyThrow;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;

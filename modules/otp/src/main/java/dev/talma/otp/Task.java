@@ -9,6 +9,8 @@ import dev.talma.ExitReason;
 import dev.talma.NoProcessException;
 import dev.talma.TargetStoppedException;
 import dev.talma.TaskResult;
+import dev.talma.plumbing.SafeToString;
+import dev.talma.plumbing.SneakyThrow;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -349,7 +351,7 @@ public final class Task<R> {
                   + " has not ended in "
                   + (timeout.equals(Start.FOREVER)
                       ? "the time that was left"
-                      : TimeText.of(timeout))
+                      : SafeToString.of(timeout))
                   + ", and continues");
       default -> throw SneakyThrow.of(failure);
     }

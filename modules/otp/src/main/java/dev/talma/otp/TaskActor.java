@@ -10,6 +10,7 @@ import dev.talma.ExitReason;
 import dev.talma.Mailbox;
 import dev.talma.TaskResult;
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.plumbing.SystemMessages;
 import java.time.Duration;
 import java.util.Objects;
@@ -82,7 +83,7 @@ final class TaskActor<R> implements Actor<Object> {
       return NONE;
     }
     ActorRef<?> self = ctx.self();
-    var tooLate = new TimeoutException("the work has not ended within " + TimeText.of(timeout));
+    var tooLate = new TimeoutException("the work has not ended within " + SafeToString.of(timeout));
     TaskResult<R> failure = new TaskResult.Failure<>(ExitReason.crashed(tooLate));
     Runnable cancel =
         () -> {
@@ -103,7 +104,7 @@ final class TaskActor<R> implements Actor<Object> {
     }
     if (!wait.isPositive()) {
       throw new IllegalArgumentException(
-          "The timeout must be positive, but is " + TimeText.of(wait));
+          "The timeout must be positive, but is " + SafeToString.of(wait));
     }
     synchronized (this) {
       return isOver || !self.isAlive()

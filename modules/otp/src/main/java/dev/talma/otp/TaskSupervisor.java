@@ -8,6 +8,7 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.Supervision;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -213,7 +214,7 @@ public final class TaskSupervisor {
   public void stop(Duration grace) {
     if (grace.isNegative()) {
       throw new IllegalArgumentException(
-          "The time must not be negative, but is " + TimeText.of(grace));
+          "The time must not be negative, but is " + SafeToString.of(grace));
     }
     ActorStopper.refuseInside(ref);
     List<ActorRef<?>> left = AskWithoutDeadline.ask(ref, new Close());

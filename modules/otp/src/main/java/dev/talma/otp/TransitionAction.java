@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -32,7 +33,7 @@ sealed interface TransitionAction extends Action {
     public SetTimeout {
       if (Objects.requireNonNull(time, "time").isNegative()) {
         throw new IllegalArgumentException(
-            "A timeout must not be negative, but is " + TimeText.of(time));
+            "A timeout must not be negative, but is " + SafeToString.of(time));
       }
       Objects.requireNonNull(content, "content");
     }

@@ -14,6 +14,7 @@ import dev.talma.ExitReason;
 import dev.talma.NoProcessException;
 import dev.talma.RequestFailedException;
 import dev.talma.otp.ScriptedServer.Msg;
+import dev.talma.plumbing.SneakyThrow;
 import dev.talma.testkit.TestSettings;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;

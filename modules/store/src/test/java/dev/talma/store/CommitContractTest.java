@@ -63,13 +63,13 @@ class CommitContractTest extends OnEachStore {
   void commitAnswersInTheOrderOfItsArgument() {
     List<ActorId> actors =
         Stream.of("d", "a", "c", "b").map(name -> new ActorId("t", name)).toList();
-    List<Loaded> loaded = store.load(actors, NOW);
+    List<Loaded> loaded = store.load(actors, NOW, ALL_MESSAGES);
     long _ = load(actors.get(2)).epoch();
     List<Change> changes = new ArrayList<>();
     for (int i = 0; i < actors.size(); i++) {
       changes.add(Draft.after(actors.get(i), loaded.get(i), 1).state("" + i).change());
     }
-    assertEquals(List.of(STORED, STORED, NOT_OWNER, STORED), store.commit(changes));
+    assertEquals(List.of(STORED, STORED, NOT_OWNER, STORED), commitAll(store, changes));
   }
 
   @Test
@@ -97,13 +97,13 @@ class CommitContractTest extends OnEachStore {
   @Test
   void otherChangesAreStoredIfOneCannotBeStored() {
     List<ActorId> actors = IntStream.range(0, 20).mapToObj(i -> new ActorId("t", "n" + i)).toList();
-    List<Loaded> loaded = store.load(actors, NOW);
+    List<Loaded> loaded = store.load(actors, NOW, ALL_MESSAGES);
     List<Change> changes = new ArrayList<>();
     for (int i = 0; i < actors.size(); i++) {
       String text = i == 7 ? "\"\ud83d\"" : i == 8 ? "\"\0\"" : "\"fine\"";
       changes.add(Draft.after(actors.get(i), loaded.get(i), 1).state(text).change());
     }
-    List<Outcome> outcomes = store.commit(changes);
+    List<Outcome> outcomes = commitAll(store, changes);
     for (int i = 0; i < actors.size(); i++) {
       if (i == 7 || i == 8) {
         Exception cause = assertInstanceOf(Outcome.Rejected.class, outcomes.get(i)).cause();
@@ -112,14 +112,14 @@ class CommitContractTest extends OnEachStore {
         assertEquals(STORED, outcomes.get(i));
       }
     }
-    loaded = store.load(actors, NOW);
+    loaded = store.load(actors, NOW, ALL_MESSAGES);
     assertEquals(18, loaded.stream().filter(each -> each.state().isPresent()).count());
   }
 
   @Test
   void anEmptyGroupIsFine() {
-    assertEquals(List.of(), store.commit(List.of()));
-    assertEquals(List.of(), store.load(List.of(), NOW));
+    assertEquals(List.of(), commitAll(store, List.of()));
+    assertEquals(List.of(), store.load(List.of(), NOW, ALL_MESSAGES));
     assertEquals(List.of(), store.isOwner(List.of()));
     assertEquals(List.of(), store.replies(List.of()));
   }
@@ -166,7 +166,7 @@ class CommitContractTest extends OnEachStore {
             "\ud83d\ude00".repeat(127) + "x",
             "€".repeat(255));
     List<ActorId> actors = names.stream().map(name -> new ActorId("t", name)).toList();
-    List<Loaded> loaded = store.load(actors, NOW);
+    List<Loaded> loaded = store.load(actors, NOW, ALL_MESSAGES);
     List<Change> changes = new ArrayList<>();
     for (int i = 0; i < actors.size(); i++) {
       changes.add(
@@ -178,8 +178,8 @@ class CommitContractTest extends OnEachStore {
               .reply(new StoredReply(names.get(i), "" + i, NOW))
               .change());
     }
-    assertEquals(Collections.nCopies(names.size(), STORED), store.commit(changes));
-    loaded = store.load(actors, NOW);
+    assertEquals(Collections.nCopies(names.size(), STORED), commitAll(store, changes));
+    loaded = store.load(actors, NOW, ALL_MESSAGES);
     for (int i = 0; i < actors.size(); i++) {
       assertEquals(
           new Loaded(

@@ -66,14 +66,14 @@ abstract class DatabaseContract extends StoreFixture {
   @Test
   void otherRowsAreStoredIfDatabaseRefusesOne() throws SQLException {
     List<ActorId> actors = IntStream.range(0, 50).mapToObj(i -> new ActorId("t", "n" + i)).toList();
-    List<Loaded> loaded = store.load(actors, NOW);
+    List<Loaded> loaded = store.load(actors, NOW, ALL_MESSAGES);
     execute(refuseBadStates());
     List<Change> changes = new ArrayList<>();
     for (int i = 0; i < actors.size(); i++) {
       String text = i % 20 == 7 ? "\"bad\"" : "\"good\"";
       changes.add(Draft.after(actors.get(i), loaded.get(i), 1).state(text).change());
     }
-    List<Outcome> outcomes = store.commit(changes);
+    List<Outcome> outcomes = commitAll(store, changes);
     for (int i = 0; i < actors.size(); i++) {
       if (i % 20 == 7) {
         assertInstanceOf(Outcome.Rejected.class, outcomes.get(i));

@@ -102,13 +102,13 @@ final class EachCall implements References {
     this.indexes = noting(IndexStore.class, store.indexes());
     this.events = noting(EventStore.class, store.events());
     this.inbox = noting(InboxStore.class, store.inbox());
-    this.rows = noting(RowStore.class, store.rows().orElseThrow());
+    this.rows = noting(RowStore.class, store.rows());
     this.admin = noting(StoreAdmin.class, store.admin().orElseThrow());
     this.directReads = DirectReads.of(real).map(it -> noting(DirectReads.class, it));
     this.inputs = noting(InputIndexes.class, real.admin().flatMap(InputIndexes::of).orElseThrow());
     this.log = noting(ActionLog.class, admin.actions().orElseThrow());
     this.marks = noting(CrashMarks.class, store.crashMarks().orElseThrow());
-    this.ended = noting(EndedActors.class, store.ended().orElseThrow());
+    this.ended = noting(EndedActors.class, store.ended());
   }
 
   private <T> T noting(Class<T> api, T real) {
@@ -205,10 +205,12 @@ final class EachCall implements References {
               : new JournalChange(true, List.of(), Optional.empty(), false);
       var entries = new Remarks(List.of(), List.of(), Map.of(), Optional.of(journal));
       var stored = Collections.nCopies(actors.size(), StoreFixture.STORED);
-      assertEquals(stored, store.commit(changes, remarks));
-      assertEquals(stored, store.commit(changes, remarks));
+      assertEquals(stored, StoreFixture.commitAll(store, changes, remarks));
+      assertEquals(stored, StoreFixture.commitAll(store, changes, remarks));
       assertEquals(
-          stored, store.commit(flowChanges, Collections.nCopies(flowChanges.size(), entries)));
+          stored,
+          StoreFixture.commitAll(
+              store, flowChanges, Collections.nCopies(flowChanges.size(), entries)));
       var _ = store.due("account", NOW, PAGE);
       var _ = store.messages(actors.getFirst(), Optional.of(actors.getFirst()), 1, 9, PAGE);
       var _ = admin.backlog(Set.of("account", "flow"), NOW);

@@ -57,7 +57,8 @@ class EmptyRowsTest extends OnEachStore {
     deleteEmpty(NOW);
     assertEquals(List.of(true), store.isOwner(List.of(new Store.Owned(ANN, loaded.epoch()))));
     assertEquals(
-        Optional.empty(), store.load(List.of(ANN), NOW.minusSeconds(1)).getFirst().state());
+        Optional.empty(),
+        store.load(List.of(ANN), NOW.minusSeconds(1), ALL_MESSAGES).getFirst().state());
     deleteEmpty(END);
     assertEquals(Optional.empty(), store.read(ANN));
   }
@@ -119,7 +120,8 @@ class EmptyRowsTest extends OnEachStore {
             0,
             NOW,
             "");
-    store.commit(
+    commitAll(
+        store,
         List.of(Draft.after(ANN, load(ANN), 1).expires(END).change()),
         List.of(new Remarks(List.of(parked), List.of(), Map.of())));
     deleteEmpty(END);

@@ -106,7 +106,7 @@ final class HugeActor {
     String of = " of " + actor.name();
     int middle = size / 2;
     var key = new RowStore.Key(actor, "items", "%07d".formatted(middle));
-    RowStore rows = store.rows().orElseThrow();
+    RowStore rows = store.rows();
     page("journal" + of, () -> store.entries(actor, middle, PAGE));
     page("journal for tools" + of, () -> admin.entries(actor, middle, PAGE));
     page("rows" + of, () -> rows.page(key, Optional.empty(), PAGE));

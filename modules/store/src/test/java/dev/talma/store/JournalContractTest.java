@@ -34,7 +34,7 @@ class JournalContractTest extends OnEachStore {
   }
 
   private Outcome commit(Draft draft, Remarks remarks) {
-    return store.commit(List.of(draft.change()), List.of(remarks)).getFirst();
+    return commitAll(store, List.of(draft.change()), List.of(remarks)).getFirst();
   }
 
   @Test
@@ -57,11 +57,12 @@ class JournalContractTest extends OnEachStore {
 
   @Test
   void changeWithoutJournalKeepsItBesideOtherJournals() {
-    List<Loaded> loaded = store.load(List.of(ANN, BOB), NOW);
+    List<Loaded> loaded = store.load(List.of(ANN, BOB), NOW, ALL_MESSAGES);
     commit(Draft.after(ANN, loaded.get(0), 1), journal(false, "open", entry(1, "a")));
     assertEquals(
         List.of(STORED, STORED),
-        store.commit(
+        commitAll(
+            store,
             List.of(
                 Draft.after(ANN, loaded.get(0), 2).state("1").change(),
                 Draft.after(BOB, loaded.get(1), 1).change()),
@@ -104,7 +105,7 @@ class JournalContractTest extends OnEachStore {
   }
 
   private List<String> doneAfterSweep(Instant latest) {
-    assertFalse(store.ended().orElseThrow().deleteUntil("account", latest));
+    assertFalse(store.ended().deleteUntil("account", latest));
     return store.labelled("account", "DONE", "", 9);
   }
 

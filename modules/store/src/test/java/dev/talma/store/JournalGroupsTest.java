@@ -67,8 +67,8 @@ class JournalGroupsTest extends StoreFixture {
     List<Change> changes = group.stream().map(this::change).toList();
     List<Remarks> remarks = group.stream().map(it -> journal(it.entries)).toList();
     List<Outcome> outcomes = group.stream().map(it -> it.isOwner ? STORED : NOT_OWNER).toList();
-    assertEquals(outcomes, store.commit(changes, remarks), group::toString);
-    assertEquals(outcomes, store.commit(changes, remarks), group::toString);
+    assertEquals(outcomes, commitAll(store, changes, remarks), group::toString);
+    assertEquals(outcomes, commitAll(store, changes, remarks), group::toString);
     for (int i = 0; i < group.size(); i++) {
       Case each = group.get(i);
       ActorId actor = changes.get(i).actor();
@@ -88,8 +88,10 @@ class JournalGroupsTest extends StoreFixture {
     if (wanted.row == Row.CHANGED) {
       assertEquals(
           List.of(STORED),
-          store.commit(
-              List.of(Draft.after(actor, loaded, 1).state("1").change()), List.of(journal(0))));
+          commitAll(
+              store,
+              List.of(Draft.after(actor, loaded, 1).state("1").change()),
+              List.of(journal(0))));
     }
     if (!wanted.isOwner) {
       var _ = loadWithRow(actor);
@@ -100,7 +102,7 @@ class JournalGroupsTest extends StoreFixture {
 
   /// Beside a plain actor, a new workflow gets an empty row.
   private Loaded loadWithRow(ActorId actor) {
-    return store.load(List.of(actor, ANN), NOW).getFirst();
+    return store.load(List.of(actor, ANN), NOW, ALL_MESSAGES).getFirst();
   }
 
   private static List<JournalEntry> entries(int count) {

@@ -89,7 +89,7 @@ class LoadContractTest extends OnEachStore {
         new ArrayList<>(
             IntStream.range(0, 1000).mapToObj(i -> new ActorId("t" + i % 7, "n" + i)).toList());
     Collections.shuffle(actors, new Random(1));
-    List<Loaded> loaded = store.load(actors, NOW);
+    List<Loaded> loaded = store.load(actors, NOW, ALL_MESSAGES);
     List<Change> changes = new ArrayList<>();
     for (int i = 0; i < actors.size(); i++) {
       changes.add(
@@ -98,9 +98,9 @@ class LoadContractTest extends OnEachStore {
               .sent(message(i, actors.get(i)))
               .change());
     }
-    assertEquals(Collections.nCopies(1000, STORED), store.commit(changes));
+    assertEquals(Collections.nCopies(1000, STORED), commitAll(store, changes));
     Collections.shuffle(actors, new Random(2));
-    loaded = store.load(actors, NOW);
+    loaded = store.load(actors, NOW, ALL_MESSAGES);
     for (int i = 0; i < actors.size(); i++) {
       assertEquals(Optional.of("\"" + actors.get(i) + "\""), loaded.get(i).state());
       assertEquals(actors.get(i), loaded.get(i).outbox().getFirst().target());
@@ -187,7 +187,7 @@ class LoadContractTest extends OnEachStore {
       List<Integer> order = new ArrayList<>(IntStream.range(0, accepted.length()).boxed().toList());
       Collections.shuffle(order, random);
       List<ActorId> actors = order.stream().map(LoadContractTest::fighter).toList();
-      List<Loaded> loaded = unblocked(() -> store.load(actors, NOW));
+      List<Loaded> loaded = unblocked(() -> store.load(actors, NOW, ALL_MESSAGES));
       for (int changeNumber = 1; changeNumber <= 2; changeNumber++) {
         List<Change> changes = new ArrayList<>();
         for (int i = 0; i < actors.size(); i++) {
@@ -198,7 +198,7 @@ class LoadContractTest extends OnEachStore {
                   .sent(message(each.revision() + changeNumber, BOB))
                   .change());
         }
-        List<Outcome> outcomes = unblocked(() -> store.commit(changes));
+        List<Outcome> outcomes = unblocked(() -> commitAll(store, changes));
         for (int i = 0; i < outcomes.size(); i++) {
           if (outcomes.get(i).equals(STORED)) {
             accepted.incrementAndGet(order.get(i));

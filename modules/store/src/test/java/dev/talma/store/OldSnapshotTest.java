@@ -58,7 +58,7 @@ class OldSnapshotTest extends StoreFixture {
   @Override
   Store open() {
     Store opened = Stores.postgres(source);
-    Loaded _ = opened.load(List.of(ANN), NOW).getFirst();
+    Loaded _ = opened.load(List.of(ANN), NOW, ALL_MESSAGES).getFirst();
     return opened;
   }
 

@@ -74,6 +74,6 @@ class PostgresDriverTest extends StoreFixture {
     assertEquals(STORED, commit(Draft.after(ANN, load(ANN), 1).state("1")));
     assertEquals(
         List.of(Optional.of("1"), Optional.empty()),
-        store.load(List.of(ANN, BOB), NOW).stream().map(Loaded::state).toList());
+        store.load(List.of(ANN, BOB), NOW, ALL_MESSAGES).stream().map(Loaded::state).toList());
   }
 }

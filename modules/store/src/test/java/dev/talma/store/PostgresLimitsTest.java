@@ -52,7 +52,8 @@ class PostgresLimitsTest extends StoreFixture {
   }
 
   private List<Store.Outcome> commitAll(Draft... drafts) {
-    return store.commit(
+    return commitAll(
+        store,
         Stream.of(drafts).map(Draft::change).toList(),
         Collections.nCopies(drafts.length, Remarks.none()));
   }
@@ -157,7 +158,7 @@ class PostgresLimitsTest extends StoreFixture {
         create trigger slow after delete on talma_state referencing old table as gone
         for each statement execute function slow()\
         """);
-    while (store.ended().orElseThrow().deleteUntil("trip", NOW)) {
+    while (store.ended().deleteUntil("trip", NOW)) {
       // more is left
     }
     assertEquals(List.of(), store.labelled("trip", "DONE", "", 99));

@@ -72,7 +72,8 @@ class PostgresStoreTest extends DatabaseContract {
         Statement statement = other.createStatement()) {
       other.setAutoCommit(false);
       lock(statement, BOB);
-      var outcomes = CompletableFuture.supplyAsync(() -> unblocked(() -> store.commit(changes)));
+      var outcomes =
+          CompletableFuture.supplyAsync(() -> unblocked(() -> commitAll(store, changes)));
       Await.until(
           "the store waits for the row of Bob",
           () ->
@@ -113,7 +114,7 @@ class PostgresStoreTest extends DatabaseContract {
         create trigger refuse before update on talma_state for each row
         when (new.body::text = '"bad"') execute function refuse()\
         """);
-    List<Store.Outcome> outcomes = store.commit(changes);
+    List<Store.Outcome> outcomes = commitAll(store, changes);
     var rejected = assertInstanceOf(Store.Outcome.Rejected.class, outcomes.getFirst());
     assertTrue(rejected.cause().getMessage().contains("no bad states"));
     assertEquals(new Store.Outcome.Stored(), outcomes.getLast());
@@ -151,7 +152,7 @@ class PostgresStoreTest extends DatabaseContract {
             .map(
                 each ->
                     CompletableFuture.supplyAsync(
-                        () -> each.load(List.of(ANN), NOW).getFirst().epoch()))
+                        () -> each.load(List.of(ANN), NOW, ALL_MESSAGES).getFirst().epoch()))
             .toList();
     assertEquals(8, epochs.stream().map(CompletableFuture::join).distinct().count());
     stores.forEach(Store::close);
@@ -163,7 +164,7 @@ class PostgresStoreTest extends DatabaseContract {
     nowhere.setPortNumbers(new int[] {1});
     try (Store lost = Stores.postgres(nowhere)) {
       StoreException failure =
-          assertThrows(StoreException.class, () -> lost.load(List.of(ANN), NOW));
+          assertThrows(StoreException.class, () -> lost.load(List.of(ANN), NOW, ALL_MESSAGES));
       assertTrue(
           failure.getMessage().contains("Check that the database runs"), failure.getMessage());
     }
@@ -173,7 +174,8 @@ class PostgresStoreTest extends DatabaseContract {
   void anotherKindOfDatabaseIsRefused() {
     try (Store wrong = Stores.postgres(new SQLiteDataSource())) {
       IllegalStateException refusal =
-          assertThrows(IllegalStateException.class, () -> wrong.load(List.of(ANN), NOW));
+          assertThrows(
+              IllegalStateException.class, () -> wrong.load(List.of(ANN), NOW, ALL_MESSAGES));
       assertTrue(refusal.getMessage().contains("leads to SQLite"), refusal.getMessage());
     }
   }
@@ -207,7 +209,7 @@ class PostgresStoreTest extends DatabaseContract {
           grant usage on all sequences in schema %1$s to clerk_%1$s\
           """
               .formatted(schema));
-      assertEquals(0, limited.load(List.of(ANN), NOW).getFirst().revision());
+      assertEquals(0, limited.load(List.of(ANN), NOW, ALL_MESSAGES).getFirst().revision());
       assertEquals(0, limited.countParked());
     }
   }

@@ -56,7 +56,7 @@ class PreparedStatementsTest extends StoreFixture {
   @ValueSource(ints = {1, 2})
   void furtherMixesOfChangesPrepareNoFurtherStatements(int size) throws SQLException {
     List<ActorId> actors = List.of(ANN, BOB).subList(0, size);
-    List<Loaded> loaded = store.load(actors, NOW);
+    List<Loaded> loaded = store.load(actors, NOW, ALL_MESSAGES);
     int beforeLastMixes = 0;
     for (int changeNumber = 1; changeNumber < MIXES; changeNumber++) {
       int mix = MIXES - changeNumber;
@@ -65,7 +65,7 @@ class PreparedStatementsTest extends StoreFixture {
           IntStream.range(0, size)
               .mapToObj(i -> change(Draft.after(actors.get(i), loaded.get(i), number), mix))
               .toList();
-      assertEquals(Collections.nCopies(size, STORED), store.commit(changes));
+      assertEquals(Collections.nCopies(size, STORED), commitAll(store, changes));
       if (mix == 20) {
         beforeLastMixes = prepared();
       }
@@ -82,7 +82,7 @@ class PreparedStatementsTest extends StoreFixture {
     for (int mix = MIXES - 1; mix >= 27; mix--) {
       assertEquals(
           List.of(STORED),
-          store.commit(List.of(change(Draft.after(ANN, loaded, ++changeNumber), mix))));
+          commitAll(store, List.of(change(Draft.after(ANN, loaded, ++changeNumber), mix))));
     }
     int before = prepared();
     try (Connection other = DriverManager.getConnection(url, "postgres", "")) {

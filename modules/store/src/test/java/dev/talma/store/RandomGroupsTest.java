@@ -150,7 +150,7 @@ class RandomGroupsTest {
           store.inbox().messages(actor, ALL).stream().map(StoredMessage::message).toList());
       for (String map : RandomChange.MAPS) {
         var first = new RowStore.Key(actor, map, "");
-        data.put(map, store.rows().orElseThrow().page(first, Optional.empty(), ALL));
+        data.put(map, store.rows().page(first, Optional.empty(), ALL));
       }
       return data;
     }
@@ -208,7 +208,7 @@ class RandomGroupsTest {
           assertSame(model.dataOf(type), tested.dataOf(type), type);
         }
         for (Side side : List.of(model, tested)) { // only this shows the marks of ended workflows
-          boolean _ = side.store.ended().orElseThrow().deleteUntil("flow", NOW);
+          boolean _ = side.store.ended().deleteUntil("flow", NOW);
         }
       }
     }

@@ -44,7 +44,6 @@ class RowContractTest extends OnEachStore {
   private List<String> values(ActorId actor) {
     return store
         .rows()
-        .orElseThrow()
         .page(new RowStore.Key(actor, "items", ""), Optional.empty(), 20_000)
         .stream()
         .map(RowStore.Row::json)

@@ -28,8 +28,8 @@ class SearchPathTest extends StoreFixture {
   SearchPathTest() throws SQLException {
     source = TestPostgres.newDatabase("create schema " + FIRST);
     try (Store bank = Stores.postgres(source)) {
-      Loaded loaded = bank.load(List.of(ANN), NOW).getFirst();
-      bank.commit(List.of(Draft.after(ANN, loaded, 1).state("500").change()));
+      Loaded loaded = bank.load(List.of(ANN), NOW, ALL_MESSAGES).getFirst();
+      commitAll(bank, List.of(Draft.after(ANN, loaded, 1).state("500").change()));
     }
     Sql.run(
         source,
@@ -89,7 +89,7 @@ class SearchPathTest extends StoreFixture {
   void tablesStayInUseWhenAnotherSystemCreatesItsOwn() throws SQLException {
     Loaded ann = load(ANN);
     try (Store game = open()) {
-      game.load(List.of(SCORE), NOW);
+      game.load(List.of(SCORE), NOW, ALL_MESSAGES);
     }
     assertEquals(STORED, commit(Draft.after(ANN, ann, 1).state("600")));
     store.close();

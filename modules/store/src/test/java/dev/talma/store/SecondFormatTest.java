@@ -49,7 +49,7 @@ class SecondFormatTest extends OnEachStore {
   }
 
   private Store.Outcome commit(Draft draft, Remarks remarks) {
-    return store.commit(List.of(draft.change()), List.of(remarks)).getFirst();
+    return commitAll(store, List.of(draft.change()), List.of(remarks)).getFirst();
   }
 
   private Store.Outcome put(int revision, StoredFailure... failures) {
@@ -73,7 +73,7 @@ class SecondFormatTest extends OnEachStore {
 
   @Test
   void formerOwnerCannotPark() {
-    var _ = store.load(List.of(ODD), NOW);
+    var _ = store.load(List.of(ODD), NOW, ALL_MESSAGES);
     assertEquals(new Store.Outcome.NotOwner(), put(1, failure("1", Status.PARKED, NOW)));
     assertEquals(0, store.countParked());
   }
@@ -108,7 +108,7 @@ class SecondFormatTest extends OnEachStore {
 
   @Test
   void idOfParkedMessageStaysUntilTheMessageIsDiscarded() {
-    Loaded bob = store.load(List.of(BOB), NOW).getFirst();
+    Loaded bob = store.load(List.of(BOB), NOW, ALL_MESSAGES).getFirst();
     commit(
         Draft.after(BOB, bob, 1)
             .reply(new StoredReply("7", "0", NOW, Optional.of(new MessageId(ODD, 7)))),

@@ -89,7 +89,7 @@ class SqliteStoreTest extends DatabaseContract {
       } while (last < 20);
     }
     store = open();
-    for (Loaded loaded : store.load(StoreProcess.ACTORS, NOW)) {
+    for (Loaded loaded : store.load(StoreProcess.ACTORS, NOW, ALL_MESSAGES)) {
       assertTrue(loaded.revision() >= last, loaded.revision() + " after " + last);
       assertEquals(Optional.of("" + loaded.revision()), loaded.state());
     }
@@ -107,7 +107,7 @@ class SqliteStoreTest extends DatabaseContract {
       Files.copy(killed, withoutLog);
     }
     try (Store copy = Stores.sqlite(withoutLog)) {
-      assertEquals(Optional.of("1"), copy.load(List.of(ANN), NOW).getFirst().state());
+      assertEquals(Optional.of("1"), copy.load(List.of(ANN), NOW, ALL_MESSAGES).getFirst().state());
     }
   }
 
@@ -122,14 +122,16 @@ class SqliteStoreTest extends DatabaseContract {
     List<CompletableFuture<Store.Outcome>> changes =
         IntStream.range(0, 8).mapToObj(i -> changeOften(nodes.get(i), "node " + i)).toList();
     changes.forEach(change -> assertEquals(new Store.Outcome.Stored(), change.join()));
-    Loaded former = nodes.get(0).load(List.of(ANN), NOW).getFirst();
-    Loaded present = nodes.get(1).load(List.of(ANN), NOW).getFirst();
+    Loaded former = nodes.get(0).load(List.of(ANN), NOW, ALL_MESSAGES).getFirst();
+    Loaded present = nodes.get(1).load(List.of(ANN), NOW, ALL_MESSAGES).getFirst();
     assertEquals(
         new Store.Outcome.NotOwner(),
-        nodes.get(0).commit(List.of(Draft.after(ANN, former, 1).state("1").change())).getFirst());
+        commitAll(nodes.get(0), List.of(Draft.after(ANN, former, 1).state("1").change()))
+            .getFirst());
     assertEquals(
         new Store.Outcome.Stored(),
-        nodes.get(1).commit(List.of(Draft.after(ANN, present, 1).state("1").change())).getFirst());
+        commitAll(nodes.get(1), List.of(Draft.after(ANN, present, 1).state("1").change()))
+            .getFirst());
     nodes.forEach(Store::close);
   }
 
@@ -137,11 +139,11 @@ class SqliteStoreTest extends DatabaseContract {
     return CompletableFuture.supplyAsync(
         () -> {
           ActorId actor = new ActorId("t", name);
-          Loaded loaded = node.load(List.of(actor), NOW).getFirst();
+          Loaded loaded = node.load(List.of(actor), NOW, ALL_MESSAGES).getFirst();
           Store.Outcome outcome = new Store.Outcome.Stored();
           for (int i = 1; i <= 50 && outcome instanceof Store.Outcome.Stored; i++) {
             Draft change = Draft.after(actor, loaded, i).state("" + i);
-            outcome = node.commit(List.of(change.change())).getFirst();
+            outcome = commitAll(node, List.of(change.change())).getFirst();
           }
           return outcome;
         });

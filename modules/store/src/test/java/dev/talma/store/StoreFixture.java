@@ -1,13 +1,17 @@
 package dev.talma.store;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.BlockedActorsException;
+import dev.talma.durable.Change;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.Remarks;
 import dev.talma.durable.Store;
 import dev.talma.durable.Store.Outcome;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 /// The base of tests that call a store.
 abstract class StoreFixture {
   static final Instant NOW = Instant.parse("2026-01-31T12:00:00.123456Z");
+  static final int ALL_MESSAGES = Integer.MAX_VALUE;
   static final ActorId ANN = new ActorId("account", "ann");
   static final ActorId BOB = new ActorId("account", "bob");
 
@@ -41,11 +46,19 @@ abstract class StoreFixture {
   }
 
   Loaded load(ActorId actor) {
-    return store.load(List.of(actor), NOW).getFirst();
+    return store.load(List.of(actor), NOW, ALL_MESSAGES).getFirst();
   }
 
   Outcome commit(Draft draft) {
-    return store.commit(List.of(draft.change())).getFirst();
+    return commitAll(store, List.of(draft.change())).getFirst();
+  }
+
+  static List<Outcome> commitAll(Store store, List<Change> changes) {
+    return commitAll(store, changes, Collections.nCopies(changes.size(), Remarks.none()));
+  }
+
+  static List<Outcome> commitAll(Store store, List<Change> changes, List<Remarks> remarks) {
+    return store.commit(changes, remarks, Collections.nCopies(changes.size(), Attachments.none()));
   }
 
   /// Repeats a call, as the runtime does, while another transaction blocks it.

@@ -1,5 +1,7 @@
 package dev.talma.store;
 
+import static dev.talma.store.StoreFixture.ALL_MESSAGES;
+
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Loaded;
@@ -48,7 +50,7 @@ final class StoreProcess implements AutoCloseable {
   /// @param args the file
   public static void main(String... args) {
     try (Store store = Stores.sqlite(Path.of(args[0]))) {
-      List<Loaded> loaded = store.load(ACTORS, StoreFixture.NOW);
+      List<Loaded> loaded = store.load(ACTORS, StoreFixture.NOW, ALL_MESSAGES);
       for (int changeNumber = 1; ; changeNumber++) {
         List<Change> changes = new ArrayList<>();
         for (int i = 0; i < ACTORS.size(); i++) {
@@ -57,7 +59,7 @@ final class StoreProcess implements AutoCloseable {
                   .state("" + changeNumber)
                   .change());
         }
-        List<Store.Outcome> _ = store.commit(changes);
+        List<Store.Outcome> _ = StoreFixture.commitAll(store, changes);
         System.out.println(changeNumber);
       }
     } catch (StoreException e) {

@@ -19,7 +19,7 @@ class TimeContractTest extends OnEachStore {
   @Test
   void actorsToWakeComeInOrderOfTheirWakeTimes() {
     List<ActorId> actors = IntStream.range(0, 5).mapToObj(i -> new ActorId("t", "n" + i)).toList();
-    List<Loaded> loaded = store.load(actors, NOW);
+    List<Loaded> loaded = store.load(actors, NOW, ALL_MESSAGES);
     int[] seconds = {3, 1, 9, 2, 0};
     for (int i = 0; i < 5; i++) {
       commit(Draft.after(actors.get(i), loaded.get(i), 1).wake(NOW.plusSeconds(seconds[i])));
@@ -47,7 +47,7 @@ class TimeContractTest extends OnEachStore {
         store.replies(List.of(new RequestId(ANN, "old"), new RequestId(ANN, "new"))));
     assertEquals(STORED, commit(Draft.after(ANN, ann, 2)), "cleaning does not change the owner");
     Instant before = NOW.minusSeconds(60);
-    List<Loaded> loaded = store.load(List.of(ANN, BOB), before);
+    List<Loaded> loaded = store.load(List.of(ANN, BOB), before, ALL_MESSAGES);
     assertEquals(Optional.empty(), loaded.get(0).state());
     assertEquals(Optional.of("2"), loaded.get(1).state());
   }
@@ -87,7 +87,7 @@ class TimeContractTest extends OnEachStore {
     Loaded loaded = load(ANN);
     commit(Draft.after(ANN, loaded, 1).state("1").expires(NOW.plusSeconds(1)));
     assertEquals(Optional.of("1"), load(ANN).state());
-    Loaded expired = store.load(List.of(ANN), NOW.plusSeconds(1)).getFirst();
+    Loaded expired = store.load(List.of(ANN), NOW.plusSeconds(1), ALL_MESSAGES).getFirst();
     assertEquals(Optional.empty(), expired.state());
     commit(Draft.after(ANN, expired, 1));
     assertEquals(Optional.empty(), load(ANN).state(), "it does not come back");

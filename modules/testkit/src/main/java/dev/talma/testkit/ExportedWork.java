@@ -146,7 +146,7 @@ public final class ExportedWork {
               .formatted(PlainText.of(actor.toString())));
     }
     List<RowStore.Update> rows = rows(type);
-    Loaded empty = store.load(List.of(actor), system.settings().timeSource().now()).getFirst();
+    Loaded empty = store.load(List.of(actor), system.settings().timeSource().now(), 1).getFirst();
     var change =
         new Change(
             actor,
@@ -168,10 +168,8 @@ public final class ExportedWork {
             .filter(_ -> type.hasJournal());
     var remarks = List.of(new Remarks(List.of(), List.of(), Map.of(), journal));
     Store.Outcome outcome =
-        (rows.isEmpty()
-                ? store.commit(List.of(change), remarks)
-                : store.commit(
-                    List.of(change), remarks, List.of(Attachments.none().withRows(rows))))
+        store
+            .commit(List.of(change), remarks, List.of(Attachments.none().withRows(rows)))
             .getFirst();
     if (!(outcome instanceof Store.Outcome.Stored)) {
       throw new IllegalStateException("The store has refused the export " + file + ": " + outcome);

@@ -266,7 +266,7 @@ final class FaultInjector {
         if (nodes().all().size() > 1) {
           inProgress = clock.fork("a move", () -> nodes().move(node));
         } else {
-          var _ = FaultyStore.of(node).real.load(List.of(actor), clock.now());
+          var _ = FaultyStore.of(node).real.load(List.of(actor), clock.now(), 1);
         }
       }
       case REPEATED_REQUEST, LOST_SERVICE_ANSWER, SERVICE_OUTAGE ->

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: any thread.
 final class FaultyStore implements InvocationHandler {
   private static final Set<Class<?>> PARTS =
-      Set.of(IndexStore.class, EventStore.class, InboxStore.class);
+      Set.of(
+          IndexStore.class, EventStore.class, InboxStore.class, EndedActors.class, RowStore.class);
 
   final Store real;
   private final Set<String> types;
@@ -91,14 +92,8 @@ final class FaultyStore implements InvocationHandler {
     if (PARTS.contains(method.getReturnType())) {
       return part(method.getReturnType(), Objects.requireNonNull(call.run()));
     }
-    if (method.getName().equals("ended")) {
-      return real.ended().map(it -> part(EndedActors.class, it));
-    }
     if (method.getName().equals("crashMarks")) {
       return Optional.empty(); // no item is the cause of a simulated crash
-    }
-    if (method.getName().equals("rows")) {
-      return real.rows().map(rows -> part(RowStore.class, rows));
     }
     if (method.getName().equals("feature")) {
       return call.run(); // a system looks for features during an outage, too

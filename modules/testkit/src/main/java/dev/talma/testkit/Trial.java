@@ -11,6 +11,7 @@ import dev.talma.SystemSettings;
 import dev.talma.TalmaException;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -241,7 +242,7 @@ public final class Trial {
   public void sleep(Duration time) {
     if (time.isNegative()) {
       throw new IllegalArgumentException(
-          "The time must not be negative, but is " + WaitDeadline.text(time));
+          "The time must not be negative, but is " + SafeToString.of(time));
     }
     if (clock.isLoad()) {
       plan.pause(false);

@@ -2,6 +2,7 @@ package dev.talma.testkit;
 
 import dev.talma.ActorSystem;
 import dev.talma.observation.Counters;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +58,7 @@ final class TrialDriver {
         clock.fail(
             hang(
                 "The trial has not ended after %s of real time, at %s on its clock. End endless work before settle(), or call withPatience."
-                    .formatted(WaitDeadline.text(patience), clock.now())));
+                    .formatted(SafeToString.of(patience), clock.now())));
       }
     }
   }

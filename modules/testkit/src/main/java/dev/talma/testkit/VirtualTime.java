@@ -3,6 +3,7 @@ package dev.talma.testkit;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -251,7 +252,7 @@ public final class VirtualTime implements TimeSource {
     if (by.isNegative()) {
       throw new IllegalArgumentException(
           "The clock cannot go back; the duration must not be negative, but is "
-              + WaitDeadline.text(by));
+              + SafeToString.of(by));
     }
     move(() -> after(elapsed, by));
   }
@@ -307,7 +308,7 @@ public final class VirtualTime implements TimeSource {
   /// {@return the elapsed time and the number of pending timers}
   @Override
   public String toString() {
-    return "virtual time +" + WaitDeadline.text(elapsed()) + ", " + pending() + " timers set";
+    return "virtual time +" + SafeToString.of(elapsed()) + ", " + pending() + " timers set";
   }
 
   /// Moves the clock to an instant, unless the clock is already past this instant. Runs the timers
@@ -455,7 +456,7 @@ public final class VirtualTime implements TimeSource {
       if (inThisInstant > MAX_TIMERS_AT_ONE_INSTANT) {
         throw new IllegalStateException(
             "More than 1,000,000 timers ran at one instant ("
-                + WaitDeadline.text(elapsed())
+                + SafeToString.of(elapsed())
                 + " after the start). Does a timer set itself again without a delay?");
       }
       due.get().task.run();

@@ -1,5 +1,6 @@
 package dev.talma.testkit;
 
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 
@@ -30,7 +31,8 @@ final class WaitDeadline {
   /// @return the limit, at most 365 days
   static Duration check(Duration patience) {
     if (!patience.isPositive()) {
-      throw new IllegalArgumentException("Patience must be positive, but is " + text(patience));
+      throw new IllegalArgumentException(
+          "Patience must be positive, but is " + SafeToString.of(patience));
     }
     return bounded(patience);
   }
@@ -45,52 +47,12 @@ final class WaitDeadline {
 
   /// {@return the time since the start of the wait, as text}
   String soFar() {
-    return text(Duration.ofNanos(System.nanoTime() - begin));
+    return SafeToString.of(Duration.ofNanos(System.nanoTime() - begin));
   }
 
   /// {@return the time limit, as text}
   String limit() {
-    return text(Duration.ofNanos(limit));
-  }
-
-  /// {@return a duration as text: `3 s`, `1.25 s`, `20 ms`, `2 h 5 min`}
-  static String text(Duration duration) {
-    if (duration.isNegative()) {
-      return "-" + text(duration.negated());
-    }
-    if (duration.compareTo(Duration.ofMillis(1)) < 0) {
-      return duration.toNanos() == 0 ? "0 s" : decimal(duration.toNanos(), 1_000) + " µs";
-    }
-    if (duration.compareTo(Duration.ofSeconds(1)) < 0) {
-      return decimal(duration.toNanos(), 1_000_000) + " ms";
-    }
-    if (duration.compareTo(Duration.ofMinutes(1)) < 0) {
-      return decimal(duration.toMillis(), 1_000) + " s";
-    }
-    StringBuilder text = new StringBuilder();
-    append(text, duration.toHours(), "h");
-    append(text, duration.toMinutesPart(), "min");
-    append(text, duration.toSecondsPart(), "s");
-    return text.toString();
-  }
-
-  private static void append(StringBuilder text, long count, String unit) {
-    if (count > 0) {
-      text.append(text.isEmpty() ? "" : " ").append(count).append(' ').append(unit);
-    }
-  }
-
-  /// {@return the quotient as text, with up to three significant digits and without trailing zeros}
-  private static String decimal(long count, long unit) {
-    long whole = count / unit;
-    int digits = whole >= 100 ? 0 : whole >= 10 ? 1 : 2;
-    long scale = digits == 0 ? 1 : digits == 1 ? 10 : 100;
-    long part = count % unit * scale / unit;
-    if (part == 0) {
-      return Long.toString(whole);
-    }
-    String fraction = String.format("%0" + digits + "d", part);
-    return whole + "." + (fraction.endsWith("0") ? fraction.substring(0, digits - 1) : fraction);
+    return SafeToString.of(Duration.ofNanos(limit));
   }
 
   private static Duration bounded(Duration patience) {

@@ -323,8 +323,7 @@ public final class WorkflowType<I, R> {
   /// Before you make a type strict that has stored workflows, follow the steps in
   /// `docs/reference/non-strict-workflows.md#make-a-type-strict`.
   ///
-  /// A workflow keeps the mode with which it has started. On a node with an older Talma, a strict
-  /// workflow is stuck and runs no code, until that node is upgraded.
+  /// A workflow keeps the mode with which it has started.
   public WorkflowType<I, R> strict() {
     return with(copy -> copy.isStrict = true);
   }

@@ -193,7 +193,8 @@ class BadDaysTest {
     Await.until("the receiver has ended", () -> !receiver.isAlive());
     system.close();
     assertEquals(
-        List.of(), store.load(List.of(new ActorId("book", "a")), time.now()).getFirst().outbox());
+        List.of(),
+        store.load(List.of(new ActorId("book", "a")), time.now(), 100).getFirst().outbox());
   }
 
   private static Actor<Book> readsOne() {

@@ -47,7 +47,7 @@ class ManyDueTest {
       var change =
           new Change(
               actor,
-              store.load(List.of(actor), due).getFirst().epoch(),
+              store.load(List.of(actor), due, 100).getFirst().epoch(),
               1,
               new Change.StateChange.Kept(),
               Optional.of(due),
@@ -58,7 +58,9 @@ class ManyDueTest {
               List.of(),
               List.of(),
               List.of());
-      assertEquals(List.of(new Store.Outcome.Stored()), store.commit(List.of(change)));
+      assertEquals(
+          List.of(new Store.Outcome.Stored()),
+          store.commit(List.of(change), List.of(Remarks.none()), List.of(Attachments.none())));
     }
   }
 

@@ -271,14 +271,19 @@ class RoundTripsTest {
   void staleAndRepeatedChangesCostOneReadAndCauseNoError() {
     List<ActorId> actors = List.of(new ActorId("counter", "a"), new ActorId("counter", "b"));
     try (Store store = Stores.postgres(source)) {
-      List<Loaded> loaded = store.load(actors, Instant.now());
-      var _ = store.load(actors.subList(1, 2), Instant.now());
+      List<Loaded> loaded = store.load(actors, Instant.now(), 100);
+      var _ = store.load(actors.subList(1, 2), Instant.now(), 100);
       List<Change> group =
           List.of(change(actors.get(0), loaded.get(0)), change(actors.get(1), loaded.get(1)));
       var outcomes = List.of(new Store.Outcome.Stored(), new Store.Outcome.NotOwner());
       for (int attempt = 1; attempt <= 2; attempt++) {
         trips.clear();
-        assertEquals(outcomes, store.commit(group));
+        assertEquals(
+            outcomes,
+            store.commit(
+                group,
+                Collections.nCopies(group.size(), Remarks.none()),
+                Collections.nCopies(group.size(), Attachments.none())));
         assertEquals(2, statements().size(), "attempt " + attempt);
       }
     }

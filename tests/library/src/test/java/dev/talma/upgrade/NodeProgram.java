@@ -5,14 +5,19 @@ import dev.talma.ActorType;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Member;
+import dev.talma.cron.Cron;
+import dev.talma.durable.Intervention;
 import dev.talma.store.Stores;
 import dev.talma.upgrade.Jobs.Attempt;
 import dev.talma.upgrade.Jobs.Plan;
 import dev.talma.workflow.WorkflowHandle;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -22,6 +27,13 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class NodeProgram {
   static final String REPLY = "reply ";
   static final String ATTEMPT = "attempt ";
+
+  /// So many cron jobs that each of two nodes runs one.
+  static final List<ActorType<?>> REPORTS =
+      IntStream.range(0, 24)
+          .<ActorType<?>>mapToObj(
+              i -> Cron.of("0 0 1 1 *", ZoneOffset.UTC).job("report-" + i, (_, _) -> {}))
+          .toList();
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -46,7 +58,7 @@ final class NodeProgram {
         .withNode(name)
         .withBind("127.0.0.1", 0)
         .withPostgres(source)
-        .withTypes(jobs.type.actors(), jobs.clients, Wallet.TYPE)
+        .withTypes(types().toArray(ActorType<?>[]::new))
         .withSystem(
             system ->
                 system
@@ -92,6 +104,7 @@ final class NodeProgram {
       case "transfer" -> wallet(words[1]).ask(new Wallet.Transfer(words[2], 1, wallet(words[3])));
       case "entries" -> wallet(words[1]).ask(new Wallet.Read()).entries();
       case "outcomes" -> node.actor(jobs.clients, words[1]).ask(new Jobs.Client.Read()).all();
+      case "paused" -> Cron.isPaused(node, words[1]);
       case "phase" -> job(words[1]).status().phase();
       case "until" -> job(words[1]).status().until().orElseThrow();
       case "result" -> job(words[1]).result(PATIENCE);
@@ -109,10 +122,19 @@ final class NodeProgram {
       case "note" -> job(words[1]).deliver("note", new Jobs.Note("note by " + name));
       case "cancel" -> job(words[1]).cancel();
       case "order" -> node.actor(jobs.clients, words[1]).ask(new Jobs.Client.Order(words[2]));
+      case "pause" -> perform(Intervention.pauseJob(words[1], name));
+      case "resume" -> perform(Intervention.resumeJob(words[1], name));
       case "unblock" -> unblocked.countDown();
       case "skip" -> time.skip(Jobs.SLEEP);
       case "leave" -> node.close();
       default -> throw new IllegalArgumentException("no command " + words[0]);
+    }
+  }
+
+  private void perform(Intervention wanted) {
+    Optional<String> rejection = wanted.attempt(node);
+    if (rejection.isPresent()) {
+      throw new IllegalStateException(rejection.get());
     }
   }
 
@@ -122,11 +144,13 @@ final class NodeProgram {
     return isSettled ? node.members().stream().map(Member::name).sorted().toList() : List.of();
   }
 
+  private Stream<ActorType<?>> types() {
+    return Stream.concat(
+        Stream.of(jobs.type.actors(), jobs.clients, Wallet.TYPE), REPORTS.stream());
+  }
+
   private ActorType<?> type(String typeName) {
-    return Stream.of(jobs.type.actors(), jobs.clients, Wallet.TYPE)
-        .filter(each -> each.name().equals(typeName))
-        .findFirst()
-        .orElseThrow();
+    return types().filter(each -> each.name().equals(typeName)).findFirst().orElseThrow();
   }
 
   private ActorRef<Wallet> wallet(String wallet) {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.ActorType;
 import dev.talma.support.TestPostgres;
 import dev.talma.upgrade.Jobs.Attempt;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -42,11 +43,6 @@ class ReleasedNodeTest {
   private NodeProcess staying;
   private int names;
 
-  /// {@return the commit of the old node}
-  String release() {
-    return ReleasedCode.COMMIT;
-  }
-
   @AfterEach
   void close() {
     nodes.forEach(NodeProcess::close);
@@ -56,7 +52,7 @@ class ReleasedNodeTest {
   @CsvSource({"old, new", "new, old"})
   void nodesWorkTogetherAndHandOver(String from, String to, @TempDir Path folder)
       throws IOException, SQLException {
-    String released = ReleasedCode.classPath(release(), folder);
+    String released = ReleasedCode.classPath(folder);
     database = TestPostgres.newDatabase("").getUrl();
     leaving = start(from, released);
     leaving.await("members", List.of(from));
@@ -69,14 +65,14 @@ class ReleasedNodeTest {
     staying = start(to, released);
     nodes.forEach(node -> node.await("members", List.of("new", "old")));
     checkHandoffAtJoin();
-    NodeProcess upgraded = to.equals("new") ? staying : leaving;
-    checkRunningNames(upgraded.ask("running wallet"));
+    nodes.forEach(node -> checkRunningNames(node.ask("running wallet")));
     for (NodeProcess caller : nodes) {
       NodeProcess owner = caller == leaving ? staying : leaving;
       checkAsks(caller, owner);
       checkHandles(caller, owner);
       checkParentAndChild(caller, owner);
       checkStartByActor(caller, owner);
+      checkPauseOfJob(caller, owner);
     }
 
     openWallet();
@@ -90,10 +86,8 @@ class ReleasedNodeTest {
     leaving.change("leave");
     staying.await("members", List.of(to));
     afterLeave.forEach(Runnable::run);
-    if (upgraded == staying) {
-      staying.expect("deposit listed first", 1);
-      assertContains("listed", staying.ask("running wallet"));
-    }
+    staying.expect("deposit listed first", 1);
+    assertContains("listed", staying.ask("running wallet"));
     checkAttempts();
   }
 
@@ -103,7 +97,7 @@ class ReleasedNodeTest {
         new NodeProcess(name, isOld ? released : System.getProperty("java.class.path"), database);
     nodes.add(node);
     String code = node.ask("code");
-    Path ofRelease = ReleasedCode.classesOf(release());
+    Path ofRelease = ReleasedCode.classes();
     assertEquals(isOld, code.equals(ofRelease.toString()), name + " runs " + code);
     return node;
   }
@@ -124,7 +118,7 @@ class ReleasedNodeTest {
   }
 
   /// Checks the list of the running wallets, which both nodes contribute to.
-  void checkRunningNames(String answer) {
+  private static void checkRunningNames(String answer) {
     for (int i = 0; i < BEFORE_JOIN; i++) {
       assertTrue(answer.matches(".*\\bearly-" + i + "\\b.*"), answer);
     }
@@ -188,6 +182,19 @@ class ReleasedNodeTest {
     ofActor.await("phase " + job, Phase.WAITING);
     ofActor.change("approve " + job);
     ofActor.await("outcomes " + client, List.of(job + " " + approved(ofJob, ofActor, ofJob)));
+  }
+
+  private void checkPauseOfJob(NodeProcess caller, NodeProcess owner) {
+    String report =
+        NodeProgram.REPORTS.stream()
+            .map(ActorType::name)
+            .filter(type -> owns(owner, type, "job"))
+            .findFirst()
+            .orElseThrow();
+    caller.change("pause " + report);
+    owner.expect("paused " + report, true);
+    caller.change("resume " + report);
+    owner.expect("paused " + report, false);
   }
 
   // --- work that is open when its node leaves

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.Remarks;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.testkit.Await;
@@ -152,14 +154,14 @@ class ActionLogTest extends WorkflowTestBase {
   void recordStaysAsLongAsItsWorkflow() {
     cancelStuckJob();
     assertEquals(1, actionsAfterDays(91));
-    boolean _ = store().ended().orElseThrow().deleteUntil("job", time.now());
+    boolean _ = store().ended().deleteUntil("job", time.now());
     assertEquals(0, actionsAfterDays(93));
   }
 
   @Test
   void recordOutlastsItsWorkflowForNinetyDays() {
     cancelStuckJob();
-    boolean _ = store().ended().orElseThrow().deleteUntil("job", time.now());
+    boolean _ = store().ended().deleteUntil("job", time.now());
     assertEquals(1, actionsAfterDays(89));
     assertTrue(admin().hasData(JOB));
     assertEquals(0, actionsAfterDays(90));
@@ -169,7 +171,7 @@ class ActionLogTest extends WorkflowTestBase {
   void recordDoesNotStayForALaterWorkflowThatMentionsItsId() {
     cancelStuckJob();
     String id = actions().getFirst().instance();
-    boolean _ = store().ended().orElseThrow().deleteUntil("job", time.now());
+    boolean _ = store().ended().deleteUntil("job", time.now());
     replaceState("{\"result\":{\"id\":\"%s\"},\"id\":\"another\"}".formatted(id));
     assertEquals(0, actionsAfterDays(91));
   }
@@ -185,7 +187,7 @@ class ActionLogTest extends WorkflowTestBase {
   }
 
   private void replaceState(String json) {
-    Loaded loaded = store().load(List.of(JOB), time.now()).getFirst();
+    Loaded loaded = store().load(List.of(JOB), time.now(), 100).getFirst();
     var change =
         new Change(
             JOB,
@@ -200,7 +202,9 @@ class ActionLogTest extends WorkflowTestBase {
             List.of(),
             List.of(),
             List.of());
-    assertEquals(List.of(new Store.Outcome.Stored()), store().commit(List.of(change)));
+    assertEquals(
+        List.of(new Store.Outcome.Stored()),
+        store().commit(List.of(change), List.of(Remarks.none()), List.of(Attachments.none())));
   }
 
   private int actionsAfterDays(int days) {

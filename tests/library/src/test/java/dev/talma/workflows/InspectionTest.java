@@ -124,7 +124,6 @@ class InspectionTest extends WorkflowTestBase {
     Preview preview = Preview.of(restart, system());
 
     assertEquals(effects, preview.questions().stream().map(Preview.OpenQuestion::key).toList());
-    assertEquals(preview, Preview.ofText(restart.asPreview().attempt(system()).orElseThrow()));
     assertTrue(Preview.of(restart.withSteps(Set.of(), Set.copyOf(effects)), system()).isPossible());
   }
 }

@@ -13,7 +13,6 @@ import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -82,22 +81,6 @@ class RetentionTest extends WorkflowTestBase {
     assertEquals("late", job().result(LONG));
   }
 
-  /// A store of the program, or an older node, deletes by a reminder.
-  @Test
-  void workflowWithReminderKeepsItsStoredTime() {
-    Supplier<Store> own = stores;
-    stores = () -> withoutSweep(own.get());
-    assertEquals("in", job("old").start("in").result(LONG));
-    stores = own;
-    deploy(1);
-    assertEquals("in", job("new").start("in").result(LONG));
-    passDays(29);
-    awaitDone("old");
-    assertEquals(Phase.DONE, job("old").status().phase());
-    passDays(1);
-    awaitDone();
-  }
-
   @Test
   void failingSweepDoesNotHoldUpTheOtherCleaning() {
     var cleaned = new AtomicBoolean();
@@ -112,15 +95,10 @@ class RetentionTest extends WorkflowTestBase {
                 own.get(),
                 (method, _, call) -> {
                   cleaned.compareAndSet(false, method.equals("clean"));
-                  return method.equals("ended") ? Optional.of(failing) : call.run();
+                  return method.equals("ended") ? failing : call.run();
                 });
     type = type.withRetention(Duration.ofNanos(1)); // so each round has a sweep
     ActorSystem _ = system();
     advanceUntil("the store is cleaned", cleaned::get);
-  }
-
-  private static Store withoutSweep(Store store) {
-    return Spy.on(
-        store, (method, _, call) -> method.equals("ended") ? Optional.empty() : call.run());
   }
 }

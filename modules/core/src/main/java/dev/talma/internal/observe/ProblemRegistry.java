@@ -2,11 +2,11 @@ package dev.talma.internal.observe;
 
 import dev.talma.internal.Telemetry;
 import dev.talma.internal.support.SafeLog;
-import dev.talma.internal.support.SafeToString;
 import dev.talma.jdbc.WarmUp;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
 import dev.talma.observation.Problems;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;

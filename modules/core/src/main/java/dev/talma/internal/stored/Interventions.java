@@ -15,7 +15,7 @@ import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
 import dev.talma.internal.LocalSystem;
-import dev.talma.internal.support.SafeToString;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -198,7 +198,7 @@ public final class Interventions {
   }
 
   private static String truncate(String text) {
-    return text.length() > MAX_STRING_LENGTH ? text.substring(0, MAX_STRING_LENGTH) + "…" : text;
+    return SafeToString.cut(text, MAX_STRING_LENGTH);
   }
 
   /// Runs a change, and records it with its outcome, if the store has an action log.

@@ -1,6 +1,7 @@
 package dev.talma.internal.support;
 
 import dev.talma.durable.ActorId;
+import dev.talma.plumbing.SafeToString;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.talma.internal.support;
 
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.Objects;
 

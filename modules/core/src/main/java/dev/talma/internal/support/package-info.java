@@ -6,7 +6,7 @@
 /// | time | [RuntimeTimers] for the runtime, [UserCodeTimers] for users, [BackgroundWorkClock], [DeadlineParking], [Nanos] |
 /// | threads | [SharedThread], [VirtualThreads], [Spinner], [StackReserve], [OutOfMemoryRetry], [GuardedBy] |
 /// | the log | [SafeLog] |
-/// | texts and types | [ActorNames], [SafeToString], [GenericType] |
+/// | texts and types | [ActorNames], [GenericType] |
 ///
 /// ## Rules
 ///

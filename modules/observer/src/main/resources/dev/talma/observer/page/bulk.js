@@ -133,17 +133,16 @@ async function extent(act, selection, remedy) {
   /** @type {Set<string>} */
   const keys = new Set();
   const sums = () => {
-    const unknown = ["restart", "fork"].includes(remedy.action) ? " A restart or a fork lets cancelled ones run again." : "";
-    const cancelled = Number.isNaN(revived) ? unknown : revived > 0 ? ` Cancelled among them, which would run again: ${revived}.` : "";
+    const cancelled = revived > 0 ? ` Cancelled among them, which would run again: ${revived}.` : "";
     return `${count(total, "workflow", "workflows")}.${cancelled}`;
   };
   for (let after = START, pages = 0; after; pages++) {
     if (pages === MAX_PAGES) return { size: `${number(total)}+`, text: `This changes at least ${sums()}`, counted: null };
     const reply = await countAfter(act, selection, remedy, after);
     if (reply.type === "Failed") return { size: "all", text: `Their number is unknown: ${reply.reason}.`, counted: null };
-    for (const each of reply.counted ?? []) keys.add(keyOf(each)); // an older node does not name them
+    for (const each of reply.counted) keys.add(keyOf(each));
     total += reply.done;
-    revived += reply.revived ?? NaN; // an older node does not count them
+    revived += reply.revived;
     after = reply.next;
   }
   return { size: number(total), text: `This changes ${sums()}`, counted: keys.size === total ? keys : null };

@@ -2,6 +2,7 @@ package dev.talma.workflow.inspect;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.plumbing.SafeToString;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ public record CallList(List<Line> lines, List<String> undone, int leftOut) {
           call.cut(longest),
           valueEntry,
           other,
-          status.map(it -> new Status(it.phase, Timeline.cut(it.detail, longest))));
+          status.map(it -> new Status(it.phase, SafeToString.cut(it.detail, longest))));
     }
   }
 

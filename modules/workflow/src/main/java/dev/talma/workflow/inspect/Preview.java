@@ -7,10 +7,7 @@ import dev.talma.durable.Intervention;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Forecast;
 import dev.talma.workflow.internal.type.WorkflowTypeAdminQueries;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// What a restart or a fork would do.
 ///
@@ -20,7 +17,6 @@ import java.util.regex.Pattern;
 /// @param questions all that the operator still has to answer
 public record Preview(
     boolean isPossible, String summary, List<String> steps, List<OpenQuestion> questions) {
-  private static final Pattern QUESTION = Pattern.compile(Forecast.OPEN + "(.+?): (.*)");
 
   /// Something that Talma cannot know.
   ///
@@ -35,7 +31,14 @@ public record Preview(
       throw operation.notFor(rerun.type());
     }
     Command.Answer answer = type.answer(system, operation);
-    return answer.forecast().map(Preview::of).orElseGet(() -> ofText(answer.refusal().orElse("")));
+    return answer
+        .forecast()
+        .map(Preview::of)
+        .orElseGet(() -> rejected(answer.refusal().orElse("")));
+  }
+
+  private static Preview rejected(String why) {
+    return new Preview(false, why, List.of(), List.of());
   }
 
   private static Preview of(Forecast forecast) {
@@ -46,24 +49,5 @@ public record Preview(
         forecast.questions().stream()
             .map(it -> new OpenQuestion(it.key(), it.text(), it.mayBeUndone()))
             .toList());
-  }
-
-  /// {@return the preview in the text that an older node sends, or in an outright refusal}
-  public static Preview ofText(String text) {
-    List<String> steps = new ArrayList<>();
-    List<OpenQuestion> questions = new ArrayList<>();
-    for (String line : text.lines().skip(1).toList()) {
-      Matcher question = QUESTION.matcher(line);
-      if (question.matches()) {
-        questions.add(new OpenQuestion(question.group(1), question.group(2), true));
-      } else {
-        steps.add(line);
-      }
-    }
-    return new Preview(
-        text.startsWith("These steps of ") || text.startsWith("No step that "),
-        text.lines().findFirst().orElse(""),
-        steps,
-        questions);
   }
 }

@@ -1,6 +1,7 @@
 package dev.talma.workflow.inspect;
 
 import dev.talma.codec.KnownAs;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
@@ -135,7 +136,7 @@ public record Step(
         kind,
         name,
         outcome,
-        Timeline.cut(value, longest),
+        SafeToString.cut(value, longest),
         begin,
         millis,
         attempts,

@@ -2,6 +2,7 @@ package dev.talma.workflow.inspect;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.workflow.internal.model.PhaseLabels;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public final class Summary {
       include(
           position.since().orElse(Instant.MAX),
           position.since().orElse(Instant.MIN),
-          Timeline.cut(position.message(), MAX_MESSAGE));
+          SafeToString.cut(position.message(), MAX_MESSAGE));
       workflows.add(workflow);
     }
 

@@ -1,6 +1,7 @@
 package dev.talma.workflow.inspect;
 
 import dev.talma.codec.KnownAs;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.model.Branch;
 import dev.talma.workflow.internal.model.Call;
@@ -77,7 +78,7 @@ public record Timeline(
     return new Timeline(
         shortened(steps, most, longest),
         shortened(open, most, longest),
-        progress.map(it -> cut(it, longest)),
+        progress.map(it -> SafeToString.cut(it, longest)),
         origin,
         fork,
         trace);
@@ -88,10 +89,6 @@ public record Timeline(
         .filter(it -> it < most / 2 || it >= all.size() - most / 2)
         .mapToObj(it -> all.get(it).cut(longest))
         .toList();
-  }
-
-  static String cut(String text, int longest) {
-    return text.length() <= longest ? text : text.substring(0, longest) + "…";
   }
 
   /// @param unfinished the outcome of a parallel step whose end is not among the entries

@@ -13,6 +13,7 @@ import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
 import dev.talma.cluster.NodeId;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
@@ -289,7 +290,7 @@ class EventsTest extends DataTestBase {
   void deletionInTheCommitOfTheLastEventsKeepsTheirNumber() {
     var actor = new ActorId("order", "a");
     try (Store store = stores.get()) {
-      long epoch = store.load(List.of(actor), time.now()).getFirst().epoch();
+      long epoch = store.load(List.of(actor), time.now(), 100).getFirst().epoch();
       var change =
           new Change(
               actor,
@@ -316,7 +317,8 @@ class EventsTest extends DataTestBase {
                       Optional.empty(),
                       Map.of(),
                       Optional.of(new EventChange(5, List.of())),
-                      List.of()))));
+                      List.of())),
+              List.of(Attachments.none())));
     }
     change("a", "open");
     assertEquals(List.of("a6 open"), events("a"));

@@ -317,7 +317,7 @@ class FindWorkflowsTest extends DataTestBase {
     assertEquals(2, names(ACME).size());
     deploy(PLAIN);
     if (setup == Setup.MEMORY) { // no older node can share this store
-      assertFalse(stores.get().ended().orElseThrow().deleteUntil("sale", time.now()));
+      assertFalse(stores.get().ended().deleteUntil("sale", time.now()));
     } else {
       List.of("entry", "state", "ended").forEach(table -> sql("delete from talma_" + table));
     }

@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -75,7 +74,7 @@ class RowCostsTest {
     RowStore counting =
         proxy(
             RowStore.class,
-            store.rows().orElseThrow(),
+            store.rows(),
             "page",
             page -> {
               read.addAndGet(((List<?>) page).size());
@@ -84,7 +83,7 @@ class RowCostsTest {
     change(
         store, ctx -> IntStream.range(1_000, 1_300).forEach(i -> ctx.rows(COUNTS).put("" + i, i)));
     change(
-        proxy(Store.class, store, "rows", _ -> Optional.of(counting)),
+        proxy(Store.class, store, "rows", _ -> counting),
         ctx -> {
           for (int i = 1_000 + staying; i < 1_300; i++) {
             assertEquals(i, ctx.rows(COUNTS).after("", staying + 1).lastEntry().getValue());

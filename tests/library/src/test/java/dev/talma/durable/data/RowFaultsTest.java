@@ -11,7 +11,6 @@ import dev.talma.ActorType;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Rows;
-import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Rehearsal;
@@ -202,10 +201,7 @@ class RowFaultsTest {
 
   @Test
   @Tag("DA-27")
-  void unfitStoreOrTypeIsRefused() {
-    Store own =
-        Spy.on(store, (method, _, call) -> method.equals("rows") ? Optional.empty() : call.run());
-    assertFails("\"shelf\" has rows, and the store", () -> start(own, shelf.type).close());
+  void unfitTypeIsRefused() {
     assertFails(
         "rows cannot be stored",
         () -> start(store, shelf.bare.withRows(Rows.of("t", Thread.class))).close());

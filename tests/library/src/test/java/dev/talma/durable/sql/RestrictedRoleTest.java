@@ -199,7 +199,7 @@ class RestrictedRoleTest extends OnPostgres {
       String text =
           assertThrows(
                   StoreException.class,
-                  () -> store.load(List.of(new ActorId("till", "1")), Instant.EPOCH))
+                  () -> store.load(List.of(new ActorId("till", "1")), Instant.EPOCH, 100))
               .getMessage();
       assertTrue(text.contains("delete on table talma_timer to"), text);
     }

@@ -54,16 +54,6 @@ class StoreFeaturesTest extends OnPostgres {
     assertTrue(seen.contains("load"), seen::toString);
   }
 
-  /// A class that was written before `Store.feature` inherits the default, which finds nothing.
-  @Test
-  @Tag("DU-47")
-  void wrapperWithoutFeaturesStillPublishesItsSqlCalls() throws SQLException {
-    wrapper = (method, _, call) -> method.equals("feature") ? Optional.empty() : call.run();
-    start(Shop.ACCOUNT);
-    assertEquals(List.of("account"), sql("select distinct type from talma_examples"));
-    awaitHistory(system, Shop.ACCOUNT, "ann");
-  }
-
   @Test
   @Tag("DU-47")
   void systemOfASimulationIsAnInstance() {

@@ -2,7 +2,7 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ActorRef;
 import dev.talma.cluster.NodeId;
-import dev.talma.remote.LogThrottle;
+import dev.talma.plumbing.LogThrottle;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.talma.cluster.internal.transport;
 
 import dev.talma.jdbc.WarmUp;
-import dev.talma.remote.LogThrottle;
+import dev.talma.plumbing.LogThrottle;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;

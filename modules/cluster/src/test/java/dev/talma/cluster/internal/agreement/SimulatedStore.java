@@ -1,9 +1,11 @@
 package dev.talma.cluster.internal.agreement;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.Remarks;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredReply;
 import dev.talma.store.MemoryStore;
@@ -55,7 +57,7 @@ final class SimulatedStore {
     clock.at(
         delay(),
         () -> {
-          Loaded loaded = store.load(List.of(actor), NOW).getFirst();
+          Loaded loaded = store.load(List.of(actor), NOW, 1).getFirst();
           if (!fails) {
             clock.at(delay(), () -> onResult.accept(loaded));
           }
@@ -83,7 +85,10 @@ final class SimulatedStore {
 
   private Store.Outcome commit(Change change) {
     long before = count(change.actor());
-    Store.Outcome outcome = store.commit(List.of(change)).getFirst();
+    Store.Outcome outcome =
+        store
+            .commit(List.of(change), List.of(Remarks.none()), List.of(Attachments.none()))
+            .getFirst();
     long after = count(change.actor());
     Set<String> known = applied.computeIfAbsent(change.actor(), _ -> new HashSet<>());
     if (outcome instanceof Store.Outcome.NotOwner) {

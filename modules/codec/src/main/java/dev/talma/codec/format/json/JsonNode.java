@@ -1,5 +1,6 @@
 package dev.talma.codec.format.json;
 
+import dev.talma.plumbing.SafeToString;
 import java.util.List;
 import java.util.Map;
 
@@ -50,6 +51,6 @@ sealed interface JsonNode {
   }
 
   private static String shortened(String text) {
-    return text.length() <= 40 ? text : text.substring(0, 40) + "…";
+    return SafeToString.cut(text, 40);
   }
 }

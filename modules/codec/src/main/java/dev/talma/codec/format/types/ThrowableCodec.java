@@ -1,6 +1,7 @@
 package dev.talma.codec.format.types;
 
 import dev.talma.codec.RemoteCause;
+import dev.talma.plumbing.SafeToString;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ public final class ThrowableCodec {
   public static @Nullable String said(Object by, Supplier<@Nullable String> text) {
     try {
       @Nullable String said = text.get();
-      return said == null || said.length() <= CHARS ? said : said.substring(0, CHARS) + "…";
+      return said == null ? null : SafeToString.cut(said, CHARS);
     } catch (Throwable itself) {
       return "a " + by.getClass().getName() + " whose own text cannot be read";
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The parked work in a store of format 2. A retry goes through the owner of the work, because it
+/// The parked work in a store. A retry goes through the owner of the work, because it
 /// changes the owner's stored messages or reminders.
 public record StoredParkedWork(Store store, SystemHost host) implements ParkedWork {
 

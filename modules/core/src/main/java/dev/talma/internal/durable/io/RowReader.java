@@ -66,7 +66,7 @@ public final class RowReader {
 
   /// Calls the store, and waits through an outage.
   public <T> T call(Function<RowStore, T> call) {
-    return answerTo(writer.insist(null, (Store store) -> call.apply(store.rows().orElseThrow())));
+    return answerTo(writer.insist(null, (Store store) -> call.apply(store.rows())));
   }
 
   private <T> T answerTo(CompletableFuture<T> question) {

@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.io;
 
+import dev.talma.plumbing.SafeToString;
 import java.util.stream.Stream;
 
 /// Writes exceptions as a store keeps them.
@@ -22,9 +23,7 @@ public final class StoredExceptionFormat {
     } catch (RuntimeException | StackOverflowError unprintable) {
       text.append(thrown.getClass().getName());
     }
-    return text.length() <= LONGEST_ERROR
-        ? text.toString()
-        : text.substring(0, LONGEST_ERROR) + "…";
+    return SafeToString.cut(text.toString(), LONGEST_ERROR);
   }
 
   /// {@return the [#text] and the first frames of each cause} See `StoredFailure.trace()`.

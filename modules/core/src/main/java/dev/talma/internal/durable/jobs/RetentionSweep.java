@@ -1,7 +1,6 @@
 package dev.talma.internal.durable.jobs;
 
 import dev.talma.ActorType;
-import dev.talma.durable.EndedActors;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.support.Nanos;
@@ -34,10 +33,8 @@ final class RetentionSweep {
   /// @throws java.util.concurrent.CompletionException if the store fails
   void run() {
     Instant now = host.time().now();
-    Optional<EndedActors> ended = writer.capabilities.store().ended();
     Optional<Duration> retention = host.retention(type);
-    if (ended.isEmpty()
-        || retention.isEmpty()
+    if (retention.isEmpty()
         || now.isBefore(next)
         || retention.get().compareTo(Duration.between(Instant.EPOCH, now)) > 0) {
       return;
@@ -45,7 +42,7 @@ final class RetentionSweep {
     next = now.plus(Collections.min(List.of(retention.get().dividedBy(100), LONGEST_PAUSE)));
     Instant latest = now.minusNanos(Nanos.of(retention.get()));
     while (!host.isClosing()
-        && writer.attempt(_ -> ended.get().deleteUntil(type.name(), latest)).join()) {
+        && writer.attempt(store -> store.ended().deleteUntil(type.name(), latest)).join()) {
       // more is left
     }
   }

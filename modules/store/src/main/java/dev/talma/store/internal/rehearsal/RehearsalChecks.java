@@ -290,8 +290,7 @@ public final class RehearsalChecks implements AutoCloseable {
           "The type declares no rows of the name " + map);
       return;
     }
-    Translator translator =
-        schemas.rows().orElseThrow().translator(type, declared, storage.references());
+    Translator translator = schemas.rows().translator(type, declared, storage.references());
     var _ = translator.snapshot(translator.loadState(item.text()).state(), true);
     Set<String> fields = schemas.dropped(type, declared, storage.references()).inState(item.text());
     warnOfDropped(Table.ROW, item, fields);

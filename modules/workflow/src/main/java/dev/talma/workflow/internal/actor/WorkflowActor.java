@@ -450,7 +450,7 @@ public final class WorkflowActor {
   }
 
   private void startedAgain(ActorId starter) {
-    if (companion.runs.logged.isDue(MachineAction.Notice.StartedAgain.class)) {
+    if (companion.runs.logged.admit(MachineAction.Notice.StartedAgain.class) >= 0) {
       LOG.warn(
           "The workflow {} has ended, and was started again by {}, which was already sent its outcome. The workflow does not run again, so that actor may wait forever. If the repeat is deliberate, as for an order that is named by its id, ignore this warning. Otherwise, give each start a name with a random part, because a counter begins again after an erasure or an expiry. This is logged at most once a minute for each type",
           self,
@@ -460,7 +460,7 @@ public final class WorkflowActor {
 
   private void failedAfterPivot(String steps) {
     BehaviourContext.of(ctx).record(metrics -> metrics.failedAfterPivot(self.type().name()));
-    if (companion.runs.logged.isDue(MachineAction.Notice.FailedAfterPivot.class)) {
+    if (companion.runs.logged.admit(MachineAction.Notice.FailedAfterPivot.class) >= 0) {
       LOG.warn(
           "The workflow {} has failed after its point of no return, and {}. Unless a later step has reversed that work, finish or reverse it by hand, and let the function catch the StepFailedException. This is logged at most once a minute for each type",
           self,

@@ -2,7 +2,6 @@ package dev.talma.workflow.internal.actor;
 
 import dev.talma.Context;
 import dev.talma.durable.JournalEntry;
-import dev.talma.durable.Store;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.decide.JournalCache;
 import dev.talma.workflow.internal.decide.MachineAction;
@@ -49,14 +48,12 @@ final class WorkflowStorage implements WorkflowTypeRules.Values {
   /// {@return a machine that begins with the stored data}
   WorkflowMachine machine() {
     WorkflowDefinition<?, ?> type = self.type();
-    boolean isNewStore = ctx.system().settings().store().flatMap(Store::ended).isPresent();
     var rules =
         new WorkflowTypeRules(
             self.id(),
             type.maxEntries(),
             type.deadline(),
             type.retention(),
-            isNewStore,
             type.stopTimeout(),
             type.isStrict(),
             this);

@@ -206,7 +206,7 @@ final class LifecycleDecider {
         .permit()
         .ifPresent(permit -> state.emit(new MachineAction.ReleasePermit(permit)));
     state.become(new ExecutionState.Ended(end.status()));
-    state.change(it -> it.endedAs(end, Optional.of(state.now()).filter(_ -> rules.isNewStore())));
+    state.change(it -> it.endedAs(end, state.now()));
     if (!left.note().equals(state.extras().uncompensated())) {
       state.changeExtras(it -> it.withUncompensated(left.note()));
     }

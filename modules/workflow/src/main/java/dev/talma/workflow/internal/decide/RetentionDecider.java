@@ -26,11 +26,8 @@ record RetentionDecider(WorkflowState state) {
 
   /// Called at the end of the workflow.
   void begin() {
-
-    if (state.rules.isNewStore()) {
-      state.emit(new MachineAction.MarkEnded(state.now()));
-    }
-    if (!state.rules.isNewStore() || isHeld()) {
+    state.emit(new MachineAction.MarkEnded(state.now()));
+    if (isHeld()) {
       remind();
     }
   }

@@ -202,8 +202,7 @@ final class RunReportDecider {
   /// {@return the entries of a run, of which the last names the step that begins after the commit}
   private List<Entry> withNextStep(RunUpdate update) {
     List<Entry> entries = new ArrayList<>(update.entries());
-    if (state.rules.isNewStore()
-        && !entries.isEmpty()
+    if (!entries.isEmpty()
         && update.report().orElse(null) instanceof RunReport.Stepped(Optional<Call> step)) {
       step.ifPresent(it -> entries.add(entries.removeLast().before(it)));
     }

@@ -9,8 +9,6 @@ import java.util.Optional;
 
 /// What a [WorkflowMachine] knows of its workflow's type. See `WorkflowType` for the components.
 ///
-/// @param isNewStore whether the store deletes ended workflows by the time of their end, and keeps
-///   the next step of an entry from older nodes
 /// @param isStrict the mode of new workflows. [JournalCache#isStrict()] has the mode of this
 ///   workflow
 public record WorkflowTypeRules(
@@ -18,7 +16,6 @@ public record WorkflowTypeRules(
     int maxEntries,
     Optional<Duration> deadline,
     Duration retention,
-    boolean isNewStore,
     Duration stopTimeout,
     boolean isStrict,
     Values values) {

@@ -1,6 +1,5 @@
 package dev.talma.workflow.internal.frozen;
 
-import dev.talma.AskException;
 import dev.talma.TalmaException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Call;
@@ -285,10 +284,6 @@ final class ChildPivots {
     var parent = Optional.of(Recipient.Parent.ofPivot(calls.self.id())).filter(_ -> cancels);
     try {
       return Optional.of(calls.self.actorOf(child).ask(new Command.ShowPivot(parent)));
-    } catch (AskException failure) {
-      // A node of release 3 does not know the question. The exception is the cluster's.
-      boolean isOlder = failure.getClass().getSimpleName().equals("NotSendableException");
-      return Optional.of(ENDED).filter(_ -> isOlder);
     } catch (TalmaException | IllegalStateException | IllegalArgumentException _) {
       return Optional.empty();
     }

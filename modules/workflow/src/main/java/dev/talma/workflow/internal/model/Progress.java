@@ -203,7 +203,7 @@ public record Progress(
   /// {@return the state of the ended workflow} It keeps only what a caller or a rerun needs.
   ///
   /// @param time see [#ended()]
-  public Progress endedAs(End end, Optional<Instant> time) {
+  public Progress endedAs(End end, Instant time) {
     return new Progress(
             id,
             Map.of(),
@@ -215,7 +215,7 @@ public record Progress(
             end.result(),
             Optional.empty(),
             Optional.empty(),
-            time,
+            Optional.of(time),
             tied,
             starters,
             end.remains())

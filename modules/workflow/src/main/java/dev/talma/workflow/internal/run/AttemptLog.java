@@ -63,7 +63,7 @@ record AttemptLog(CallRecorder calls, Call call, RetryRule rule, StepRules<?> op
 
   /// In an outage, all workflows fail in the same way, so one stack trace a minute is enough.
   private Cause cause(Throwable thrown, boolean isLogged) {
-    return isLogged && calls.context.runs.logged.isDue(thrown.getClass())
+    return isLogged && calls.context.runs.logged.admit(thrown.getClass()) >= 0
         ? new Cause("", thrown)
         : new Cause(". The cause: " + PlainText.of(thrown.toString()), null);
   }

@@ -8,6 +8,7 @@ import dev.talma.TalmaException;
 import dev.talma.admission.WorkGate;
 import dev.talma.durable.Storage;
 import dev.talma.jdbc.DatabaseCalls;
+import dev.talma.plumbing.LogThrottle;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
@@ -49,7 +50,7 @@ public final class LocalRuns {
   public final StepRowSweep steps;
   public final WorkGate gate;
   public final RejectedOutcomes rejectedOutcomes = new RejectedOutcomes();
-  public final WorkflowLogThrottle logged;
+  public final LogThrottle logged;
   final Runnable stepBegan;
 
   /// Names this start of the application: see [Pending.Halt].
@@ -89,7 +90,7 @@ public final class LocalRuns {
     this.system = system;
     this.storage = Storage.of(system);
     this.time = system.settings().timeSource();
-    this.logged = new WorkflowLogThrottle(time);
+    this.logged = new LogThrottle(time, Duration.ofMinutes(1));
     this.hung = new HungSteps(system, type);
     this.steps =
         new StepRowSweep(type, system.settings().store().orElseThrow(), DatabaseCalls.of(system));

@@ -99,7 +99,6 @@ final class ModelWorld implements WorkflowTypeRules.Values {
             1_000,
             Optional.empty(),
             Duration.ofDays(30),
-            random.nextBoolean(),
             Duration.ofSeconds(10),
             false,
             this);
@@ -134,9 +133,8 @@ final class ModelWorld implements WorkflowTypeRules.Values {
       assertFalse(moves.isEmpty(), () -> "Nothing continues " + stored.state);
       moves.get(random.nextInt(moves.size())).run();
     }
-    assertEquals(rules.isNewStore(), stored.isMarkedAsEnded);
-    assertEquals(
-        rules.isNewStore() ? Set.of() : Set.of(ReminderKind.EXPIRE), stored.reminders.keySet());
+    assertTrue(stored.isMarkedAsEnded);
+    assertEquals(Set.of(), stored.reminders.keySet());
     assertFalse(stored.hasWork);
     if (stored.state.phase() == Phase.DONE) {
       assertEquals(

@@ -72,7 +72,7 @@ class ProgressTest {
     End end =
         new End(
             new WorkflowStatus(Phase.DONE, "", Optional.empty()), Optional.of(Encoded.plain(7)));
-    Progress ended = FULL.endedAs(end, Optional.of(Instant.EPOCH));
+    Progress ended = FULL.endedAs(end, Instant.EPOCH);
     assertEquals(
         new Progress(
             "order",
@@ -98,7 +98,7 @@ class ProgressTest {
     assertFalse(Progress.NONE.isOpen());
     assertTrue(RUNNING.isOpen());
     assertTrue(RUNNING.with(new ExecutionState.Stuck("a bug", Optional.empty()).status()).isOpen());
-    assertFalse(RUNNING.endedAs(End.CANCELLED_IN_QUEUE, Optional.empty()).isOpen());
+    assertFalse(RUNNING.endedAs(End.CANCELLED_IN_QUEUE, Instant.EPOCH).isOpen());
   }
 
   @Test

@@ -5,7 +5,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /// The connection of PostgreSQL's JDBC driver, below the wrappers of pools. The program brings the
-/// driver, so this class calls it by reflection.
+/// driver, so this class calls it by reflection. With an optional dependency, this module could not
+/// read a driver on the class path, where Maven puts it for a modular program.
 ///
 /// @param api the interface `PGConnection`
 record PgConnectionAccess(Class<?> api, Object physical) {

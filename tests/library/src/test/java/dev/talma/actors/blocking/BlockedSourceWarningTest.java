@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.actors.blocking;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A program of release 5 that streams a queue must learn why its results wait.
+/// A program that streams a queue must learn why its results wait.
 @Tag("long")
 class BlockedSourceWarningTest {
   @Test

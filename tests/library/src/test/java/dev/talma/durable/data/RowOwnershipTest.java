@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.durable.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,13 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// In release 4, a value belongs to its row until its message ends. Release 5 stored or rejected later
-/// changes, too.
+/// A value belongs to its row until its message ends. A later change is neither stored nor rejected.
 @ParameterizedClass
 @ValueSource(strings = {"loop", "handler"})
 @Tag("DA-25")
 @FirstSetupIsQuick
-class Release4RowsTest {
+class RowOwnershipTest {
   record Page(List<String> lines) {}
 
   /// A class that only a converter can store.
@@ -51,7 +50,7 @@ class Release4RowsTest {
   private final RowScript<Page> actor;
   private List<String> kept = new ArrayList<>();
 
-  Release4RowsTest(String style) {
+  RowOwnershipTest(String style) {
     this.style = style;
     this.actor = new RowScript<>(Rows.of("pages", Page.class), style);
   }

@@ -1,4 +1,4 @@
-package dev.talma.internal.support;
+package dev.talma.plumbing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.durable.data;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
@@ -15,10 +15,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// In release 4, the values that actors have put do not stay in the heap.
+/// The values that actors have put into rows do not stay in the heap.
 @Tag("DA-25")
 @Tag("gate")
-class Release4RowHeapTest {
+class RowHeapTest {
   record Upload() implements Request<Upload, Done> {}
 
   private static final Rows<byte[]> FILES = Rows.of("files", byte[].class);

@@ -1,4 +1,4 @@
-package dev.talma.remote;
+package dev.talma.plumbing;
 
 import dev.talma.spi.TimeSource;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

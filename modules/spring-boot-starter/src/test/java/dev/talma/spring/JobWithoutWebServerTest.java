@@ -27,7 +27,7 @@ import org.springframework.core.env.Environment;
 
 /// A job without a web server closes its application before the starter's listeners learn that the
 /// application is ready.
-class Release7JobTest {
+class JobWithoutWebServerTest {
   /// Begins after Spring Boot has reset the logging library.
   private static LoggedErrors log;
 

@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.durable.sql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -27,9 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// Roles, queries and restarts that work on the PostgreSQL of release 4, and failed with release 5.
+/// Workflows run on PostgreSQL with restricted roles, and after a crash behind PgBouncer.
 @Tag("gate")
-class Release4PostgresTest {
+class RolesAndPoolersTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final WorkflowType<String, String> ECHO =
       WorkflowType.of("echo", String.class, String.class, (input, _) -> input);

@@ -1,4 +1,4 @@
-package dev.talma.internal.support;
+package dev.talma.plumbing;
 
 import dev.talma.ExitReason;
 import dev.talma.spi.PlainText;
@@ -25,8 +25,7 @@ public final class SafeToString {
   /// if `toString` fails}
   public static String of(Object said) {
     try {
-      String text = String.valueOf(said);
-      return PlainText.of(text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…");
+      return PlainText.of(cut(String.valueOf(said), MAX_LENGTH));
     } catch (Throwable itself) { // a log line must not fail because of a `toString`
       return said.getClass().getName() + " (its toString failed)";
     }
@@ -48,6 +47,12 @@ public final class SafeToString {
     }
     String iso = rounded.toString(); // such as PT2H5M
     return iso.substring(2).replace("H", " h ").replace("M", " min ").replace("S", " s").strip();
+  }
+
+  /// {@return a string itself if it has at most `length` characters; otherwise its first `length`
+  /// characters and `…`}
+  public static String cut(String text, int length) {
+    return text.length() <= length ? text : text.substring(0, length) + "…";
   }
 
   /// {@return the innermost line of users' code in a stack, such as `, at

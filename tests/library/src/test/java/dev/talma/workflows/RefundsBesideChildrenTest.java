@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -26,11 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Programs with children that worked on release 4, and that release 5 stopped before their refund,
-/// or whose cancellation it ignored.
+/// The children of a workflow hold up neither its refund nor its cancellation.
 @Tag("WF-31")
 @Tag("gate")
-class Release4ChildrenTest {
+class RefundsBesideChildrenTest {
   private static final Duration DAY = Duration.ofDays(1);
 
   private final List<String> effects = new CopyOnWriteArrayList<>();

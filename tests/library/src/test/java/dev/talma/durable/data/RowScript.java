@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.durable.data;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;

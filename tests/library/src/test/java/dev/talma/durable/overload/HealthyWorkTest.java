@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.durable.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +7,6 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.durable.overload.BusyClock;
-import dev.talma.durable.overload.Processes;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -24,8 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Healthy work that release 4 has served, and that the overload protection of release 5 has harmed.
-class Release4OverloadTest {
+/// The overload protection does no harm to healthy work.
+class HealthyWorkTest {
   private final Processes processes = new Processes();
   private final BusyClock clock = processes.clock;
 
@@ -34,7 +32,7 @@ class Release4OverloadTest {
   @Test
   @Tag("long")
   @Tag("OV-7")
-  void deadHostSlowsNoCallToAHealthyOneAsInRelease4() {
+  void deadHostSlowsNoCallToAHealthyOne() {
     Map<Integer, Integer> calls = new ConcurrentHashMap<>();
     var orders =
         WorkflowType.of(
@@ -73,7 +71,7 @@ class Release4OverloadTest {
   @Test
   @Tag("long")
   @Tag("OV-3")
-  void oldTimeoutsRejectNoQuickAskAtHalfLoadAsInRelease4() {
+  void oldTimeoutsRejectNoQuickAskAtHalfLoad() {
     var prices =
         ActorType.of(
             "price",
@@ -116,7 +114,7 @@ class Release4OverloadTest {
   @Test
   @Tag("long")
   @Tag("OV-4")
-  void stepWithCheckpointsOutlivesAnyNumberOfKillsAsInRelease4() {
+  void stepWithCheckpointsOutlivesAnyNumberOfKills() {
     var stored = new Semaphore(0);
     var imports =
         WorkflowType.of(
@@ -150,7 +148,7 @@ class Release4OverloadTest {
   @Test
   @Tag("long")
   @Tag("OV-4")
-  void unrelatedKillsDelayNoOtherTypeAsInRelease4() {
+  void unrelatedKillsDelayNoOtherType() {
     var begun = new Semaphore(0);
     var summaries =
         WorkflowType.of(

@@ -1,19 +1,16 @@
-package dev.talma.regression;
+package dev.talma.durable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
-import dev.talma.durable.Spy;
-import dev.talma.durable.Store;
-import dev.talma.durable.StoreException;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/// A proxy that was written for release 5 gets calls of methods that its author has never seen.
-class Release5ProxyTest {
+/// A test's proxy can fail each call of a store that has arguments, also `feature`.
+class ProxiedStoreTest {
   @Test
   void systemStartsWhileTheProxySimulatesAnOutage() {
     var isDown = new AtomicBoolean(true);

@@ -1,7 +1,8 @@
-package dev.talma.remote;
+package dev.talma.actors.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.plumbing.LogThrottle;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;

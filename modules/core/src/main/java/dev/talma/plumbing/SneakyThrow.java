@@ -1,19 +1,19 @@
-package dev.talma.otp;
+package dev.talma.plumbing;
 
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /// Lets a checked exception of a callback pass through code that declares no exceptions. The
 /// exception becomes the reason of a crash, so it must not be wrapped in another exception.
-final class SneakyThrow {
+public final class SneakyThrow {
   private SneakyThrow() {}
 
   /// Code that may throw.
-  interface Action {
+  public interface Action {
     void run() throws Exception;
   }
 
-  static void run(Action action) {
+  public static void run(Action action) {
     try {
       action.run();
     } catch (Exception e) {
@@ -21,7 +21,7 @@ final class SneakyThrow {
     }
   }
 
-  static <T> T call(Callable<T> work) {
+  public static <T> T call(Callable<T> work) {
     try {
       return work.call();
     } catch (Exception e) {
@@ -31,7 +31,7 @@ final class SneakyThrow {
 
   /// Throws the exception. Declares a result so that the caller can write `throw
   /// SneakyThrow.of(e)`.
-  static RuntimeException of(@Nullable Throwable cause) {
+  public static RuntimeException of(@Nullable Throwable cause) {
     throw SneakyThrow.<RuntimeException>as(cause);
   }
 

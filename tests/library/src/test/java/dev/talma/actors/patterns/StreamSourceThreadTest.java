@@ -1,4 +1,4 @@
-package dev.talma.regression;
+package dev.talma.actors.patterns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -11,9 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// In release 4, the caller reads the source of a stream. Release 5 read it in another thread, without
-/// the caller's transaction and tenant.
-class Release4StreamsTest {
+/// The caller reads the source of a stream of tasks, so the source has its transaction and tenant.
+class StreamSourceThreadTest {
   private static final ThreadLocal<String> TENANT = ThreadLocal.withInitial(() -> "none");
 
   @Test

@@ -1,10 +1,11 @@
-package dev.talma.regression;
+package dev.talma.durable.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
+import dev.talma.ActorSystem;
 import dev.talma.durable.Rows;
 import dev.talma.durable.ValueType;
 import dev.talma.support.LoggedErrors;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A program of release 5 that relies on later changes must not lose them unnoticed.
+/// A program that changes the value of a row after its message must not lose that change unnoticed.
 @ParameterizedClass
 @ValueSource(strings = {"loop", "handler"})
 @Tag("DA-25")
@@ -110,9 +111,9 @@ class LateChangeWarningTest {
   }
 
   @Test
-  void removedSwitchIsRejected() {
+  void systemDoesNotStartWithTheSwitchForChangeTracking() {
     System.setProperty("talma.rows.change-tracking", "true");
-    var refusal = assertThrows(IllegalStateException.class, () -> Rows.of("carts", String.class));
+    var refusal = assertThrows(IllegalStateException.class, () -> ActorSystem.create("shop"));
     assertTrue(String.valueOf(refusal).contains("Call put"), String.valueOf(refusal));
   }
 }
