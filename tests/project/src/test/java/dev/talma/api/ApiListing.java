@@ -42,10 +42,30 @@ import java.util.stream.Stream;
 /// subtypes of a sealed type. Lines with [#MUST_IMPLEMENT] are duties of the user instead, so a
 /// later version must not add one to a released type.
 ///
-/// The API is what is public or protected in the packages that the module exports to all. This
-/// class needs only the JDK, so that `java ApiListing.java FOLDER MODULE...` runs it.
+/// The API is what is public or protected in the packages that the module exports to all,
+/// without the [plumbing][#PLUMBING]. This class needs only the JDK, so that `java ApiListing.java FOLDER MODULE...` runs it.
 final class ApiListing {
   static final String MUST_IMPLEMENT = ": must implement ";
+
+  /// The beginnings of the lines about types and methods that are public only for Talma's other
+  /// modules. No user page shows them, so they can change in each release.
+  private static final Pattern PLUMBING =
+      Pattern.compile(
+          """
+          dev\\.talma\\.
+          ( durable\\.(Companion | SqlCall | OwnTransaction(?!\\$Work))
+          | observation\\.(ActorInspection | LoadRecording | RecentCrash)
+          | observer\\.(ObserverProtocol | StoredWorkflow)
+          | otp\\.ServerProtocol
+          | spring\\.SecurityReset
+          | workflow\\.StepInterceptor
+          | ActorType:\\s(withCompanion | companion | withStartCheck | startCheck
+                       | withSqlCalls | sqlCalls | withTrialMoves | hasTrialMoves)
+          | SystemSettings:\\s(withTransactionManager | transactionManager)
+          | durable\\.Storage:\\scompanion
+          | workflow\\.WorkflowType:\\swithInterceptor
+          )\\b""",
+          Pattern.COMMENTS);
 
   private static final Pattern SPRING_PROPERTY =
       Pattern.compile("\"name\": \"([^\"]+)\",\\s*\"type\": \"([^\"]+)\"");
@@ -92,6 +112,7 @@ final class ApiListing {
     listing.module.ifPresent(listing::listModule);
     listing.classes.values().stream().filter(listing::isApi).forEach(listing::listType);
     listing.listSpringProperties(root.resolve("META-INF/spring-configuration-metadata.json"));
+    listing.lines.removeIf(line -> PLUMBING.matcher(line).lookingAt());
     return listing.lines;
   }
 

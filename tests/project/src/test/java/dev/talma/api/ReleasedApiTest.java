@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.support.BreakingChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
@@ -21,53 +24,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Compares the API of each published module with its listings in
-/// `src/test/resources/released-api`, which has a folder for each release. No listing ever changes:
-/// `docs/contributors/releasing.md` has the command that adds a folder.
+/// Compares the API of each published module with that of the last release, which is listed in
+/// `src/test/resources/released-api`. A break passes only if the changelog has its upgrade step.
 class ReleasedApiTest {
   private static final Path LISTINGS = Path.of("src/test/resources/released-api");
   private static final Path PUBLISHED = Path.of("../../modules");
 
-  /// The listings of releases 1 to 7, which precede the rule that each new method has a default.
-  private static final Set<String> BEFORE_DEFAULTS =
-      Set.of("70cd0120", "95c412dd", "a6cd283a", "3fb49833", "6e0b0a57", "14a63511", "971fe1ac");
-
-  /// The interfaces that have received abstract methods up to release 8.
-  private static final Set<String> EXEMPT_BEFORE_DEFAULTS =
-      Set.of(
-          "dev.talma.ActorOwner",
-          "dev.talma.ActorRef",
-          "dev.talma.ActorScope",
-          "dev.talma.ActorSystem",
-          "dev.talma.Context",
-          "dev.talma.Mailbox",
-          "dev.talma.ReplyTo",
-          "dev.talma.cluster.Cluster",
-          "dev.talma.cluster.Lease",
-          "dev.talma.durable.Journal",
-          "dev.talma.durable.ParkedWork",
-          "dev.talma.durable.Storage",
-          "dev.talma.durable.Transactions",
-          "dev.talma.observation.LoadRecording",
-          "dev.talma.observation.Problems",
-          "dev.talma.plumbing.BehaviourContext",
-          "dev.talma.workflow.Workflow");
+  /// The name of the field or method of a line.
+  private static final Pattern MEMBER =
+      Pattern.compile(
+          ": (?:(?:protected|static|final) )*(\\w+)(?:<.*>)?\\(|: (?:protected|static|final) .* (\\w+)(?: = .*)?$");
 
   @TempDir Path folder;
 
   static List<Path> listings() throws IOException {
-    try (Stream<Path> files = Files.walk(LISTINGS)) {
-      return files.filter(file -> file.toString().endsWith(".txt")).sorted().toList();
+    try (Stream<Path> files = Files.list(LISTINGS)) {
+      return files.sorted().toList();
     }
   }
 
   private static String moduleOf(Path listing) {
     return listing.getFileName().toString().replace(".txt", "");
-  }
-
-  private static Set<String> exemptionsOf(Path listing) {
-    String release = listing.getParent().getFileName().toString();
-    return BEFORE_DEFAULTS.contains(release) ? EXEMPT_BEFORE_DEFAULTS : Set.of();
   }
 
   @ParameterizedTest
@@ -77,12 +54,12 @@ class ReleasedApiTest {
         breaks(
             Files.readAllLines(listing),
             ApiListing.ofModule(PUBLISHED.resolve(moduleOf(listing))),
-            exemptionsOf(listing));
+            BreakingChanges.names());
     assertTrue(
         breaks.isEmpty(),
         () ->
-            "These changes break programs that use %s:\n%s"
-                .formatted(LISTINGS.relativize(listing), String.join("\n", breaks)));
+            "These changes break programs. Undo them, or name them in the changelog's table \"Breaking changes\":\n%s"
+                .formatted(String.join("\n", breaks)));
   }
 
   @Test
@@ -147,37 +124,73 @@ class ReleasedApiTest {
     assertEquals(List.of(), breaks(listing(released), listing(changed), Set.of()));
   }
 
-  /// Release 9 has added `Context.resume` without a default, so its listing is a real case.
-  @Test
-  void abstractMethodOfAContextIsABreakFromRelease8On() throws IOException {
-    List<String> release9 = Files.readAllLines(LISTINGS.resolve("6ce4a811/core.txt"));
-    String resume =
-        "new, and without a default: dev.talma.Context: must implement resume(Throwable)";
-    for (String release : List.of("971fe1ac", "9c94381b")) {
-      Path listing = LISTINGS.resolve(release).resolve("core.txt");
-      List<String> breaks = breaks(Files.readAllLines(listing), release9, exemptionsOf(listing));
-      assertEquals(release.equals("9c94381b"), breaks.contains(resume), breaks::toString);
-    }
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          class A { public void m() {} }   | class A {}                | A.m | true
+          class A { public void m() {} }   | class A {}                | A.n | false
+          class A { public void m() {} }   | class A {}                | A   | false
+          class A { public static int f; } | class A {}                | A.f | true
+          class A {}                       | class A { A() {} }        | A   | true
+          class A {}                       | final class A {}          | A   | true
+          interface A {}                   | interface A { void m(); } | A   | true
+          interface A {}                   | interface A { void m(); } | B   | false
+          interface A { interface B { void m(); } } | interface A {}   | A.B | true
+          interface A { interface B { void m(); } } | interface A {}   | A   | false
+          """)
+  void breakPassesOnlyIfTheChangelogNamesIt(
+      String released, String changed, String name, boolean passes) throws IOException {
+    assertEquals(passes, breaks(listing(released), listing(changed), Set.of(name)).isEmpty());
   }
 
+  @Test
+  void onlyUnreleasedBreaksWithAStepCount() {
+    String changelog =
+        """
+        ## [Unreleased]
+        ### Breaking changes
+        | who is affected | what you will see | step |
+        | callers of `A.m` or `B` | an error about `C` | call `D.n` |
+        | callers of `E.m` | an error | |
+        ### Added
+        | `F` | is | new |
+        ## [Release 12]
+        ### Breaking changes
+        | callers of `G.m` | an error | remove the call |
+        """;
+    assertEquals(Set.of("A.m", "B"), BreakingChanges.names(changelog));
+  }
+
+  /// @param announced the names that have an upgrade step
   private static List<String> breaks(
-      Collection<String> released, Collection<String> present, Set<String> exempt) {
-    Set<String> subjects = released.stream().map(ReleasedApiTest::subject).collect(toSet());
-    List<String> breaks = new ArrayList<>();
-    for (String line : released) {
-      if (!line.contains(ApiListing.MUST_IMPLEMENT) && !present.contains(line)) {
-        breaks.add("removed or changed: " + line);
-      }
-    }
-    for (String line : present) {
-      if (line.contains(ApiListing.MUST_IMPLEMENT)
-          && subjects.contains(subject(line))
-          && !exempt.contains(subject(line))
-          && !released.contains(line)) {
-        breaks.add("new, and without a default: " + line);
-      }
-    }
-    return breaks;
+      Collection<String> released, Collection<String> present, Set<String> announced) {
+    Set<String> former = released.stream().map(ReleasedApiTest::subject).collect(toSet());
+    Set<String> current = present.stream().map(ReleasedApiTest::subject).collect(toSet());
+    Stream<String> removed =
+        released.stream()
+            .filter(line -> !line.contains(ApiListing.MUST_IMPLEMENT) && !present.contains(line))
+            .filter(line -> !announced.contains(nameOf(line, current.contains(subject(line)))))
+            .map("removed or changed: "::concat);
+    Stream<String> required =
+        present.stream()
+            .filter(line -> line.contains(ApiListing.MUST_IMPLEMENT) && !released.contains(line))
+            .filter(line -> former.contains(subject(line)))
+            .filter(line -> !announced.contains(nameOf(line, false)))
+            .map("new, and without a default: "::concat);
+    return Stream.concat(removed, required).toList();
+  }
+
+  /// {@return how the changelog names a line: `Type.member` for a field or method, otherwise `Type`}
+  /// A Spring property and a module have their full names.
+  private static String nameOf(String line, boolean withMember) {
+    String type =
+        subject(line).replaceFirst("^(property |module |([a-z]+\\.)+)", "").replace('$', '.');
+    Matcher member = MEMBER.matcher(line);
+    return withMember && member.find()
+        ? type + "." + Objects.requireNonNullElse(member.group(1), member.group(2))
+        : type;
   }
 
   private static String subject(String line) {
