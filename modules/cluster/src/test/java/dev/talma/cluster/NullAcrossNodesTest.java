@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Tests null fields in a cluster of which one node has the protocol of the first release.
+/// Tests null fields and converted values in the messages between two nodes.
 class NullAcrossNodesTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 

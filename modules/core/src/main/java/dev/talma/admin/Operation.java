@@ -95,7 +95,7 @@ public record Operation(Verb verb, List<String> arguments) {
         || ((verb == Verb.RERUN || verb == Verb.OVERRIDE) && Rerun.of(this).isPreview());
   }
 
-  /// Whether only a node of release 12 or later takes this operation from the store.
+  /// Whether this operation sends a signal, or lists the allowed signals.
   public boolean isForSignals() {
     return verb == Verb.SIGNAL || verb == Verb.LIST_SIGNALS;
   }

@@ -2,8 +2,8 @@ package dev.talma.admin;
 
 import dev.talma.spi.PlainText;
 
-/// The parts of [dev.talma.durable.Intervention#by()]. That record can get no further component,
-/// and in this form an older node logs the reason, too.
+/// The parts of [dev.talma.durable.Intervention#by()]. That record can get no further component, so
+/// one string has both the name and the reason.
 ///
 /// @param reason the empty text if the operator has given none
 public record Operator(String name, String reason) {

@@ -67,7 +67,7 @@ public record Rerun(
     return new Rerun(workflow, fork, step, undone, standing, isPreview, true);
   }
 
-  /// {@return the change} Without answers, it has a verb that older nodes know.
+  /// {@return the change} A plain restart or fork has the verb `RESTART` or `FORK`.
   public Intervention toIntervention(String type, String by) {
     if (undone.isEmpty() && standing.isEmpty() && !isPreview && !isOverride) {
       return isFork()

@@ -3,8 +3,8 @@ package dev.talma.internal;
 import dev.talma.Done;
 import dev.talma.plumbing.SystemRequest;
 
-/// A stored [dev.talma.plumbing.Cast] as it goes to another node. A node of an older release does not
-/// know this class, and so cannot mistake the cast for a plain message.
+/// A stored [dev.talma.plumbing.Cast] as it goes to another node. This class is part of the
+/// protocol between nodes, and tells the cast from a plain message.
 ///
 /// @param delivery the message that the cast carries
 /// @param <M> the type of the receiver's messages

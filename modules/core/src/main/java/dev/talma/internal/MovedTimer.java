@@ -11,7 +11,8 @@ import java.util.Optional;
 /// @param delayNanos the time that was left at the move
 /// @param periodNanos 0 if the timer fires once
 /// @param isFixedRate false if the period begins when the actor has handled the message
-/// @param setForNanos the delay that the program has set; empty from a node of release 6
+/// @param setForNanos the delay that the program has set. It is always present, but its type is
+///   part of the protocol between nodes
 /// @param <M> the type of the actor's messages
 public record MovedTimer<M>(
     String key,

@@ -7,8 +7,7 @@ import dev.talma.internal.stored.DurableSystemHost;
 import dev.talma.plumbing.SystemRequest;
 import java.time.Duration;
 
-/// Asks another node whether an actor works through a queue: see [AskTimeoutDiagnosis]. A node of
-/// an older release fails this request.
+/// Asks another node whether an actor works through a queue: see [AskTimeoutDiagnosis].
 ///
 /// @param nanos how long the node watches the actor before it replies
 public record ProgressProbe(long nanos)

@@ -9,8 +9,9 @@ import javax.sql.DataSource;
 /// The [feature][dev.talma.durable.Store#feature] of a store in an SQL database: where that database
 /// is, and how healthy it is.
 public interface StoreDatabase {
-  /// A store changes its tables at its first use. Another session can keep it from doing so for hours.
-  /// A node must not take over actors meanwhile, because they work on the older nodes.
+  /// A store changes its tables at its first use. Another session can keep it from doing so for
+  /// hours. A node must not take over actors meanwhile, because they still work on the nodes of the
+  /// last release.
   ///
   /// @return completes when the tables are ready, or when the store has failed for another reason
   ///   than a lock

@@ -96,13 +96,14 @@ sealed interface Question {
   record CountMatches(WorkflowFilter filter, ActorId after, Remedy remedy)
       implements Question, Request<Question, Reply> {}
 
-  /// Has a filter with keys. A node of release 6 would ignore that field, but it rejects this class.
+  /// The same as [Workflows]. The page sends this class for a filter with keys, also in the last
+  /// release. `guarded` in `filter.js` has the reason.
   record WorkflowsByKey(Workflows question) implements Question, Request<Question, Reply> {}
 
   /// As [WorkflowsByKey].
   record CountMatchesByKey(CountMatches question) implements Question, Request<Question, Reply> {}
 
-  /// Has a filter with a position. A node of release 11 would ignore that field, but it rejects this class.
+  /// As [WorkflowsByKey], for a filter with a position.
   record WorkflowsByPosition(Workflows question) implements Question, Request<Question, Reply> {}
 
   /// As [WorkflowsByPosition].

@@ -31,7 +31,7 @@ final class Rates {
   /// @param failed the asks per second that got no reply
   /// @param median the time in which half of the asks have ended, in milliseconds
   /// @param slowest the same for 99 % of the asks
-  /// @param streams the streams that are read on this node; empty from a node of release 7
+  /// @param streams the streams that are read on this node; empty if the type has had none
   record OfType(
       String actorType,
       double handled,

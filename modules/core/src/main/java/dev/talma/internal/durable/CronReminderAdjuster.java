@@ -61,9 +61,9 @@ final class CronReminderAdjuster {
     }
   }
 
-  /// {@return the time until which a paused run is postponed} It is bounded, so that the job continues
-  /// after a rollback to a release without pauses. It is a microsecond before the full hour, so that a
-  /// resume can tell this wait from the back-off of a failed run, also after a restart.
+  /// {@return the time until which a paused run is postponed} It is a microsecond before the next
+  /// full hour, so that a resume can tell this wait from the back-off of a failed run, also after a
+  /// restart.
   private Instant nextCheck() {
     return system
         .host

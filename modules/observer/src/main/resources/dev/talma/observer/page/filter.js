@@ -14,7 +14,10 @@ export const NONE = { actorType: "", phase: "", name: "", key: "", cause: "", at
 export const START = { type: "", name: "" };
 export const NO_EXCEPTION = "none";
 
-/** The page of an older node would drop the filters by call from an address of `workflows`, but it does not know this name. */
+/**
+ * Stands for `workflows` in an address with filters by call. The page of the last release uses this
+ * name, too.
+ */
 export const BY_POSITION = "workflows-at";
 
 /** @param {Fields} fields */
@@ -70,7 +73,10 @@ export function filter(fields) {
 }
 
 /**
- * An older node would ignore the key or the position of a filter, but it rejects a question of this kind.
+ * Gives a question another type if its filter has a key or a position. A node of the releases 6 to
+ * 11 can still join, because it speaks the last release's version of the protocol. If such a node
+ * does not know a part of the filter, it would apply a bulk action without that part, but it
+ * rejects a question of an unknown type.
  * @param {Fields} fields
  * @param {{ type: string } & Record<string, unknown>} question
  * @param {string} field

@@ -43,7 +43,7 @@ export function journal(view, steps, open, now, fork) {
     entry(view, step, now, fork),
     !isWhole && place === steps.length - 1 ? gap("the further entries") : null,
   ]);
-  // An older node sends no calls, so the journal is all there is.
+  // Without a list of calls, the journal is all there is to show.
   return details({ key: "journal", class: "journal", open: !calls }, summary(null, "Journal"), ol({ class: "chain timeline" }, rows.filter(Boolean)));
 }
 

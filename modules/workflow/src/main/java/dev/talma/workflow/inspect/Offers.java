@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 ///
 /// @param remedies the safest first. A fork names the last step from which it is possible
 /// @param forkPoints the numbers of the steps from which a fork is possible
-/// @param canStartOver no part of the remedies, because the page of an older node knows no such action
+/// @param canStartOver no part of the remedies, because the page adds that action itself, also in
+///   the last release
 /// @param needsOverride whether a restart or a fork does, because the workflow is strict
 public record Offers(
     List<Remedy> remedies, List<Integer> forkPoints, boolean canStartOver, boolean needsOverride) {

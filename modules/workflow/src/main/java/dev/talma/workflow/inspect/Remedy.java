@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /// @param suffix makes the name of a fork or a new start from that of its origin; else the empty text
 @KnownAs("dev.talma.observer.stored.Remedy")
 public record Remedy(String action, String step, String suffix) {
-  /// The actions, in the order in which tools offer them: the safest way forward first. The
-  /// page of an older node does not know `start-over`, so each page adds that action itself.
+  /// The actions, in the order in which tools offer them: the safest way forward first. The list
+  /// lacks `start-over`, because the page adds that action itself, also in the last release.
   static final List<String> ACTIONS =
       List.of("retry", "fork", "restart", "skip-undo", "cancel", "abandon");
 

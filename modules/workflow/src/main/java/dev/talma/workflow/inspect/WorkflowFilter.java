@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 /// @param name the beginning of the name, in which `*` matches any string
 /// @param since the earliest time of the last change
 /// @param before the last change is before this time
-/// @param cause a part of the status or of a present exception, in any case. An older node ignores it
-/// @param keys a workflow needs all of these, each as `index=key`. A node of release 6 ignores them
-/// @param position selects open workflows by their call. A node of release 11 ignores it
+/// @param cause a part of the status or of a current exception, in any case
+/// @param keys a workflow needs all of these, each as `index=key`
+/// @param position selects open workflows by their call
 @KnownAs("dev.talma.observer.stored.WorkflowFilter")
 public record WorkflowFilter(
     Optional<String> actorType,

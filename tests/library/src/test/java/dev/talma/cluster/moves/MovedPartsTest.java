@@ -182,7 +182,7 @@ class MovedPartsTest {
     assertEquals(List.of("paid"), notes);
   }
 
-  /// Release 5 moved such an actor at once, and its start code polled again.
+  /// The move need not wait, because the start code polls again on the new node.
   @Test
   @Tag("C-17")
   void moveDoesNotWaitForALongPollThatTheStartCodeHasBegun() {
@@ -255,7 +255,7 @@ class MovedPartsTest {
     assertEquals(List.of("job", "not paid"), notes); // the move has waited until its limit
   }
 
-  /// A repetition can carry the result of the last job. Release 5 sent it, too.
+  /// A repetition can carry the result of the last job.
   @Test
   @Tag("C-17")
   void pollThatBeginsDuringAMoveIsSent() {
@@ -363,7 +363,6 @@ class MovedPartsTest {
     assertEquals(1, actor.ask(new Count()));
   }
 
-  /// Release 5 finished such a message before the move.
   @Test
   @Tag("C-17")
   void moveLetsAReceiveWaitForTheActorsOwnWork() {

@@ -200,10 +200,10 @@ public final class AgreementEncoder {
     }
   }
 
-  /// Writes the parts of a report that release 5 does not know, if it has any: the
+  /// Writes the optional parts of a report, if it has any: the
   /// [receipts with missing shards][HandoffReceipt#missing()], and whether the node drains. They
-  /// come last in a frame or a row, where release 5 ignores them. A Raft group does not replicate
-  /// them, because only its leader plans, and each renewal repeats them.
+  /// come last in a frame or a row, where the last release expects them, too. A Raft group does not
+  /// replicate them, because only its leader plans, and each renewal repeats them.
   AgreementEncoder extension(NodeReport report) {
     List<HandoffReceipt> partly =
         report.receipts().stream().filter(it -> !it.isComplete()).toList();

@@ -57,7 +57,7 @@ public record FoundingStatus(
   }
 
   /// {@return the status with which a node that has a database asks whether a peer has a lease} It
-  /// is that of a client without an address, because the nodes of all releases answer a client.
+  /// is that of a client without an address, because every node answers a client.
   static FoundingStatus inquiry(NodeId self, View view) {
     return new FoundingStatus(
         new Voter(self, Optional.empty()),

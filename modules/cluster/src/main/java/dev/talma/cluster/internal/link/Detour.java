@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The node messages for actors that still run on their former owner. The codec writes them, so a
-/// node sees in the table of another node whether that one knows them. Release 6 does not.
+/// The node messages for actors that still run on their former owner. The codec writes them.
 public sealed interface Detour {
 
   /// Asks the new owner for the messages that wait there. It sends them, and then [Done].

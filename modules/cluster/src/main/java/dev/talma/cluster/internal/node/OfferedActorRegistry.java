@@ -20,8 +20,7 @@ import java.util.regex.Pattern;
 /// The actors that this node offers, and the search for the offers of other members.
 ///
 /// An offer is a published value of its member: the key `talma.offer.cache` has a value such as
-/// `17 com.example.Cache /cache`, with the number, the protocol and the path of the actor. So
-/// nodes that know no offers still pass them on.
+/// `17 com.example.Cache /cache`, with the number, the protocol and the path of the actor.
 ///
 /// *Threading*: any thread. Changes hold the lock of this object, and searches take no lock.
 final class OfferedActorRegistry {

@@ -41,7 +41,7 @@ import java.util.function.UnaryOperator;
 ///
 /// The SQL functions call such a schema a *form*. It is stricter than [JsonRecordConverter], which
 /// reads older data: it rejects an unknown field, and does not treat a missing number as 0. The
-/// functions of an older release may read a schema, so a new fact gets a new field, and no new
+/// functions of the last release may read a schema, so a new fact gets a new field, and no new
 /// value of `is`.
 public final class SqlValidationSchema {
   private final Map<String, JsonNode> types = new LinkedHashMap<>();

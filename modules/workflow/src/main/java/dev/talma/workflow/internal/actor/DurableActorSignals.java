@@ -49,8 +49,9 @@ public final class DurableActorSignals {
     this.hasClosedInbox = hasClosedInbox;
   }
 
-  /// Adds a message to the commit of the calling actor. Its value begins with a space, like a value from
-  /// SQL. A node of release 6 therefore parks a rejected message, instead of dropping it.
+  /// Adds a message to the commit of the calling actor. Its value begins with a space, like a value
+  /// from SQL, to say that no caller waits for the answer. The last release sends and reads this
+  /// form, too.
   public static void deliver(Context<?> sender, WorkflowRef<?, ?> to, String id, Object message) {
     requireCommit(sender, to, "deliver(id, message)");
     Command.Deliver plain = to.delivery(id, message);

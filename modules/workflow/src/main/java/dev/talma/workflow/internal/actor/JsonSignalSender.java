@@ -23,8 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Checks the signals that operators send as JSON, and delivers them as ordinary messages. So the
-/// workflow itself may run on a node of an earlier release.
+/// Checks the signals that operators send as JSON, and delivers them as ordinary messages.
 ///
 /// *Threading*: any thread.
 record JsonSignalSender(WorkflowDefinition<?, ?> type) {

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/// Checks the values of the starts and messages that come from SQL. SQL uses the messages that all
-/// releases know, and puts a space before the JSON of their value.
+/// Checks the values of the starts and messages that come from SQL. SQL uses the same commands as
+/// Java, and puts a space before the JSON of their value.
 ///
 /// @param sent when the messages were sent that have waited for this actor, by their ids
 record SqlInputValidator<I>(WorkflowRef<I, ?> self, Map<String, Instant> sent) {

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// | `Waiting` | the reminder if the wait has an end, and the arrival for which it waits |
 /// | `Stuck` | the reminder, or an operator if it waits for help |
 final class FunctionScheduler {
-  /// The reminder of a queued workflow serves only a version of Talma that searches for none.
+  /// When the reminder of a queued workflow is due. No supported node needs that reminder, because
+  /// each one searches the store for queued workflows.
   private static final Duration LONGEST_QUEUE = Duration.ofDays(1);
 
   private final WorkflowState state;

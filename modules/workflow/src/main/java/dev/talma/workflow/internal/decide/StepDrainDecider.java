@@ -28,7 +28,7 @@ public final class StepDrainDecider {
         Optional.ofNullable(leaving.updates().get(slot)).flatMap(RunUpdate::step).isPresent();
     Optional<String> id = leaving.handoff().filter(_ -> isInStep).map(it -> it + "-" + slot);
     id.ifPresent(it -> state.emit(new MachineAction.HandOff(slot, it)));
-    // The next node may have a release without heartbeats, which waits only for this time.
+    // Only a node without heartbeats needs the stop timeout here. All supported nodes have them.
     Duration wait = Collections.max(List.of(SILENCE, state.rules.stopTimeout()));
     return id.map(it -> new Frontier.Finishing(it, state.now().plus(wait), false));
   }

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 /// due, and has not failed.
 ///
 /// Each commit writes the whole state. So the steps that are queued for one limit share one value,
-/// with ranges of their numbers. No step has its key. An older node therefore takes these steps for
-/// due, and drops the value before one of them begins.
+/// with ranges of their numbers. The key of that value is not the key of any step.
 final class StoredParallelSteps {
   private StoredParallelSteps() {}
 

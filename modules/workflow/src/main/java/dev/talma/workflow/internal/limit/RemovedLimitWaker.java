@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /// Wakes the workflows that wait for a limit which the program no longer has. Nothing else would
 /// offer them a permit. Each replays, and so asks the limit that its code names now.
 ///
-/// The rows of such a limit stay as they are: another service or an older node may still run it.
+/// The rows of such a limit stay as they are: another service, or a node with the former version of
+/// the program, may still run it.
 ///
 /// *Threading*: any thread. The methods wait for the store and for the workflows.
 public record RemovedLimitWaker(WorkflowDefinition<?, ?> type, ActorSystem system, Store store) {

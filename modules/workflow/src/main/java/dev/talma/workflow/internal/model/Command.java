@@ -22,9 +22,9 @@ public sealed interface Command extends Pinned {
   ///
   /// @param reason present if a message or the repeat of a start is refused
   /// @param refusal why nothing has changed; empty if the request has succeeded
-  /// @param forecast present for a preview, unless it is refused outright, or an older node answers
+  /// @param forecast present for a preview, unless it is rejected outright
   /// @param isTemporary whether the refusal describes a failure, after which the caller repeats the
-  ///   request. An older node ignores this field, and reports a rejection
+  ///   request
   record Answer(
       Optional<NotDeliveredException.Reason> reason,
       Optional<String> refusal,
@@ -66,8 +66,8 @@ public sealed interface Command extends Pinned {
   /// @param sent when a transaction has sent the message, which may have waited since
   /// @param isFromActor whether this is a stored message of a durable actor: see
   ///   `DurableActorSignals`
-  /// @param parksIfLate whether the sender's node parks a rejected signal at once. A node of release 11
-  ///   lacks this field. It would retry, and the sender's later calls would wait meanwhile
+  /// @param parksIfLate whether the sender's node parks a rejected signal at once. The field is
+  ///   part of the protocol between nodes, and is false in a stored message that lacks it
   record Deliver(
       String id,
       String messageClass,
@@ -111,8 +111,7 @@ public sealed interface Command extends Pinned {
   /// @param step see `WorkflowHandle.fork`
   record ForkAs(String name, String step) implements Command, Request<Command, Answer> {}
 
-  /// Restarts or forks the workflow, with what an operator knows of its steps. An older node would
-  /// ignore further fields of the two requests above, and refuses this one.
+  /// Restarts or forks the workflow, with what an operator knows of its steps.
   ///
   /// @param id as for [RestartNow]
   /// @param fork empty for a restart
@@ -182,14 +181,14 @@ public sealed interface Command extends Pinned {
   /// @param children its open children
   /// @param hasPivot see [Remains#hasPivot()]
   /// @param isEnding whether its function has failed or was cancelled
-  /// @param end empty while it is open, and from an older node
+  /// @param end empty while it is open
   /// @param undos the names of the undos that it has run or skipped
   /// @param startsAfterPivot the workflows that a restart or a fork of it could start again
   /// @param parents the workflows whose child it is
   /// @param failed the started workflows whose failures it has got, if it has ended
-  /// @param leftovers its own steps that may have left an uncompensated side effect, in words. Empty
-  ///   unless it has failed or was cancelled. Also empty if a new start or a fork has taken its place,
-  ///   and from an older node
+  /// @param leftovers its own steps that may have left an uncompensated side effect, in words.
+  ///   Empty unless it has failed or was cancelled. Also empty if a new start or a fork has taken
+  ///   its place
   record Standing(
       boolean isOpen,
       boolean isPastPivot,
@@ -229,8 +228,7 @@ public sealed interface Command extends Pinned {
 
   /// Asks for the end of the workflow.
   ///
-  /// @param isStored whether the sender has stored the result, and only confirms that. An older node
-  ///   sends the end again, under a key that no wait has
+  /// @param isStored whether the sender has stored the result, and only confirms that
   record Watch(Recipient parent, boolean isStored) implements Command {}
 
   /// An awaited workflow has ended.
@@ -293,7 +291,8 @@ public sealed interface Command extends Pinned {
   /// A limit asks whether the workflow needs a permit.
   ///
   /// @param isOffer whether the permit has not been taken yet
-  /// @param limit empty if a node of release 3 asks
+  /// @param limit the name of the limit that asks. It is always present, but its type is part of
+  ///   the protocol between nodes
   record NeedsPermit(String ticket, boolean isOffer, Optional<String> limit)
       implements Command, Request<Command, Boolean> {
 

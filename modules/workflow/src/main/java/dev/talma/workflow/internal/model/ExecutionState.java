@@ -90,8 +90,8 @@ public sealed interface ExecutionState {
     };
   }
 
-  /// {@return the status that is stored and shown} Older nodes compare some of these texts, so they
-  /// must stay.
+  /// {@return the status that is stored and shown} [ExecutionStateParser] reads the execution state
+  /// from some of these stored texts, so they must stay.
   default WorkflowStatus status() {
     String detail =
         switch (this) {

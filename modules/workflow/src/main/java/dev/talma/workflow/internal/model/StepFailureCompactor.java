@@ -13,8 +13,8 @@ import java.util.Set;
 ///
 /// Of the steps with an equal failure, only the first stores it whole. If more than 10 steps are
 /// failing, only the first failure of each exception class stays whole. Each other step stores a
-/// *short form* without frames, which an older node reads as an ordinary failure. A short form also cuts
-/// its message if all messages together have more than 20,000 characters.
+/// *short form* without frames. A short form also cuts its message if all messages together have
+/// more than 20,000 characters.
 ///
 /// *Threading*: one thread at a time.
 public final class StepFailureCompactor {
@@ -74,8 +74,8 @@ public final class StepFailureCompactor {
     return steps;
   }
 
-  /// An older node keeps the hash when it stores the failure of a later attempt, so the short forms
-  /// have to match, too.
+  /// A stored hash can be stale: the code of format 6 keeps it when it stores the failure of a
+  /// later attempt. So the short forms have to match, too.
   private static Branch.Stored restored(
       Branch.Stored step, Failure form, Map<Integer, Failure> byHash) {
     Failure longest =

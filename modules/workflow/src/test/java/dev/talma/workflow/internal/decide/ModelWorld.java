@@ -188,7 +188,7 @@ final class ModelWorld implements WorkflowTypeRules.Values {
         .filter(
             it ->
                 it.getValue()
-                    .isBefore(now.plusSeconds(3_600))) // a later one serves only older versions
+                    .isBefore(now.plusSeconds(3_600))) // no supported node needs a later one
         .min(Map.Entry.comparingByValue())
         .ifPresent(first -> moves.add(() -> remind(first.getKey(), first.getValue())));
     waitQueue.forEach(ticket -> moves.add(() -> offer(ticket)));

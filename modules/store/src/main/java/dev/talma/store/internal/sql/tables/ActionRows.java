@@ -18,11 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The table `talma_action`: what operators have done.
 ///
-/// The journal would be the wrong place: a restart replaces it, an older node would replay the
-/// entries, and parked work has no journal. A row is written before its action, so no change lacks
-/// a row. It has the workflow's id, so a reused name inherits no history. It outlives the workflow,
-/// because questions about a refund come late. An erasure keeps who has acted and when, because
-/// that is not the customer's data.
+/// The journal would be the wrong place: a restart replaces it, and parked work has no journal. A
+/// row is written before its action, so no change lacks a row. It has the workflow's id, so a
+/// reused name inherits no history. It outlives the workflow, because questions about a refund come
+/// late. An erasure keeps who has acted and when, because that is not the customer's data.
 public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   private static final int MOST_CLEANED = 1_000;
   private static final String COLUMNS =
@@ -137,7 +136,7 @@ public record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
         .toArray();
   }
 
-  /// A tool may look at the tables of an older release.
+  /// A tool may look at tables of format 4 or earlier.
   private static boolean hasTable(JdbcSession session) throws SQLException {
     return session.finds("$exists", "talma_action");
   }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// [InstanceLiveness] says that it is dead.
 ///
 /// A row with a negative id only announces a cluster node. No holder has such an id, and the
-/// heartbeats of all releases skip these rows.
+/// heartbeats skip these rows.
 ///
 /// *Threading*: any thread. The lock of this object orders the writes of the own row.
 public final class InstanceRows implements Instances {

@@ -21,13 +21,13 @@ public final class PendingInterventionRows {
   private static final String TYPE = "$intervention";
   private static final String ANSWER = "$answer";
 
-  /// Stands for a `DISCARD` with a slash in its name. A node of `95c412dd` would take it for parked
-  /// work, but leaves an unknown action to newer nodes.
+  /// Stands for a `DISCARD` with a slash in its name, which is an [Operation] and concerns no
+  /// parked work. The last release writes and reads such rows, too.
   private static final String OTHER = "OTHER";
 
-  /// Stands for the signal of an operator. A node of release 11 would take `OTHER`, and log the signal's
-  /// contents as the id of parked work. The contents may be too long for the primary key, so `name` has
-  /// a hash, and `message` has the name of the intervention as a JSON string.
+  /// Stands for the signal of an operator, also in the last release. The signal's contents may be
+  /// too long for the primary key, so `name` has a hash, and `message` has the name of the
+  /// intervention as a JSON string.
   private static final String SIGNAL = "SIGNAL";
 
   private static final String ADD =
