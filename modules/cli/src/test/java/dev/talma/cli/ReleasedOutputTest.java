@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// Compares what the tool prints for the released databases with the output of release 4.
+/// Compares what the tool prints for the databases of the stored formats with the recorded output.
 @Tag("long")
 class ReleasedOutputTest {
   private static final Path DATA = Path.of("../../tests/library/src/test/resources/released");
@@ -43,7 +43,7 @@ class ReleasedOutputTest {
     Files.writeString(RECORDED, String.join(PROMPT, outputs(Path.of(folder[0]))));
   }
 
-  /// The first release has no workflows, and no tables that the tool reads.
+  /// Format 1 has no workflows, and no tables that the tool reads.
   private static List<String> outputs(Path folder) throws IOException {
     List<String> outputs = new ArrayList<>();
     for (String version : List.of("version-2", "version-3", "version-4")) {

@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The part of a [StoreAdmin] that finds workflows by the keys of their inputs. The input is the first
-/// entry of a journal, and its time is the *start*. A key counts only for the start with which it was
-/// stored, because an older node can delete a workflow without its keys, and use the name again.
+/// The part of a [StoreAdmin] that finds workflows by the keys of their inputs. The input is the
+/// first entry of a journal, and its time is the *start*. A key counts only for the start with
+/// which it was stored. The retention of format 6 deletes a workflow without its keys, so a
+/// database can have keys of an earlier workflow with the same name.
 ///
 /// A *pair* is the name of an index and a key, as in `tenant=acme`.
 ///

@@ -70,7 +70,7 @@ class NewestFirstTest {
                       ",",
                       "insert into talma_state (type, name, epoch, revision, changed, label, body) values ",
                       "")));
-      // The oldest ones have ended under a release without marks.
+      // The oldest ones have no marks, as in data of format 3.
       sql.execute(
           "insert into talma_ended select type, name, label, changed from talma_state where label = 'FAILED' and changed > '%s'"
               .formatted(NOW.minusSeconds(count / 44)));

@@ -287,7 +287,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
     shows(".notice", "Done: Restart, for order:A2");
   }
 
-  /// Gives the entries the tags of `95c412dd`.
+  /// Removes the times of the entries, which data of format 2 lack.
   private void removeTimes() throws SQLException {
     try (Connection connection =
             DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("shop.db"));

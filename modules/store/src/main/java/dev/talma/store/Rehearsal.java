@@ -37,7 +37,7 @@ import org.sqlite.SQLiteOpenMode;
 /// - counts the stored events that a new projection will apply.
 ///
 /// It writes nothing, joins no cluster, and starts no actor. The service may run meanwhile, and its
-/// tables may be those of an earlier release. Each page of rows is one short transaction.
+/// tables may have an earlier format. Each page of rows is one short transaction.
 ///
 /// *Limits*: the functions of workflows do run, so their effects outside of steps happen again.
 /// Handlers, steps, and code after a workflow's current position are not checked. Nor is work that

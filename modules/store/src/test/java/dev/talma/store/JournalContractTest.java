@@ -144,7 +144,7 @@ class JournalContractTest extends OnEachStore {
     assertEquals(NOT_OWNER, commit(Draft.after(ANN, ann, 2).state("3"), Remarks.none()));
   }
 
-  /// An older node restarts a workflow, and ends it again with a reminder for its deletion.
+  /// An actor stays if its label has changed since its end, or while it has a reminder.
   @Test
   void sweepKeepsActorThatHasGoneOnOrHasToRun() {
     Loaded ann = load(ANN);

@@ -528,8 +528,8 @@ public interface Workflow {
   ///   the step after it was cut off
   boolean changed(String name);
 
-  /// As [#changed(String)], for workflows that an older version of Talma has left at this place. It
-  /// has not always stored whether the next step has begun. Without an answer, such a workflow is
+  /// As [#changed(String)], for workflows that were stored at this place in format 2. That format
+  /// does not always say whether the next step has begun. Without an answer, such a workflow is
   /// stuck.
   ///
   /// @param name names the change in the journal

@@ -51,7 +51,7 @@ public record WorkflowPage<I, R>(List<Entry<I, R>> entries, Optional<String> nex
     }
 
     /// {@return when the workflow has started} A restart or a fork keeps the time of the first run.
-    /// It is [Instant#EPOCH] for a workflow of release 2, which has stored no times.
+    /// It is [Instant#EPOCH] for a workflow of format 2, which has no times.
     public Instant started() {
       return started;
     }
@@ -61,8 +61,8 @@ public record WorkflowPage<I, R>(List<Entry<I, R>> entries, Optional<String> nex
       return changed;
     }
 
-    /// {@return when the workflow has ended; empty while it is open} If an early release has not
-    /// stored that time, it is the last change.
+    /// {@return when the workflow has ended; empty while it is open} Data of format 3 or earlier
+    /// lack that time, so the result is then the time of the last change.
     public Optional<Instant> ended() {
       return state.isOpen() ? Optional.empty() : Optional.of(state.ended().orElse(changed));
     }

@@ -20,7 +20,7 @@ import java.util.Set;
 /// @param outcome `ok`, `failed`, `timeout`, `cancelled` or `skipped`; without a result, `open`,
 ///   `failing`, `stuck` or `unknown`
 /// @param value the result as JSON, or the exception; may be an empty text
-/// @param begin empty if release 2 has stored it
+/// @param begin empty in data of format 2
 /// @param millis the time until the result; empty if there is none
 /// @param key the idempotency key that the code of a step, an ask or an undo gets
 @KnownAs("dev.talma.observer.stored.Step")

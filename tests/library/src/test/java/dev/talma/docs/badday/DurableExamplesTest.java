@@ -44,7 +44,7 @@ class DurableExamplesTest {
     }
   }
 
-  /// Users have files that the tour of release 9 has written with the [SavingLoop].
+  /// A user's file of the tour can have a count that the [SavingLoop] has stored.
   @Test
   void tourContinuesTheCountThatALoopHasStored(@TempDir Path folder) {
     Path file = folder.resolve("talma-tour.db");

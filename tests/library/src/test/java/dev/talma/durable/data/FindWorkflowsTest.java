@@ -316,7 +316,7 @@ class FindWorkflowsTest extends DataTestBase {
     sell("reused", "acme");
     assertEquals(2, names(ACME).size());
     deploy(PLAIN);
-    if (setup == Setup.MEMORY) { // no older node can share this store
+    if (setup == Setup.MEMORY) { // this store has no data of format 6
       assertFalse(stores.get().ended().deleteUntil("sale", time.now()));
     } else {
       List.of("entry", "state", "ended").forEach(table -> sql("delete from talma_" + table));

@@ -76,7 +76,7 @@ class RestoreTest extends DataTestBase {
         assertThrows(AskTimeoutException.class, () -> lines.awaitCurrent(system(), Duration.ZERO)));
   }
 
-  /// Leaves the table as the release without stamps writes it.
+  /// Leaves the table without stamps, as in data of format 2.
   private void removeStamp() {
     sql("delete from talma_projection where name like '% stamp'");
   }

@@ -51,7 +51,7 @@ class AllWorkflowsTest extends OnPostgres {
     }
   }
 
-  /// Replaces the schema by a database of release 6. {@return a new role without rights}
+  /// Replaces the schema by a database of format 6. {@return a new role without rights}
   private String restoreRelease6() throws IOException, SQLException {
     Path dump = Path.of("src/test/resources/released/version-6/postgres.sql");
     source = TestPostgres.newDatabase(Files.readString(dump));

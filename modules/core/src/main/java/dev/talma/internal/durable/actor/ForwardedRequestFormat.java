@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The stored format of a forwarded request. The store keeps a [ForwardedRequest] as a further
-/// field in the JSON of [dev.talma.durable.RequestNote#request()]. Older nodes ignore that field.
+/// field in the JSON of [dev.talma.durable.RequestNote#request()].
 public record ForwardedRequestFormat(
     Function<String, @Nullable ActorType<?>> types, BlockingStoreReader reader) {
   private static final String BEGIN = "{\"forwarded as\":\"";

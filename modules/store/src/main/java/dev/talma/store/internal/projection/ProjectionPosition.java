@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The position of a [Projection], tied to the [History] in which the projection has reached it.
 ///
-/// @param stamp empty if it is not known, as for a position that an older Talma has stored
+/// @param stamp empty if it is not known, as in data of format 2
 public record ProjectionPosition(long position, Optional<Integer> stamp) {
   static ProjectionPosition unstamped(long position) {
     return new ProjectionPosition(position, Optional.empty());

@@ -25,7 +25,7 @@ import javax.sql.DataSource;
 /// Applies events to the program's tables, in the transaction that moves the position.
 ///
 /// The stamp has a row of its own, so the table keeps its columns. That row also has the low bits
-/// of the position. So the stamp lapses if an older Talma or an operator moves only the position.
+/// of the position. So the stamp lapses if an operator moves only the position.
 public final class SqlTarget<E> implements ProjectionTarget {
   private static final String ADD = "insert into talma_projection (applied, name) values (?, ?)";
   private static final String SET = "update talma_projection set applied = ? where name = ?";

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Decides when an ended workflow is deleted. Its [holders][Ties#holders()] delay that: a reminder
-/// keeps the sweep of the store away, also that of an older node.
+/// keeps the sweep of the store away.
 record RetentionDecider(WorkflowState state) {
   private static final Duration ASK_AGAIN = Duration.ofHours(6);
 
@@ -111,8 +111,8 @@ record RetentionDecider(WorkflowState state) {
   }
 
   /// Deletes a workflow that the sweep of the store would delete, so that no answer depends on when
-  /// that sweep runs. An older node that ends a workflow again leaves the earlier time in the
-  /// state, and sets the reminder.
+  /// that sweep runs. If the code of format 3 has ended a workflow again, the stored state has the
+  /// time of the earlier end, and only the reminder has the right time.
   void expireIfDue() {
     if (isOver() && state.reminder(ReminderKind.EXPIRE).isEmpty()) {
       state.delete();

@@ -20,7 +20,7 @@ public record Encoded(String type, String json) {
   /// The cancellation of a step that may have begun. It counts no attempt that a crash has cut off.
   public static final Encoded CANCELLED_AFTER = new Encoded(CANCELLED.type, "true");
 
-  /// The value of the start of a child. Release 3 has stored [#NOTHING], as for any start.
+  /// The value of the start of a child. Data of format 3 have [#NOTHING], as for any start.
   public static final Encoded CHILD = new Encoded(NOTHING.type, "true");
 
   /// The value of the start of a child that continues if its parent fails or is cancelled.

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /// @param ticket the ticket with which the function waits for a limit
 /// @param permit the permit of the whole workflow
 /// @param bug the exception that has made the function stuck
-/// @param wanted the limit of the ticket; empty if release 3 has stored the ticket
+/// @param wanted the limit of the ticket; empty in data of format 3
 /// @param child the cancelled child for which the undos wait
 /// @param cancels present if both a caller and the deadline have cancelled the workflow
 /// @param deadlock the advice for a workflow that waits in a deadlock

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// An exception as it is stored.
 ///
 /// @param exception the name of its class
-/// @param trace its stack trace; empty if release 2 has stored it
+/// @param trace its stack trace; empty in data of format 2
 /// @param isFinal whether the step was refused, so that its key could only repeat the refusal
 @KnownAs("dev.talma.workflow.Failure")
 public record Failure(String exception, String message, Optional<String> trace, boolean isFinal) {

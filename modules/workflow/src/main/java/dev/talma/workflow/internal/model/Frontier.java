@@ -19,8 +19,8 @@ public record Frontier(
     boolean isCancelledStuck,
     Optional<Begun> begun) {
 
-  /// @param place repeats that of the frontier, because an older node copies unknown fields to the
-  ///   next frontier
+  /// @param place repeats that of the frontier, because a stored value can be stale: the code of
+  ///   format 3 copies unknown fields to the next frontier
   record Begun(long place, Pending.StoredCall call) {}
 
   /// How far a run has come with the next call. The names of the constants are stored.
@@ -28,7 +28,7 @@ public record Frontier(
     NOT_BEGUN,
     /// A run has reached the call, so its step may have had an effect.
     BEGUN,
-    /// A version of Talma that stored no frontier has left the workflow.
+    /// The workflow was stored in format 2, which has no frontier.
     UNKNOWN
   }
 

@@ -7,10 +7,11 @@ import java.util.Optional;
 /// stores other arrivals without reading the journal or replaying the function.
 ///
 /// For example, a function with 1,001 entries waits for all of its 1,000 children. Unless a child
-/// fails, the wait cannot end before the journal has 2,001 entries. Such a lower bound stays true if
-/// an older node appends entries without knowing of it.
+/// fails, the wait cannot end before the journal has 2,001 entries. Such a lower bound stays true
+/// when entries are appended.
 ///
-/// @param key repeats that of the wait, because an older node copies unknown fields to the next call
+/// @param key repeats that of the wait, because a stored condition can be stale: the code of format
+///   6 copies unknown fields to the next call
 /// @param since repeats that of the wait, because a restart can use the key again
 /// @param entries the smallest size of the journal with which the wait can succeed
 /// @param endsAtFailure whether a failed promise ends the wait earlier

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param attempts how many attempts have failed
 /// @param failure the exception of the last attempt
 /// @param refusals for an undo, how often an actor has refused each of its asks
-/// @param since when the call has begun; empty if release 2 has stored it
+/// @param since when the call has begun; empty in data of format 2
 /// @param halt read it with [#halted()]
 /// @param exhaustion read it with [#exhaustedSince()]
 /// @param join read it with [#joinCondition()]
@@ -41,7 +41,8 @@ public record Pending(
   /// Says that the code of a step has run, and that Talma could not store an outcome. Another
   /// attempt of the same program would only repeat the effect.
   ///
-  /// @param key repeats that of the call, because an older node copies unknown fields to the next call
+  /// @param key repeats that of the call, because a stored value can be stale: the code of format 5
+  ///   copies unknown fields to the next call
   /// @param starts the ids of the latest starts of the application that have made an attempt, the
   ///   oldest first
   public record Halt(String key, List<String> starts) {
@@ -63,8 +64,8 @@ public record Pending(
     }
   }
 
-  /// A [Call] with only the kinds of release 2. A node of that release refuses a store whose
-  /// states may have a further constant.
+  /// A [Call] as states store it, with only the kinds of format 2. A node rejects a store whose
+  /// states may have a constant that it does not know.
   ///
   /// @param isJoin whether the kind stands for [Call.Kind#JOIN]
   record StoredCall(StoredKind kind, String name, boolean isJoin) {

@@ -22,7 +22,7 @@ public record Timing(long begin, long millis, int attempts) {
         begin.toEpochMilli(), Math.max(0, end.toEpochMilli() - begin.toEpochMilli()), attempts);
   }
 
-  /// {@return the times at the end of a tag; empty for an entry of release 2}
+  /// {@return the times at the end of a tag; empty for an entry of format 2}
   static Optional<Timing> in(String tag) {
     Matcher times = SUFFIX.matcher(tag);
     return times.find()

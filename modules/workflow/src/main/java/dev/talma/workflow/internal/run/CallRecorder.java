@@ -129,8 +129,9 @@ public final class CallRecorder {
     return Call.checked("The name of a step", Objects.requireNonNull(name, "name"));
   }
 
-  /// {@return an argument of a call} If its check throws, the workflow is stuck, even if the function
-  /// catches that exception. A replay continues where an earlier version has let the function continue.
+  /// {@return an argument of a call} If its check throws, the workflow is stuck, even if the
+  /// function catches that exception. A replay continues if the stored journal shows that the
+  /// function has continued.
   <T> T argument(Supplier<T> check) {
     try {
       return check.get();

@@ -34,7 +34,8 @@ record StepTable(DataSource source, DatabaseCalls calls) {
   /// What one statement shows of a table and of one key.
   ///
   /// @param place names the database and the schema, without a password
-  /// @param hasOwners whether the table has the column `workflow`, which release 4 did not create
+  /// @param hasOwners whether the table has the column `workflow`, which a table of format 4 can
+  ///   lack
   record Look(String place, boolean hasOwners, boolean hasRow, Optional<String> result) {}
 
   static Look look(Connection connection, String key) throws SQLException {

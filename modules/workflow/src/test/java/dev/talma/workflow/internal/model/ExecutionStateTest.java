@@ -18,7 +18,7 @@ class ExecutionStateTest {
           .failed(Failure.of("declined"), 1, Optional.of(LATER));
   private static final Progress AT_STEP = OPEN.withPending(Optional.of(FAILED));
 
-  /// Each execution state, its released status, and the rest of the stored state.
+  /// Each execution state, its stored status, and the rest of the stored state.
   static Stream<Arguments> executionStates() {
     var finishing = Optional.of(new Frontier.Finishing("id", LATER, false));
     return Stream.of(

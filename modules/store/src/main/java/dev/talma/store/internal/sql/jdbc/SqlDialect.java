@@ -11,7 +11,8 @@ import java.util.Set;
 /// In these statements, a word that begins with `$` is a placeholder. Each database replaces the
 /// placeholders by its own SQL.
 public interface SqlDialect extends AutoCloseable {
-  /// Keeps older nodes from actors with rows. An older release shows only this name, so it has the advice.
+  /// Keeps a node whose type does not declare the rows from loading an actor with rows. The name
+  /// must stay, because existing tables have it, and Talma looks for it in the database's error.
   String ROWS_CONSTRAINT = "actor_has_rows_so_deploy_a_newer_node_with_withrows";
 
   String ROWS_CHECK = "constraint " + ROWS_CONSTRAINT + " check (rows_epoch in (epoch, 0))";

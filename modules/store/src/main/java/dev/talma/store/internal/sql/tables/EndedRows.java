@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The table `talma_ended`: when actors have ended, and with which label. An older node does not
-/// know this table. If it lets such an actor go on, the label changes, or the actor gets a reminder.
+/// The table `talma_ended`: when actors have ended, and with which label. A mark can stay when its
+/// actor continues. It then does not count, because the label has changed, or the actor has a
+/// reminder.
 public final class EndedRows implements EndedActors {
   /// The greatest number of actors that one call deletes.
   private static final int MOST = 1_000;

@@ -72,11 +72,12 @@ public final class JournalRows {
   private static final String APPEND =
       "insert into talma_entry (type, name, number, tag, body, times, next) $values";
 
-  /// A workflow appends the times of an entry to its tag. They get a column of their own, because a
-  /// node of `95c412dd` would take them for a part of the step's name.
+  /// A workflow appends the times of an entry to its tag. The table has a column of their own for
+  /// them, which is null in data of format 2.
   private static final char BEFORE_TIMES = 0x1f;
 
-  /// The name of the next step may follow the times. A node of `a6cd283a` must not get it.
+  /// The name of the next step may follow the times. It has a column of its own, too, which is null
+  /// in data of format 3 or earlier.
   private static final char BEFORE_NEXT = 0x1e;
 
   private static final Pattern TIMES = Pattern.compile(BEFORE_TIMES + "(-?\\d{1,15}) (\\d{1,15}) ");
@@ -147,7 +148,7 @@ public final class JournalRows {
     return readPage(forTool(session, PAGE), session, actor, after, limit);
   }
 
-  /// {@return a query that selects null for the columns that the table of an earlier release lacks}
+  /// {@return a query that selects null for the columns that the table of an earlier format lacks}
   static String forTool(JdbcSession session, String query) throws SQLException {
     List<String> columns = new ArrayList<>();
     session.read(
@@ -189,7 +190,7 @@ public final class JournalRows {
         + (next == null ? "" : BEFORE_NEXT + ColumnText.read(next));
   }
 
-  /// {@return when the call of a workflow's entry has begun; 1970 if an early release has stored it}
+  /// {@return when the call of a workflow's entry has begun; 1970 in data of format 2}
   public static Instant beginOf(JournalEntry entry) {
     return Instant.ofEpochMilli(time(entry, 1));
   }

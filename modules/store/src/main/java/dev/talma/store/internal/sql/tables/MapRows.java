@@ -43,7 +43,7 @@ public final class MapRows {
 
   private MapRows() {}
 
-  /// Whether the tables have rows at all. A tool may look at those of an older release.
+  /// Whether the tables have rows at all. A tool may look at tables of format 3 or earlier.
   public static boolean hasTable(JdbcSession session) throws SQLException {
     return session.finds("$exists", "talma_row");
   }

@@ -227,7 +227,7 @@ public final class Migrations {
   /// See `SqlFunctions`.
   private static final String FUNCTIONS = "$functions";
 
-  /// An older release deletes an expired state without its rows, so a trigger deletes them.
+  /// The expiry is a trigger that deletes the rows of an expired state together with that state.
   private static final String READERS_JOINS_AND_EXPIRY = "$readers;\n$joins;\n$expiry";
 
   /// See [ActionRows].

@@ -37,7 +37,7 @@ public final class NewestWorkflowsQuery {
         order by s.changed desc, s.name limit ?) as n\
       """;
 
-  /// A workflow has no mark if it has ended under release 3 or earlier.
+  /// A workflow has no mark if it has ended in format 3 or earlier.
   private static final String UNMARKED =
       "and not exists (select 1 from talma_ended as e where e.type = s.type and e.name = s.name and e.label = s.label)";
 

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 /// The two columns of `talma_state` that mark an actor with rows. Both are null without rows.
 ///
 /// - `rows_epoch` repeats the epoch, and a constraint compares the two. A node that knows nothing
-///   of the rows changes only the epoch. So the database refuses its load, whatever its release.
-///   The value 0 lets any epoch pass.
+///   of the rows changes only the epoch. So the database rejects its load. The value 0 lets any
+///   epoch pass.
 /// - `rows_expire` says that the rows belong to a state. Without that state, they count as deleted.
 public final class StoredMapMarkerColumns {
   private static final String OF_ROWS =

@@ -96,7 +96,7 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
         names.size() == IndexRows.REPAIRED ? Optional.of(names.getLast()) : Optional.empty());
   }
 
-  /// The retention of release 6 deletes a workflow, and leaves its keys.
+  /// A database can have the keys of a workflow that the retention of format 6 has deleted.
   private void forgetOrphans(String type, String after, String last) {
     List<ActorId> found = orphans(type, after, last);
     while (!found.isEmpty()) {
