@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
 /// second one fail, too. In random order, each attempt has a chance of one half. With
 /// `connectTimeout=0`, a silent server would take about two minutes on Linux.
 ///
-/// The check only warns, because released programs have such URLs. Talma does not change the URL,
-/// because the program's own SQL has to fail over, too. A socket factory of Talma would compete
-/// with those of cloud databases, and the driver's class loader would have to see it.
+/// The check only warns. Talma does not change the URL, because the program's own SQL has to fail
+/// over, too. A socket factory of Talma would compete with those of cloud databases, and the
+/// driver's class loader would have to see it.
 ///
 /// *Threading*: any thread.
 final class FailoverCheck {

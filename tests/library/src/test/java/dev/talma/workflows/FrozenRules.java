@@ -5,8 +5,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Gives a test of a [WorkflowTestBase] a workflow type that is not strict. Released programs use such
-/// types, so their rules are kept, but get no additions.
+/// Gives a test of a [WorkflowTestBase] a workflow type that is not strict. The rules of such types
+/// are kept, but get no additions.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @interface FrozenRules {

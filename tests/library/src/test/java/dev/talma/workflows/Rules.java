@@ -8,7 +8,7 @@ import java.util.Locale;
 public enum Rules {
   /// The rules that the manual teaches.
   STRICT,
-  /// The rules of a type without `strict()`, which released programs use.
+  /// The rules of a type without `strict()`.
   FROZEN;
 
   /// {@return the rules of this run: strict, unless the property `talma.rules` is `frozen`}

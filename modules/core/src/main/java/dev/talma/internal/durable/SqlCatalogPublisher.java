@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 /// so it never overrules a registered type.
 ///
 /// A row of the kind `calls` in `talma_mark` says that a system has registered the type. Without
-/// that row, the last system to use the type decides, because released programs without `withTypes`
-/// must still be able to change and withdraw their calls. Publishing periodically would not help:
-/// triggers would fail in between, and two versions would take turns during a deploy.
+/// that row, the last system to use the type decides, because a program without `withTypes` must be
+/// able to change and withdraw its calls. Publishing periodically would not help: triggers would
+/// fail in between, and two versions would take turns during a deploy.
 ///
 /// *Threading*: any thread.
 public final class SqlCatalogPublisher {

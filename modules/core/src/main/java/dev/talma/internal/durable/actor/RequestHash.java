@@ -8,10 +8,10 @@ import java.util.Optional;
 /// The hash of a request whose id Talma has made. The store keeps it as a field in the JSON of
 /// [dev.talma.durable.RequestNote#request()]. It only decides about a warning.
 ///
-/// A retry with another request still gets the first reply, because released programs put
-/// timestamps into requests. With the hash in the id, such a payment would be made twice. The hash
-/// ignores the order of elements, because a set can have another order after a restart. A new field
-/// changes the hash, so the hash must never reject a request.
+/// A retry with another request still gets the first reply, because a program may put a timestamp
+/// into a request. With the hash in the id, such a payment would be made twice. The hash ignores
+/// the order of elements, because a set can have another order after a restart. A new field changes
+/// the hash, so the hash must never reject a request.
 final class RequestHash {
   private static final String BEGIN = "{\"request hash\":\"";
 

@@ -357,7 +357,7 @@ final class WorkflowFacade implements Workflow {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // released programs call it
+  @SuppressWarnings("deprecation") // this class has to implement the method
   public <I, R> Promise<R> child(WorkflowType<I, R> type, String name, I input) {
     return child(type, name, input, StepOptions.retry(Retry.standard()));
   }
