@@ -286,8 +286,7 @@ public final class ActorType<M> {
     return options.hasJournal;
   }
 
-  /// {@return a copy of this type whose actors have a [journal][Context#journal()]} It needs a
-  /// store of [format][dev.talma.durable.Store#format()] 3.
+  /// {@return a copy of this type whose actors have a [journal][Context#journal()]}
   ///
   /// @throws IllegalStateException if the type is not [durable][#durable()]
   public ActorType<M> withJournal() {

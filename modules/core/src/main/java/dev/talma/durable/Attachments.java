@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The parts of a [Change] for the optional features of a store. This is no record, so that a later
-/// version can add a part.
+/// The parts of a [Change] that concern stored maps and the end of an actor. This is no record, so
+/// that a later version can add a part.
 public final class Attachments {
   private static final Attachments NONE = new Attachments(List.of(), Optional.empty());
 
@@ -42,12 +42,12 @@ public final class Attachments {
   }
 
   /// {@return the time of [Journal#markEnded]; empty to leave that mark as it is} Such a change has
-  /// a [JournalChange]. Only a store with [Store#ended()] gets one.
+  /// a [JournalChange].
   public Optional<Instant> ended() {
     return ended;
   }
 
-  /// {@return whether the change needs no optional feature}
+  /// {@return whether the change neither changes a map nor marks the end of its actor}
   public boolean isEmpty() {
     return rows.isEmpty() && ended.isEmpty();
   }

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 
-/// The part of a [Store] that keeps the messages of [Transactions], until their
-/// receiver takes them over: see [Remarks#taken()].
+/// The part of a [Store] that keeps the messages of [Transactions], until their receiver takes them
+/// over: see [Remarks#taken()].
 ///
 /// *Threading and failure*: as for [Store], but any thread may call each method.
 public interface InboxStore {

@@ -54,7 +54,7 @@ public interface Journal {
 
   /// Lets the store delete the state and the journal, when the [retention][Companion#retention()]
   /// of the type has passed since a time. The mark holds while the label stays as this message
-  /// leaves it. It needs a store with [Store#ended()].
+  /// leaves it.
   ///
   /// @param time when the work of this actor has ended
   void markEnded(Instant time);

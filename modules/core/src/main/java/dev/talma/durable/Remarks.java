@@ -11,11 +11,11 @@ import java.util.Set;
 /// @param endedFailures the ids of the entries to delete; `failures` contains none of these ids
 /// @param notes notes on the change's replies and late replies, by [StoredReply#request()]
 /// @param journal the change of the actor's journal; empty if the journal stays as it is
-/// @param keys for each of these indexes, all keys of the actor. They replace its stored
-///   keys, and are [current][IndexStore] as long as the actor keeps its epoch
+/// @param keys for each of these indexes, all keys of the actor. They replace its stored keys, and
+///   are [current][IndexStore] as long as the actor keeps its epoch
 /// @param events the change of the actor's events; empty if they stay as they are
-/// @param taken the ids of the messages to delete from the [inbox][InboxStore], because
-///   the change has them as [sent][Change#sent()] messages
+/// @param taken the ids of the messages to delete from the [inbox][InboxStore], because the change
+///   has them as [sent][Change#sent()] messages
 public record Remarks(
     List<StoredFailure> failures,
     List<String> endedFailures,

@@ -77,8 +77,6 @@ public interface Storage {
   <E> ValueCodec<E> events(ActorType<?> type, Class<E> events);
 
   /// {@return the result of [Transactions#of]}
-  ///
-  /// @throws IllegalStateException if the store has a [format][Store#format()] below 4
   Transactions transactions();
 
   /// {@return whether the system has begun to stop its actors} From then on, an exception may be

@@ -5,7 +5,8 @@
 ///   generic server.
 /// - [SystemMessage] and [SystemMessages] are for messages to a behaviour, which do not belong to
 ///   the actor's own protocol. A [SystemProtocol] lists those that may go to other nodes.
-/// - [SafeToString], [LogThrottle] and [SneakyThrow] are for the logs and exceptions of all modules.
+/// - [SafeToString], [LogThrottle] and [SneakyThrow] are for the logs and exceptions of all
+///   modules.
 @NullMarked
 package dev.talma.plumbing;
 

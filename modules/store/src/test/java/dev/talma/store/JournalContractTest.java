@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// Tests the methods of format 3.
+/// Tests the methods of a store for journals, labels and ended actors.
 class JournalContractTest extends OnEachStore {
   private static JournalEntry entry(long number, String tag) {
     return new JournalEntry(number, tag, "{\"number\":" + number + "}");

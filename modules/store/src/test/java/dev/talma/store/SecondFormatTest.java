@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Tests the methods of format 2 in all three stores.
+/// Tests the methods for failed work, notes on requests and revisions in all three stores.
 class SecondFormatTest extends OnEachStore {
   private static final ActorId ODD = new ActorId("account", "ann\\\0");
 

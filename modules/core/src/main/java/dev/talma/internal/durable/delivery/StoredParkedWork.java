@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The parked work in a store. A retry goes through the owner of the work, because it
-/// changes the owner's stored messages or reminders.
+/// The parked work in a store. A retry goes through the owner of the work, because it changes the
+/// owner's stored messages or reminders.
 public record StoredParkedWork(Store store, SystemHost host) implements ParkedWork {
 
   @Override
