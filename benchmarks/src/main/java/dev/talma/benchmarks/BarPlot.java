@@ -23,7 +23,7 @@ record BarPlot(String title, PublishedTable table, List<String> keys) {
 
   /// {@return the text of the SVG file}
   String svg(Report report) {
-    List<Entry> rows = keys.stream().map(table::entry).filter(it -> it.isShownFor(report)).toList();
+    List<Entry> rows = keys.stream().map(table::entry).toList();
     // A panel also has a line for its title, one for its unit, and an empty one.
     int bars = rows.stream().mapToInt(row -> bars(report, row).size()).max().orElse(0);
     int panelHeight = (bars + 3) * LINE_HEIGHT;

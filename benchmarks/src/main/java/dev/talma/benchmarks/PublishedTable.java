@@ -12,18 +12,6 @@ record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
   /// Plain JDBC shows what the database can do. It does not do a library's work, so it cannot win.
   private static final Set<Side> BASELINES = Set.of(Side.GROUPS, Side.SINGLE);
 
-  /// The lines that the file of an earlier release lacks. Any other missing line is an error.
-  private static final Set<String> OPTIONAL =
-      Set.of(
-          "workflows-signals",
-          "blocked-sleep-quick-total",
-          "blocked-lock-quick-total",
-          "blocked-monitor-quick-total");
-
-  /// The systems that the file of an earlier release lacks. Without a figure, they have no column.
-  private static final Set<Side> OPTIONAL_SIDES =
-      Set.of(Side.PEKKO_TUNED, Side.DBOS_25, Side.BEAM_TUNED);
-
   record Column(Side side, String title) {}
 
   /// A row of the table.
@@ -33,10 +21,6 @@ record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
   record Entry(String title, String key, Set<Side> sides) {
     Entry(String title, String key) {
       this(title, key, Set.of(Side.values()));
-    }
-
-    boolean isShownFor(Report report) {
-      return report.keys().contains(key) || !OPTIONAL.contains(key);
     }
   }
 
@@ -64,19 +48,11 @@ record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
 
   /// {@return the table in Markdown} The best figure of each row is bold.
   String markdown(Report report) {
-    List<Entry> rows = entries.stream().filter(entry -> entry.isShownFor(report)).toList();
-    List<Column> shown =
-        columns.stream()
-            .filter(
-                column ->
-                    !OPTIONAL_SIDES.contains(column.side)
-                        || rows.stream().anyMatch(row -> measured(report, row).contains(column)))
-            .toList();
     var text = new StringBuilder();
-    text.append(row("", "", shown.stream().map(Column::title)));
-    text.append("|---".repeat(shown.size() + 2)).append("|\n");
-    for (Entry entry : rows) {
-      Stream<String> cells = shown.stream().map(column -> cell(report, entry, column));
+    text.append(row("", "", columns.stream().map(Column::title)));
+    text.append("|---".repeat(columns.size() + 2)).append("|\n");
+    for (Entry entry : entries) {
+      Stream<String> cells = columns.stream().map(column -> cell(report, entry, column));
       text.append(row(entry.title, report.unit(entry.key), cells));
     }
     return text.toString();

@@ -80,25 +80,6 @@ final class PagesTest {
   }
 
   @Test
-  void fileOfRelease9IsPublishedWithoutTheRowsThatItLacks() throws IOException {
-    var report = new Report(Files.readString(Path.of("src/test/resources/release-9.json")));
-    Map<Path, String> files = new Pages(report).in(Path.of(".."));
-    for (String file : List.of("performance.md", "plots/workflows.svg")) {
-      String text = files.get(Path.of("../docs/manual", file));
-      assertTrue(text.contains(report.figure("workflows-many", Side.EVENTS)), file);
-      assertFalse(text.contains(PublishedTables.workflows().entry("workflows-signals").title()));
-    }
-  }
-
-  @Test
-  void fileWithoutTunedPeersGetsNoColumnsForThem() throws IOException {
-    var report = new Report(Files.readString(Path.of("src/test/resources/release-9.json")));
-    assertEquals(
-        "| | | Pekko | Talma loop | Talma handler | BEAM |",
-        PublishedTables.messages().markdown(report).lines().findFirst().orElseThrow());
-  }
-
-  @Test
   void readmeAndItsPlotShowTheBestSetUpOfEachPeer() throws IOException {
     Set<Side> faster = Set.of(Side.PEKKO_TUNED, Side.BEAM, Side.DBOS_25);
     Map<Path, String> files =
