@@ -13,15 +13,9 @@ all_modules() {
   sed -n 's|.*<module>\(.*\)</module>|\1|p' "$root/pom.xml"
 }
 
-# Prints the current name of subject $1; nothing if there is no such subject.
+# Prints subject $1 without a final slash; nothing if there is no such subject.
 subject_of() {
-  case ${1%/} in
-    tests/core) echo tests/actors ;;
-    tests/chaos) echo tests/cluster ;;
-    tests/integration) echo tests/docs ;;
-    tests/workflow) echo tests/workflows ;;
-    *) case " $subjects " in *" ${1%/} "*) echo "${1%/}" ;; esac ;;
-  esac
+  case " $subjects " in *" ${1%/} "*) echo "${1%/}" ;; esac
 }
 
 # Prints the folders of subject $1, below dev/talma. The folders after the first have classes that cannot
@@ -177,7 +171,7 @@ quoted() {
 # to the subjects that the list does not mean. For example, "tests/actors" leaves out the five others.
 translate_projects() {
   projects='' named=''
-  for project in $(echo "$1" | sed -E 's/(dev.talma)?:talma-tests-(core|chaos|durable|workflow|upgrade|integration)/tests\/\2/g; s/(^|[,!])\.\//\1/g; s/,/ /g'); do
+  for project in $(echo "$1" | sed -E 's/(^|[,!])\.\//\1/g; s/,/ /g'); do
     case $project in "$library" | "$library/") named="$named $subjects " ;; esac
     subject=$(subject_of "${project#[!t]}")
     if [ -n "$subject" ]; then

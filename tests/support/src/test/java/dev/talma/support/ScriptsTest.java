@@ -100,11 +100,11 @@ class ScriptsTest {
   @ValueSource(
       strings = {
         "test -pl tests/durable -am",
-        "test --projects=:talma-tests-durable -am",
+        "test --projects=tests/durable -am",
         "check -pl tests/durable -am",
-        "test -pl tests/durable -pl tests/core -am",
+        "test -pl tests/durable -pl tests/actors -am",
         "soak -pl tests/durable -am",
-        "test -pl '!tests/workflow'"
+        "test -pl '!tests/workflows'"
       })
   void subjectInAListOfProjectsLeavesOutTheOtherSubjects(String command) throws Exception {
     String arguments = argumentsOfMaven(command);
@@ -117,7 +117,7 @@ class ScriptsTest {
   @ParameterizedTest
   @ValueSource(strings = {"lint", "verify"})
   void otherBuildsAcceptASubjectAsAProject(String command) throws Exception {
-    String arguments = argumentsOfMaven(command + " -pl tests/core,modules/cron");
+    String arguments = argumentsOfMaven(command + " -pl tests/actors,modules/cron");
     assertTrue(arguments.contains(" -pl tests/library,modules/cron "), arguments);
   }
 
@@ -141,14 +141,6 @@ class ScriptsTest {
     String arguments = argumentsOfMaven(command);
     assertEquals(isQuick, arguments.contains(" -Dtalma.tier=quick "), arguments);
     assertEquals(isShort, arguments.contains(" -DexcludedGroups=long "), arguments);
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @ValueSource(strings = {"workflows", "tests/workflows", "tests/workflow"})
-  void subjectHasItsFormerNameToo(String selection) throws Exception {
-    var _ = argumentsOfMaven("test " + selection);
-    assertEquals(List.of("dev/talma/workflows/laws/ATest.java"), selectedClasses());
   }
 
   @Tag("long")
