@@ -234,15 +234,15 @@ class ScriptsTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void onlyTheGateRepeatsAFailedTestAndListsItAsFlaky() throws Exception {
+  void onlyTheStagesShortAndLongRepeatAFailedTestAndListItAsFlaky() throws Exception {
     writeScript(".ci/tools", "");
     write("target/test-logs/times.txt", "");
     writeScript("talma", "case $* in *rerunFailingTestsCount=1*) echo 'FLAKY ATest' ;; esac");
-    String gate = run(0, ".ci/run tests short long");
+    String gate = run(0, ".ci/run short long");
     String list = gate.substring(gate.indexOf("== flaky"));
-    assertEquals(3, list.lines().filter("FLAKY ATest"::equals).count(), gate);
-    String deep = run(0, ".ci/run deep-durable deep-workflows");
-    assertFalse(deep.contains("FLAKY"), deep);
+    assertEquals(2, list.lines().filter("FLAKY ATest"::equals).count(), gate);
+    String others = run(0, ".ci/run tests deep-durable deep-workflows");
+    assertFalse(others.contains("FLAKY"), others);
   }
 
   @Test
@@ -261,7 +261,7 @@ class ScriptsTest {
   @EnabledOnOs(OS.LINUX)
   void ciContinuesAfterAFailedStageAndListsAllFailures() throws Exception {
     writeScript(".ci/tools", "");
-    writeScript("talma", "case $2 in -Dsurefire*) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
+    writeScript("talma", "case $* in test) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
     List<String> lines = run(1, ".ci/run tests docs long").lines().toList();
     assertEquals(
         List.of("tests: ATest", "docs: documentation site", "long: it has ended with 3"),
