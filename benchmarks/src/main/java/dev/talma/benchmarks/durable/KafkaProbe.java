@@ -10,6 +10,7 @@ import dev.talma.examples.kafka.Batch;
 import dev.talma.examples.kafka.Feed;
 import dev.talma.examples.kafka.LocalBroker;
 import dev.talma.examples.kafka.Offsets;
+import dev.talma.postgres.FreePort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +61,7 @@ public final class KafkaProbe {
   /// @param args the number of rounds
   public static void main(String... args) throws Exception {
     Path folder = Files.createTempDirectory("talma-kafka");
-    try (var broker = new LocalBroker(folder);
+    try (var broker = new LocalBroker(folder, FreePort.find(), FreePort.find());
         var database = new PostgresDatabase();
         var plain = new TalmaAccounts(database.store());
         var system =

@@ -2,11 +2,11 @@ package com.example.tickets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.postgres.FreePort;
 import dev.talma.support.JavaProcess;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,10 +35,7 @@ class ServiceTest {
   }
 
   private URI start(String database) throws IOException {
-    int port;
-    try (var free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
+    int port = FreePort.find();
     nodes.add(
         JavaProcess.start(
             Main.class,

@@ -9,6 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
+import dev.talma.postgres.FreePort;
 import dev.talma.store.Stores;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -43,7 +44,7 @@ final class Shop {
     var carts = counters("cart");
     var wallets = counters("wallet").durable();
     var leaveTimeout = Manifest.leaveTimeout();
-    HttpServer web = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
+    HttpServer web = HttpServer.create(new InetSocketAddress("localhost", FreePort.find()), 0);
     Cluster node =
         Cluster.join(
             c ->

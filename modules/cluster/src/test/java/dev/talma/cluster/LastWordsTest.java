@@ -11,6 +11,7 @@ import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
+import dev.talma.postgres.FreePort;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -171,19 +172,21 @@ class LastWordsTest {
 
   @Test
   void portOfNodeIsFreeAfterAwaitTermination() throws Exception {
+    int port = FreePort.find();
     try (var first = Cluster.join(s -> s.withTiming(Timing.local()).withNode("first"))) {
       Cluster leaver =
           Cluster.join(
               s ->
                   s.withTiming(Timing.local())
                       .withNode("leaver")
+                      .withBind("127.0.0.1", port)
                       .withSeeds(first.address().toString()));
       assertTrue(leaver.awaitMembers(2, LONG));
       assertFalse(leaver.isTerminated());
       leaver.terminate();
       assertTrue(leaver.awaitTermination(LONG));
       assertTrue(leaver.isTerminated());
-      new ServerSocket(leaver.address().port(), 1, InetAddress.getLoopbackAddress()).close();
+      new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
     }
   }
 }

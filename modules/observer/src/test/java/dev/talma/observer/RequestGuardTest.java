@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.postgres.FreePort;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -158,10 +159,9 @@ class RequestGuardTest {
   }
 
   @Test
-  void missingCertificateLeavesPortFree(@TempDir Path directory) {
-    Observer before = Observer.open(system);
-    int port = before.address().getPort();
-    before.close();
+  void missingCertificateLeavesPortFree(@TempDir Path directory) throws IOException {
+    int port = FreePort.find();
+    Observer.open(system, o -> o.withPort(port)).close();
     Path missing = directory.resolve("page.p12");
     assertThrows(
         java.io.UncheckedIOException.class,

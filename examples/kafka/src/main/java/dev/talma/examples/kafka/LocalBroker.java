@@ -1,10 +1,7 @@
 package dev.talma.examples.kafka;
 
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +25,12 @@ public final class LocalBroker implements AutoCloseable {
   /// Starts the broker.
   ///
   /// @param folder an empty folder for its data
+  /// @param port a free port for the clients
+  /// @param controllerPort a free port for the controller
   /// @throws Exception if it cannot start
-  public LocalBroker(Path folder) throws Exception {
-    String controller;
-    try (var first = freePort();
-        var second = freePort()) {
-      address = "127.0.0.1:" + first.getLocalPort();
-      controller = "127.0.0.1:" + second.getLocalPort();
-    }
+  public LocalBroker(Path folder, int port, int controllerPort) throws Exception {
+    address = "127.0.0.1:" + port;
+    String controller = "127.0.0.1:" + controllerPort;
     Properties settings = new Properties();
     settings.setProperty("process.roles", "broker,controller");
     settings.setProperty("node.id", "1");
@@ -60,10 +55,6 @@ public final class LocalBroker implements AutoCloseable {
     server = new KafkaRaftServer(KafkaConfig.fromProps(settings, false), Time.SYSTEM);
     server.startup();
     admin = Admin.create(Map.of("bootstrap.servers", address));
-  }
-
-  private static ServerSocket freePort() throws IOException {
-    return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   }
 
   /// {@return the value for `bootstrap.servers`}

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
+import dev.talma.postgres.FreePort;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.JavaProcess;
 import dev.talma.support.TestPostgres;
@@ -58,7 +59,7 @@ class FeedTest {
 
   @BeforeAll
   static void startBroker() throws Exception {
-    broker = new LocalBroker(folder);
+    broker = new LocalBroker(folder, FreePort.find(), FreePort.find());
   }
 
   @AfterAll

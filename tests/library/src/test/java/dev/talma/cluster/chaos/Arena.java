@@ -121,8 +121,7 @@ final class Arena implements AutoCloseable {
 
   private int freePort() {
     try {
-      int port = FreePort.find();
-      return ports.containsValue(port) ? freePort() : port;
+      return FreePort.find();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -38,10 +38,7 @@ public final class Nodes implements AutoCloseable {
       throws IOException, SQLException {
     DataSource source = engine == Engine.POSTGRES ? TestPostgres.newSchema() : null;
     while (source == null && seedPorts.size() < 3) {
-      int port = FreePort.find();
-      if (!seedPorts.contains(port)) {
-        seedPorts.add(port);
-      }
+      seedPorts.add(FreePort.find());
     }
     String[] seeds = seedPorts.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new);
     this.common =

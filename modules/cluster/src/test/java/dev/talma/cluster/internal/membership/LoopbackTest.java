@@ -8,6 +8,7 @@ import dev.talma.cluster.internal.transport.NettyNetwork;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.NetworkSettings;
 import dev.talma.cluster.internal.transport.SessionListener;
+import dev.talma.postgres.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -46,9 +47,9 @@ class LoopbackTest {
   }
 
   @Test
-  void memberWhosePortRefusesIsSuspectedUntilItIsRemoved() {
+  void memberWhosePortRefusesIsSuspectedUntilItIsRemoved() throws IOException {
     TestNode a = nodes.start("a", 0);
-    TestNode b = nodes.start("b", 0);
+    TestNode b = nodes.start("b", FreePort.find());
     nodes.agree(a, b);
     nodes.awaitTogether(a, b);
     nodes.awaitHandled(a);

@@ -8,6 +8,7 @@ import dev.talma.cluster.internal.transport.NetworkSettings.Room;
 import dev.talma.cluster.internal.transport.NetworkSettings.Times;
 import dev.talma.cluster.internal.transport.Session.Offer;
 import dev.talma.cluster.internal.transport.Session.TrafficClass;
+import dev.talma.postgres.FreePort;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,6 +36,11 @@ final class Nodes implements AutoCloseable {
 
   static NetworkSettings settings() {
     return NetworkSettings.of(new Address("127.0.0.1", 0), "test");
+  }
+
+  /// {@return settings with a port that no other test takes after the node has closed}
+  static NetworkSettings withFreePort() throws IOException {
+    return NetworkSettings.of(new Address("127.0.0.1", FreePort.find()), "test");
   }
 
   /// {@return settings with short times, so that a node soon notices a lost peer}

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 final class PortTest {
   @Test
   void portIsFreeWhenCloseReturns() throws Exception {
-
+    NetworkSettings settings = Nodes.withFreePort();
     try (var nodes = new Nodes()) {
       nodes.start("keeps-the-threads");
       for (int round = 0; round < 200; round++) {
-        var network = nodes.start("a").network();
+        var network = nodes.start("a", settings).network();
         int port = network.address().port();
         network.close();
         assertDoesNotThrow(
