@@ -8,6 +8,8 @@ usage: ./talma publish URL|FOLDER [MAVEN ARGS...]
 Deploys Talma's artifacts for the current commit, with sources and javadoc, to a Maven repository or a
 folder. Their version is fixed: 0.RELEASE.NUMBER-gCOMMIT. The checkout stays unchanged.
 
+A URL begins with its scheme, such as https://. Begin a folder with ./ or / if it looks like a host.
+
 If the repository needs a password, put it into Maven's settings.xml, as the server with the id "talma".
 END
 }
@@ -20,7 +22,12 @@ find_fixed_version() {
   if [ "$(git -C "$root" rev-parse --is-shallow-repository)" != false ]; then
     refuse "a fixed version counts all commits, but this clone is shallow. Run: git fetch --unshallow"
   fi
-  changes=$(git -C "$root" --no-optional-locks status --porcelain --untracked-files=normal)
+  # An untracked file counts only in the folders that the artifacts are built from. So a project of
+  # ./talma new, or a repository in a folder, may be in the checkout.
+  changes=$(
+    git -C "$root" --no-optional-locks status --porcelain --untracked-files=no &&
+      git -C "$root" ls-files --others --exclude-standard -- .mvn modules examples/template docs/manual | sed 's/^/?? /'
+  )
   if [ -n "$changes" ]; then
     refuse "a fixed version stands for one commit, but the checkout has uncommitted changes. Commit or remove them:
 $changes"
@@ -43,6 +50,11 @@ find_repository() {
       ;;
     *://* | file:*) url=$1 ;;
     *)
+      case ${1%%/*} in
+        localhost | [!.]*.* | *:*)
+          refuse "$1 looks like a host. Begin a URL with https:// or http://. For a folder, write ./$1"
+          ;;
+      esac
       if ! mkdir -p -- "$1" 2>/dev/null || [ ! -w "$1" ]; then refuse "cannot write into the folder $1"; fi
       url=file://$(CDPATH='' cd -- "$1" && pwd | sed 's/%/%25/g; s/ /%20/g; s/#/%23/g; s/?/%3F/g')
       ;;
@@ -84,6 +96,20 @@ Or make a new project: ./talma new my-app --repository '$url'
 END
 }
 
+# Says why Maven has failed with the log $1. To reject an overwrite, Nexus answers with 400 or 409, GitLab
+# with 400, Artifactory with 403, and GitHub Packages with 409. These statuses can have other reasons, too.
+explain_failure() {
+  status=$(sed -En 's/.*Failed to deploy artifacts.*[Ss]tatus( code)?: (400|403|409).*/\2/p' "$1" | head -n 1)
+  if [ -n "$status" ]; then
+    say "Talma $version is probably there already: the repository has answered with $status, as it does to reject an overwrite."
+    say "If the repository has all artifacts of this version, use them: they come from the same commit."
+    say "If it has none, check that it accepts releases, and that your user may deploy."
+  else
+    say "Talma $version is not published, or only in part."
+  fi
+  say "If the repository needs a password, put it into Maven's settings.xml, as the server with the id \"talma\"."
+}
+
 # Builds in a clone, so that the new version touches no file of the checkout.
 publish() {
   case " $* " in *' --help '* | *' -h '*) publish_usage && return ;; esac
@@ -105,8 +131,7 @@ publish() {
     -pl "$(cd "$work/talma" && printf '%s,' modules/*)." -am deploy -Dtalma.quick -Dmaven.test.skip=true \
     -Dmaven.install.skip=true -DdeployAtEnd=true -DaltDeploymentRepository="talma::$url" "$@" >"$work/log" 2>&1; then
     sed '/-> \[Help 1\]/q' "$work/log" | tail -n 25 >&2
-    say "Talma $version is not published, or only in part."
-    say "If the repository needs a password, put it into Maven's settings.xml, as the server with the id \"talma\"."
+    explain_failure "$work/log"
     exit 1
   fi
   print_build_lines

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs `./talma test` and `.ci/run` in a small project, with a script in place of Maven.
+/// Runs `./talma` and `.ci/run` in a small project, with a script in place of Maven.
 @DisabledOnOs(OS.WINDOWS)
 @Tag("gate")
 class ScriptsTest {
@@ -230,6 +230,69 @@ class ScriptsTest {
     String output = run(1, "./talma test");
     assertTrue(output.contains("tests.log: Maven has ended with the exit code 137"), output);
     assertFalse(output.contains("a line of the log"), output);
+  }
+
+  /// Makes the project a git checkout from which `./talma publish` can run.
+  private void commitProject(String maven) throws Exception {
+    write(".ci/publish.sh", Files.readString(Path.of("../../.ci/publish.sh")));
+    writeScript(".ci/version", "");
+    writeScript("bin/mvn", maven);
+    run(
+        0,
+        "git init -q && git add . && git -c user.name=a -c user.email=a@example.com"
+            + " -c commit.gpgsign=false commit -qm first");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"my-app/pom.xml", "examples/shop/build.gradle.kts", "settings.xml"})
+  void publishIgnoresAnUntrackedFileThatNoArtifactIsBuiltFrom(String file) throws Exception {
+    commitProject("");
+    write(file, "");
+    assertTrue(run(0, "./talma publish repository").contains("is published"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pom.xml",
+        "tests/library/src/test/java/dev/talma/durable/data/BTest.java",
+        ".mvn/maven.config",
+        "modules/cron/src/main/java/Extra.java",
+        "examples/template/src/Extra.java",
+        "docs/manual/extra.md"
+      })
+  void publishRejectsAChangedFileOrAnUntrackedSource(String file) throws Exception {
+    commitProject("");
+    write(file, "changed");
+    String output = run(2, "./talma publish repository");
+    assertTrue(output.contains("uncommitted changes") && output.contains(file), output);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"maven.example.com/releases", "127.0.0.1", "nexus:8081/a", "localhost/a"})
+  void publishTreatsANameLikeAHostAsAFolderOnlyAfterADot(String name) throws Exception {
+    commitProject("");
+    String output = run(2, "./talma publish " + name);
+    assertTrue(output.contains("For a folder, write ./" + name), output);
+    assertFalse(Files.exists(root.resolve(name)));
+    assertTrue(run(0, "./talma publish ./" + name).contains("<url>file://"));
+  }
+
+  /// Maven 3.8 writes `status:`, and Maven 3.9 writes `status code:`.
+  @ParameterizedTest
+  @CsvSource({
+    "'Failed to deploy artifacts: transfer failed, status: 400 Bad Request', true",
+    "'Failed to deploy artifacts: authorization failed, status: 403 Forbidden', true",
+    "'Failed to deploy artifacts: status code: 409, reason phrase: Conflict (409)', true",
+    "'Failed to deploy artifacts: authentication failed, status: 401 Unauthorized', false",
+    "'Could not resolve dependencies: authorization failed, status: 403 Forbidden', false"
+  })
+  void publishSaysWhenTheRepositoryRejectsAnOverwrite(String error, boolean isThere)
+      throws Exception {
+    commitProject("echo '[ERROR] " + error + "'; exit 1");
+    String output = run(1, "./talma publish https://maven.example.com/releases");
+    assertEquals(isThere, output.contains("there already"), output);
+    assertEquals(!isThere, output.contains("is not published"), output);
   }
 
   @Test
