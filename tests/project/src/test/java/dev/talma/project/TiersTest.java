@@ -213,7 +213,8 @@ class TiersTest {
             .map(stage -> commandsOf(stage, script))
             .collect(Collectors.joining());
     for (Tier tier : tiers) {
-      String call = tier.name.equals("quick") ? "test \\$repeat" : "tier=" + tier.name + "\\s";
+      String call =
+          tier.name.equals("quick") ? "run_tests \\w+ test\n" : "tier=" + tier.name + "\\s";
       assertTrue(Pattern.compile(call).matcher(stages).find(), "no stage runs " + tier.name);
     }
     assertEquals(
