@@ -259,7 +259,7 @@ class ScriptsTest {
         ".mvn/maven.config",
         "modules/cron/src/main/java/Extra.java",
         "examples/template/src/Extra.java",
-        "docs/manual/extra.md"
+        "docs/manual/one-page.md"
       })
   void publishRejectsAChangedFileOrAnUntrackedSource(String file) throws Exception {
     commitProject("");
