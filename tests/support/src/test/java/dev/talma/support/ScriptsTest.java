@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs `./talma test` and `.ci/run` in a small project, with a script in place of Maven.
+/// Runs `./talma` and `.ci/run` in a small project, with a script in place of Maven.
 @DisabledOnOs(OS.WINDOWS)
 @Tag("gate")
 class ScriptsTest {
@@ -100,11 +100,11 @@ class ScriptsTest {
   @ValueSource(
       strings = {
         "test -pl tests/durable -am",
-        "test --projects=:talma-tests-durable -am",
+        "test --projects=tests/durable -am",
         "check -pl tests/durable -am",
-        "test -pl tests/durable -pl tests/core -am",
+        "test -pl tests/durable -pl tests/actors -am",
         "soak -pl tests/durable -am",
-        "test -pl '!tests/workflow'"
+        "test -pl '!tests/workflows'"
       })
   void subjectInAListOfProjectsLeavesOutTheOtherSubjects(String command) throws Exception {
     String arguments = argumentsOfMaven(command);
@@ -117,7 +117,7 @@ class ScriptsTest {
   @ParameterizedTest
   @ValueSource(strings = {"lint", "verify"})
   void otherBuildsAcceptASubjectAsAProject(String command) throws Exception {
-    String arguments = argumentsOfMaven(command + " -pl tests/core,modules/cron");
+    String arguments = argumentsOfMaven(command + " -pl tests/actors,modules/cron");
     assertTrue(arguments.contains(" -pl tests/library,modules/cron "), arguments);
   }
 
@@ -141,14 +141,6 @@ class ScriptsTest {
     String arguments = argumentsOfMaven(command);
     assertEquals(isQuick, arguments.contains(" -Dtalma.tier=quick "), arguments);
     assertEquals(isShort, arguments.contains(" -DexcludedGroups=long "), arguments);
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @ValueSource(strings = {"workflows", "tests/workflows", "tests/workflow"})
-  void subjectHasItsFormerNameToo(String selection) throws Exception {
-    var _ = argumentsOfMaven("test " + selection);
-    assertEquals(List.of("dev/talma/workflows/laws/ATest.java"), selectedClasses());
   }
 
   @Tag("long")
@@ -240,17 +232,80 @@ class ScriptsTest {
     assertFalse(output.contains("a line of the log"), output);
   }
 
+  /// Makes the project a git checkout from which `./talma publish` can run.
+  private void commitProject(String maven) throws Exception {
+    write(".ci/publish.sh", Files.readString(Path.of("../../.ci/publish.sh")));
+    writeScript(".ci/version", "");
+    writeScript("bin/mvn", maven);
+    run(
+        0,
+        "git init -q && git add . && git -c user.name=a -c user.email=a@example.com"
+            + " -c commit.gpgsign=false commit -qm first");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"my-app/pom.xml", "examples/shop/build.gradle.kts", "settings.xml"})
+  void publishIgnoresAnUntrackedFileThatNoArtifactIsBuiltFrom(String file) throws Exception {
+    commitProject("");
+    write(file, "");
+    assertTrue(run(0, "./talma publish repository").contains("is published"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pom.xml",
+        "tests/library/src/test/java/dev/talma/durable/data/BTest.java",
+        ".mvn/maven.config",
+        "modules/cron/src/main/java/Extra.java",
+        "examples/template/src/Extra.java",
+        "docs/manual/one-page.md"
+      })
+  void publishRejectsAChangedFileOrAnUntrackedSource(String file) throws Exception {
+    commitProject("");
+    write(file, "changed");
+    String output = run(2, "./talma publish repository");
+    assertTrue(output.contains("uncommitted changes") && output.contains(file), output);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"maven.example.com/releases", "127.0.0.1", "nexus:8081/a", "localhost/a"})
+  void publishTreatsANameLikeAHostAsAFolderOnlyAfterADot(String name) throws Exception {
+    commitProject("");
+    String output = run(2, "./talma publish " + name);
+    assertTrue(output.contains("For a folder, write ./" + name), output);
+    assertFalse(Files.exists(root.resolve(name)));
+    assertTrue(run(0, "./talma publish ./" + name).contains("<url>file://"));
+  }
+
+  /// Maven 3.8 writes `status:`, and Maven 3.9 writes `status code:`.
+  @ParameterizedTest
+  @CsvSource({
+    "'Failed to deploy artifacts: transfer failed, status: 400 Bad Request', true",
+    "'Failed to deploy artifacts: authorization failed, status: 403 Forbidden', true",
+    "'Failed to deploy artifacts: status code: 409, reason phrase: Conflict (409)', true",
+    "'Failed to deploy artifacts: authentication failed, status: 401 Unauthorized', false",
+    "'Could not resolve dependencies: authorization failed, status: 403 Forbidden', false"
+  })
+  void publishSaysWhenTheRepositoryRejectsAnOverwrite(String error, boolean isThere)
+      throws Exception {
+    commitProject("echo '[ERROR] " + error + "'; exit 1");
+    String output = run(1, "./talma publish https://maven.example.com/releases");
+    assertEquals(isThere, output.contains("there already"), output);
+    assertEquals(!isThere, output.contains("is not published"), output);
+  }
+
   @Test
   @EnabledOnOs(OS.LINUX)
-  void onlyTheGateRepeatsAFailedTestAndListsItAsFlaky() throws Exception {
+  void onlyTheStagesShortAndLongRepeatAFailedTestAndListItAsFlaky() throws Exception {
     writeScript(".ci/tools", "");
     write("target/test-logs/times.txt", "");
     writeScript("talma", "case $* in *rerunFailingTestsCount=1*) echo 'FLAKY ATest' ;; esac");
-    String gate = run(0, ".ci/run tests short long");
+    String gate = run(0, ".ci/run short long");
     String list = gate.substring(gate.indexOf("== flaky"));
-    assertEquals(3, list.lines().filter("FLAKY ATest"::equals).count(), gate);
-    String deep = run(0, ".ci/run deep-durable deep-workflows");
-    assertFalse(deep.contains("FLAKY"), deep);
+    assertEquals(2, list.lines().filter("FLAKY ATest"::equals).count(), gate);
+    String others = run(0, ".ci/run tests deep-durable deep-workflows");
+    assertFalse(others.contains("FLAKY"), others);
   }
 
   @Test
@@ -269,7 +324,7 @@ class ScriptsTest {
   @EnabledOnOs(OS.LINUX)
   void ciContinuesAfterAFailedStageAndListsAllFailures() throws Exception {
     writeScript(".ci/tools", "");
-    writeScript("talma", "case $2 in -Dsurefire*) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
+    writeScript("talma", "case $* in test) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
     List<String> lines = run(1, ".ci/run tests docs long").lines().toList();
     assertEquals(
         List.of("tests: ATest", "docs: documentation site", "long: it has ended with 3"),
