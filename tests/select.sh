@@ -19,13 +19,12 @@ subject_of() {
 }
 
 # Prints the folders of subject $1, below dev/talma. The folders after the first have classes that cannot
-# move: they need access to a package of the product, or a release or the manual has fixed their names.
+# move: they need access to a package of the product, or the manual has fixed their names.
 packages_of() {
   [ -n "$(subject_of "$1")" ] || return 0
   case $1 in
-    tests/actors) echo actors internal remote ;;
+    tests/actors) echo actors internal ;;
     tests/docs) echo docs ../../com/example ;;
-    tests/upgrade) echo upgrade regression ;;
     *) echo "${1#tests/}" ;;
   esac
 }

@@ -3,7 +3,6 @@ package dev.talma.benchmarks.durable;
 import static dev.talma.benchmarks.durable.DurableProbe.print;
 
 import dev.talma.postgres.TcpProxy;
-import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URL;
@@ -63,10 +62,9 @@ public final class ShopProbe {
     List<Side> sides = new ArrayList<>();
     String jars = System.getenv(BASELINE);
     ClassLoader baseline = jars == null ? null : loaderOf(Path.of(jars));
-    boolean isResilient = baseline == null || hasResilientWorkflows(baseline);
-    sides.add(new Side("events", new TalmaShop(url + "&currentSchema=events", isResilient), all));
+    sides.add(new Side("events", new TalmaShop(url + "&currentSchema=events"), all));
     if (baseline != null) {
-      var shop = shopOf(baseline, url + "&currentSchema=baseline", isResilient);
+      var shop = shopOf(baseline, url + "&currentSchema=baseline");
       sides.add(new Side("baseline", shop, all));
     }
     sides.add(new Side("dbos-50", new DbosShop(url), List.of(TalmaShop.ORDER)));
@@ -88,20 +86,12 @@ public final class ShopProbe {
     return new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
-  private static boolean hasResilientWorkflows(ClassLoader loader) throws ClassNotFoundException {
-    return Stream.of(loader.loadClass(WorkflowType.class.getName()).getMethods())
-        .anyMatch(method -> method.getName().equals("resilient"));
-  }
-
   @SuppressWarnings("unchecked") // the interface of TalmaShop
-  private static BiConsumer<String, String> shopOf(
-      ClassLoader loader, String url, boolean isResilient) throws ReflectiveOperationException {
+  private static BiConsumer<String, String> shopOf(ClassLoader loader, String url)
+      throws ReflectiveOperationException {
     Class<?> _ = Class.forName("org.postgresql.Driver", true, loader);
     return (BiConsumer<String, String>)
-        loader
-            .loadClass(TalmaShop.class.getName())
-            .getConstructor(String.class, boolean.class)
-            .newInstance(url, isResilient);
+        loader.loadClass(TalmaShop.class.getName()).getConstructor(String.class).newInstance(url);
   }
 
   private static void measure(PostgresDatabase database, List<Side> sides, int rounds)

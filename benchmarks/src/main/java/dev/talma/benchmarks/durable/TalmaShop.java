@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// A shop on Talma, with the default settings. Apart from its resilient workflows, it needs only the API
-/// of release 5, and it shows only interfaces of the JDK. So [ShopProbe] can load it a second time, with
+/// A shop on Talma, with the default settings. It needs only the API of the last release, and it
+/// shows only interfaces of the JDK. So [ShopProbe] can load it a second time, with
 /// the jars of another version.
 public final class TalmaShop implements BiConsumer<String, String>, AutoCloseable {
   /// The operation that uses all parts of the shop.
@@ -63,7 +63,6 @@ public final class TalmaShop implements BiConsumer<String, String>, AutoCloseabl
           .durable()
           .withEvents(Paid.class);
 
-  private final boolean isResilient;
   private final WorkflowType<String, String> shipments;
   private final WorkflowType<String, String> orders;
   private final ActorSystem system;
@@ -71,11 +70,11 @@ public final class TalmaShop implements BiConsumer<String, String>, AutoCloseabl
   /// Starts the shop.
   ///
   /// @param url leads to an empty schema
-  /// @param isResilient must be false for a version without `WorkflowType.resilient`
-  public TalmaShop(String url, boolean isResilient) {
-    this.isResilient = isResilient;
-    shipments = workflows("shipment", TalmaShop::ship);
-    orders = workflows("order", this::sell).withMessages(String.class);
+  public TalmaShop(String url) {
+    shipments = WorkflowType.resilient("shipment", String.class, String.class, TalmaShop::ship);
+    orders =
+        WorkflowType.resilient("order", String.class, String.class, this::sell)
+            .withMessages(String.class);
     var source = new PGSimpleDataSource();
     source.setUrl(url);
     system =
@@ -88,29 +87,19 @@ public final class TalmaShop implements BiConsumer<String, String>, AutoCloseabl
                         PRODUCT, CART, LEDGER, ACCOUNT, shipments.actors(), orders.actors()));
   }
 
-  @SuppressWarnings("deprecation") // for the versions before release 8
-  private WorkflowType<String, String> workflows(String name, Workflow.Body<String, String> body) {
-    return isResilient
-        ? WorkflowType.resilient(name, String.class, String.class, body)
-        : WorkflowType.of(name, String.class, String.class, body);
-  }
-
   private static String ship(String input, Workflow flow) {
     String packed = flow.step("pack", String.class, _ -> input + "+");
     return flow.step("send", String.class, _ -> packed + "+");
   }
 
   /// @param product names the product to reserve. It is empty for none
-  @SuppressWarnings("deprecation") // for the versions before release 8
   private String sell(String product, Workflow flow) {
     if (!product.isEmpty()) {
       int _ = flow.ask("reserve", PRODUCT, product, new Add());
     }
     String priced = flow.step("price", String.class, _ -> "+");
     String parcel = flow.receive(String.class) + priced;
-    return isResilient
-        ? flow.child(shipments, flow.name(), parcel, StepOptions.independent()).get()
-        : flow.child(shipments, flow.name(), parcel).get();
+    return flow.child(shipments, flow.name(), parcel, StepOptions.independent()).get();
   }
 
   private static ActorType<Add> counter(String name) {

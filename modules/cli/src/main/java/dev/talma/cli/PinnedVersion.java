@@ -10,6 +10,10 @@ import java.util.regex.Pattern;
 record PinnedVersion(String version, URI repository) {
   private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*://.*|file:.*");
 
+  /// The first part of a path that `./talma publish` rejects, too.
+  private static final Pattern HOST =
+      Pattern.compile("(localhost|[^./\\\\][^/\\\\]*\\.[^/\\\\]*|[^/\\\\]*:\\d+)(/.*)?");
+
   /// @param repository a URL, or the path of a folder
   static PinnedVersion of(String version, String repository) {
     if (version.endsWith("-SNAPSHOT")) {
@@ -22,6 +26,11 @@ record PinnedVersion(String version, URI repository) {
       throw CommandFailure.wrongUse("--repository needs a URL or a folder");
     }
     if (!SCHEME.matcher(repository).matches()) {
+      if (HOST.matcher(repository).matches()) {
+        throw CommandFailure.wrongUse(
+            "%s looks like a host. Begin a URL with https:// or http://. For a folder, write ./%1$s"
+                .formatted(repository));
+      }
       return new PinnedVersion(version, Path.of(repository).toAbsolutePath().normalize().toUri());
     }
     URI url;

@@ -42,6 +42,8 @@ class PinnedVersionTest {
     "0.1.0-SNAPSHOT, https://maven.example.com, needs a fixed version",
     "0.12.1-g0, https://ada:secret@maven.example.com, settings.xml",
     "0.12.1-g0, https://maven.example.com/<secret>, no valid URL",
+    "0.12.1-g0, maven.example.com/releases, write ./maven.example.com/releases",
+    "0.12.1-g0, nexus:8081, looks like a host",
     "0.12.1-g0, '', needs a URL or a folder"
   })
   void badInputIsRejected(String version, String repository, String advice) {

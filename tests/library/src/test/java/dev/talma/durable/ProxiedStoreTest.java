@@ -5,12 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.WorkflowType;
+import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A test's proxy can fail each call of a store that has arguments, also `feature`.
+/// Tests stores that forward their calls to another store.
 class ProxiedStoreTest {
+  @Test
+  @Tag("DU-32")
+  void wrapperInheritsNoMethod() {
+    assertEquals(List.of(), Stream.of(Store.class.getMethods()).filter(Method::isDefault).toList());
+  }
+
   @Test
   void systemStartsWhileTheProxySimulatesAnOutage() {
     var isDown = new AtomicBoolean(true);

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// Lets a step finish on its node when its workflow moves, so that it does not run twice (law 3).
 public final class StepDrainDecider {
   /// How long a workflow waits after a heartbeat of such a step.
-  public static final Duration SILENCE = Duration.ofSeconds(10);
+  static final Duration SILENCE = Duration.ofSeconds(10);
 
   /// A workflow that notices the end of its wait so late could not take heartbeats, as in an outage.
   private static final Duration LATE = Duration.ofSeconds(2);

@@ -1,4 +1,4 @@
-package dev.talma.actors.contract;
+package dev.talma.actors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests the methods for failed work, notes on requests and revisions in all three stores.
-class SecondFormatTest extends OnEachStore {
+class FailureContractTest extends OnEachStore {
   private static final ActorId ODD = new ActorId("account", "ann\\\0");
 
   private Loaded ann;
