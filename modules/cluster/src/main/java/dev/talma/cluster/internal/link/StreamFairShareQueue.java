@@ -2,8 +2,10 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.remote.RoomClaim;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.NavigableSet;
+import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -17,8 +19,12 @@ import org.jspecify.annotations.Nullable;
 /// head of the queue until their sources come back. For example, A, B and C wait in this order, and
 /// two events fit. If the source of C asks first, it gets no room, and A and B get reservations.
 ///
-/// Room that is too small for the first claim would stay unused, so a smaller event may take it. At
-/// most as many bytes as that claim needs can overtake it, so that small events cannot starve it.
+/// Ordinary messages do not queue, so they can take reserved room. The reservation then ends.
+///
+/// Room that is too small for the first claim would stay unused, so smaller events may take it, in
+/// their order. When as many bytes as that claim needs have overtaken it, it holds them up, so that its
+/// room can become free. It does so for at most 500 ms, because ordinary messages may take all room that
+/// becomes free. After that, it still gets its room first, but each smaller event that fits may pass.
 ///
 /// An event of more than half of the limit fits only into a connection that is almost empty, which
 /// may never happen. Such events have a separate queue, so that they hold up no smaller event.
@@ -26,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: any thread may use a claim, but only one at a time.
 final class StreamFairShareQueue {
   /// A claim that is not repeated for this time no longer holds up others, because its source may
-  /// have been killed. If the claim is repeated later, it returns to its place.
+  /// have been killed. If the claim is repeated later, it returns to its place. This is also the
+  /// longest time for which the first claim holds up smaller events that fit.
   static final long EXPIRY_NANOS = 500_000_000;
 
   /// The room that is shared.
@@ -72,6 +79,9 @@ final class StreamFairShareQueue {
     /// The bytes of later claims that have overtaken this one at the head of its line.
     private long overtakenBy;
 
+    /// When this claim began to hold up smaller events that fit.
+    private OptionalLong holdsUpSince = OptionalLong.empty();
+
     Claim(boolean queues, BooleanSupplier isReaderBusy) {
       this.queues = queues;
       this.isReaderBusy = isReaderBusy;
@@ -96,6 +106,7 @@ final class StreamFairShareQueue {
         if (ticket == 0) {
           ticket = ++lastTicket;
           overtakenBy = 0;
+          holdsUpSince = OptionalLong.empty();
         }
         boolean keepsReservation = chosen.reserved.contains(this);
         leaveLine();
@@ -104,8 +115,7 @@ final class StreamFairShareQueue {
         chosen.add(this, keepsReservation);
         chosen.reserveFreeRoom(requestedAt);
         chosen.overtakeIfSmall(this);
-        // Ordinary messages do not queue, so they may have taken reserved room.
-        return chosen.reserved.contains(this) && connection.hasRoom(1, size);
+        return chosen.reserved.contains(this);
       }
     }
 
@@ -127,6 +137,17 @@ final class StreamFairShareQueue {
 
     private boolean hasExpired(long now) {
       return now - requestedAt > EXPIRY_NANOS;
+    }
+
+    /// {@return whether this first claim makes a smaller event wait, although that event fits}
+    private boolean holdsUp(Claim smaller, long now) {
+      if (holdsUpSince.isEmpty()) {
+        if (overtakenBy + smaller.bytes < bytes) {
+          return false;
+        }
+        holdsUpSince = OptionalLong.of(now);
+      }
+      return now - holdsUpSince.getAsLong() <= EXPIRY_NANOS;
     }
   }
 
@@ -165,6 +186,11 @@ final class StreamFairShareQueue {
       while (!reserved.isEmpty() && reserved.getFirst().hasExpired(now)) {
         remove(reserved.getFirst());
       }
+      while (!reserved.isEmpty() && !connection.hasRoom(reserved.size(), reservedBytes)) {
+        Claim displaced = reserved.getFirst();
+        remove(displaced);
+        add(displaced, false);
+      }
       while (!waiting.isEmpty()) {
         Claim first = waiting.getFirst();
         if (first.hasExpired(now)) {
@@ -177,16 +203,26 @@ final class StreamFairShareQueue {
       }
     }
 
+    /// Lets a claim overtake the first one, after the earlier claims that may do so, too.
     void overtakeIfSmall(Claim claim) {
       if (reserved.contains(claim)) {
         return;
       }
-      Claim first = waiting.getFirst();
-      if (first.overtakenBy + claim.bytes < first.bytes && fitsBesideReserved(claim)) {
-        first.overtakenBy += claim.bytes;
-        waiting.remove(claim);
-        add(claim, true);
+      long now = claim.requestedAt;
+      Iterator<Claim> inOrder = waiting.headSet(claim, true).iterator();
+      while (inOrder.hasNext() && mayOvertake(claim, now)) {
+        Claim next = inOrder.next();
+        if (!next.hasExpired(now) && mayOvertake(next, now)) {
+          waiting.getFirst().overtakenBy += next.bytes;
+          inOrder.remove();
+          add(next, true);
+        }
       }
+    }
+
+    private boolean mayOvertake(Claim claim, long now) {
+      Claim first = waiting.getFirst();
+      return claim.bytes < first.bytes && fitsBesideReserved(claim) && !first.holdsUp(claim, now);
     }
 
     private boolean fitsBesideReserved(Claim claim) {

@@ -82,6 +82,88 @@ class StreamFairShareQueueTest {
     assertTrue(board.request(400, false));
   }
 
+  /// Lets a claim wait until it has held up a smaller event for the longest time. 200 bytes are free.
+  private RoomClaim overdue(int bytes) {
+    usedBytes = 800;
+    RoomClaim board = waitingFor(bytes);
+    RoomClaim ticks = queue.newClaim(true, () -> false);
+    for (int overtaken = 100; overtaken < bytes; overtaken += 100) {
+      assertTrue(ticks.request(100, false));
+      ticks.release();
+    }
+    assertFalse(ticks.request(100, false));
+    now += StreamFairShareQueue.EXPIRY_NANOS;
+    assertFalse(board.request(bytes, false));
+    assertFalse(ticks.request(100, false));
+    ticks.release();
+    now++;
+    return board;
+  }
+
+  @Test
+  void turnHoldsUpSmallerEventsForALimitedTimeAndStaysFirst() {
+    RoomClaim board = overdue(400);
+    RoomClaim ticks = queue.newClaim(true, () -> false);
+    for (int i = 0; i < 20; i++) {
+      assertTrue(ticks.request(100, false));
+      ticks.release();
+    }
+
+    usedBytes = 600;
+    assertFalse(ticks.request(100, false));
+    assertTrue(board.request(400, false));
+  }
+
+  @Test
+  void furtherLargerEventsDoNotProlongTheDelay() {
+    RoomClaim _ = overdue(400);
+    RoomClaim _ = waitingFor(300);
+    RoomClaim ticks = queue.newClaim(true, () -> false);
+    for (int i = 0; i < 20; i++) {
+      assertTrue(ticks.request(100, false));
+      ticks.release();
+    }
+  }
+
+  @Test
+  void smallerEventsOvertakeInTheOrderOfTheirArrival() {
+    RoomClaim _ = overdue(400);
+    usedBytes = 1_000;
+    RoomClaim first = waitingFor(100);
+    RoomClaim second = waitingFor(100);
+    usedBytes = 900;
+
+    assertFalse(second.request(100, false));
+    assertTrue(first.request(100, false));
+  }
+
+  @Test
+  void nextEventOfAReaderGetsANewTurn() {
+    RoomClaim board = overdue(400);
+    board.release();
+    assertFalse(board.request(400, false));
+    RoomClaim ticks = queue.newClaim(true, () -> false);
+    assertTrue(ticks.request(200, false));
+    ticks.release();
+
+    assertFalse(ticks.request(200, false));
+  }
+
+  @Test
+  void reservationEndsWhenOrdinaryMessagesTakeItsRoom() {
+    RoomClaim board = waitingFor(400);
+    usedBytes = 600;
+    RoomClaim ticks = waitingFor(100);
+    usedBytes = 800;
+
+    assertTrue(ticks.request(100, false));
+    ticks.release();
+    assertFalse(board.request(400, false));
+    usedBytes = 600;
+    assertFalse(ticks.request(100, false));
+    assertTrue(board.request(400, false));
+  }
+
   @Test
   void estimateCountsOnlyWhileClaimsWait() {
     usedBytes = 900;

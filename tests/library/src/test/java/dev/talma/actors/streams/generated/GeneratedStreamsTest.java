@@ -2,6 +2,7 @@ package dev.talma.actors.streams.generated;
 
 import dev.talma.cluster.Outbound;
 import java.io.IOException;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,19 @@ class GeneratedStreamsTest {
     Overload.Shape shape = Overload.Shape.of(seed);
     try (var overload = new Overload(shape)) {
       overload.run();
+    } catch (AssertionError | RuntimeException failure) {
+      throw new AssertionError("seed %d, with %s".formatted(seed, shape), failure);
+    }
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("ST-24")
+  @Tag("long")
+  void largeEventsDoNotFreezeSmallOnesBesideOrdinaryMessages(long seed) {
+    Overload.Shape shape = Overload.Shape.of(seed).withByteLimit();
+    try (var overload = new Overload(shape)) {
+      overload.runWithMixedSizes(new SplittableRandom(seed));
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError("seed %d, with %s".formatted(seed, shape), failure);
     }

@@ -23,6 +23,7 @@ import dev.talma.testkit.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
 final class Overload implements AutoCloseable {
   private static final int READERS = 36;
   private static final int ROUNDS = 40;
+  private static final int MIXED_ROUNDS = 4;
   private static final String PADDING = "x".repeat(2_000);
 
   // An event can reach only static fields while it is encoded or decoded.
@@ -59,6 +61,10 @@ final class Overload implements AutoCloseable {
           random.nextBoolean(),
           Plan.pick(random, Outbound.WhenFull.values()),
           random.nextBoolean());
+    }
+
+    Shape withByteLimit() {
+      return new Shape(sources, room, perRound, true, whenFull, isDurable);
     }
 
     Outbound outbound() {
@@ -99,17 +105,19 @@ final class Overload implements AutoCloseable {
 
   record Watch(ActorRef<Board> to) implements Game, Subscribe<Game, Board> {}
 
-  record Change(int version) implements Game {}
+  record Change(int version, int size) implements Game {}
 
-  record Tick(int version) implements Game {}
+  /// Gives the node of the sources a receiver of ordinary messages.
+  record Connect(ActorRef<Board> to) implements Game {}
 
+  private final CompletableFuture<ActorRef<Board>> uploads = new CompletableFuture<>();
   private final Shape shape;
   private final ActorType<Game> type;
   private final DevelopmentCluster cluster;
 
   Overload(Shape shape) {
     this.shape = shape;
-    var plain = ActorType.of("game", Game.class, () -> Actor.handler(() -> Overload::handle));
+    var plain = ActorType.of("game", Game.class, () -> Actor.handler(() -> this::handle));
     type = shape.isDurable ? plain.withState(Integer.class).durable() : plain;
     DECODING.open();
     var store = new MemoryStore();
@@ -123,12 +131,12 @@ final class Overload implements AutoCloseable {
                     .withSystem(system -> system.withStore(store)));
   }
 
-  private static void handle(Game message, Context<Game> ctx) {
+  private void handle(Game message, Context<Game> ctx) {
     var pages = Subscribers.of(ctx, Watch.class);
     switch (message) {
       case Watch watch -> pages.add(watch, Board.of(0, PADDING));
-      case Change(int version) -> pages.send(Board.of(version, PADDING));
-      case Tick(int version) -> pages.send(Board.of(version, ""));
+      case Change(int version, int size) -> pages.send(Board.of(version, "x".repeat(size)));
+      case Connect(ActorRef<Board> to) -> uploads.complete(to);
     }
   }
 
@@ -142,7 +150,7 @@ final class Overload implements AutoCloseable {
 
     for (int version = 1; version <= ROUNDS; version++) {
       for (int source = 0; source < shape.sources; source++) {
-        cluster.node(0).actor(type, "game-" + source).send(new Change(version));
+        cluster.node(0).actor(type, "game-" + source).send(new Change(version, PADDING.length()));
       }
       for (Probe<Board> reader : near) { // while the connection is full
         assertEquals(version, reader.receive().version());
@@ -162,6 +170,63 @@ final class Overload implements AutoCloseable {
     assertTrue(wasted <= ROUNDS + shape.sources, wasted + " encoded events were not sent");
   }
 
+  /// Keeps the connection so full of ordinary messages that the large events of some readers do not fit.
+  /// The small events of the other readers must arrive meanwhile, and the large ones afterwards.
+  void runWithMixedSizes(SplittableRandom random) {
+    Cluster front = cluster.add(ClusterSettings::withClient);
+    Cluster home = cluster.node(0);
+    List<Probe<Board>> small = read(front, READERS);
+    List<Probe<Board>> large =
+        IntStream.range(0, random.nextInt(1, 4))
+            .mapToObj(i -> reader(front, "map-" + i, "map"))
+            .toList();
+    int largeSize = (int) (shape.outbound().bytes() * random.nextInt(40, 46) / 100);
+    front
+        .actor(type, "map")
+        .send(new Connect(front.spawn(Actor.handler(Board.class, () -> (_, _) -> {}))));
+    Await.until("the sources can send ordinary messages", Nodes.PATIENCE, uploads::isDone);
+    DECODING.shut();
+    fillConnection();
+
+    for (int round = 1; round <= MIXED_ROUNDS; round++) {
+      home.actor(type, "map").send(new Change(round, largeSize));
+      for (int source = 0; source < shape.sources; source++) {
+        home.actor(type, "game-" + source).send(new Change(round, random.nextInt(300)));
+      }
+      awaitVersion(small, round, this::replaceOneFrame);
+    }
+    DECODING.open();
+
+    awaitVersion(large, MIXED_ROUNDS, () -> {});
+  }
+
+  private void replaceOneFrame() {
+    fillConnection();
+    if (DECODING.waiting() > 0) {
+      long passed = DECODING.passed();
+      DECODING.letOnePass();
+      DECODING.awaitPassed(passed + 1);
+    }
+  }
+
+  private void fillConnection() {
+    for (int i = 0; i <= shape.room; i++) {
+      boolean _ = uploads.join().trySend(Board.of(0, PADDING));
+    }
+  }
+
+  private static void awaitVersion(List<Probe<Board>> readers, int version, Runnable meanwhile) {
+    List<Probe<Board>> behind = new ArrayList<>(readers);
+    Await.until(
+        "each reader has the event " + version,
+        Nodes.PATIENCE,
+        () -> {
+          meanwhile.run();
+          behind.removeIf(it -> it.drain().stream().anyMatch(board -> board.version() == version));
+          return behind.isEmpty();
+        });
+  }
+
   /// Lets most pages wait for their turn, and then sends small events to a default stream.
   void runBesideAFeed() {
     Cluster front = cluster.add(ClusterSettings::withClient);
@@ -175,10 +240,10 @@ final class Overload implements AutoCloseable {
     assertEquals(0, near.receive().version());
     DECODING.shut();
 
-    home.actor(type, "game-0").send(new Change(1));
+    home.actor(type, "game-0").send(new Change(1, PADDING.length()));
     assertEquals(1, nearPage.receive().version());
     for (int version = 1; version <= 3; version++) {
-      home.actor(type, "feed").send(new Tick(version));
+      home.actor(type, "feed").send(new Change(version, 0));
       assertEquals(version, near.receive().version());
     }
     DECODING.open();
@@ -193,10 +258,12 @@ final class Overload implements AutoCloseable {
   }
 
   private Probe<Board> reader(Cluster node, int number) {
-    ActorStream<Board> stream =
-        ActorStream.of(node, type, "game-" + number % shape.sources, Watch::new);
-    Probe<Board> reader =
-        Probe.in(node, "reader-" + number, stream.latestOnly().withBuffer(ROUNDS));
+    return reader(node, "reader-" + number, "game-" + number % shape.sources);
+  }
+
+  private Probe<Board> reader(Cluster node, String name, String source) {
+    ActorStream<Board> stream = ActorStream.of(node, type, source, Watch::new);
+    Probe<Board> reader = Probe.in(node, name, stream.latestOnly().withBuffer(ROUNDS));
     assertEquals(0, reader.receive().version());
     return reader;
   }
