@@ -1,7 +1,11 @@
 package dev.talma.cluster.internal.link;
 
 import dev.talma.ExitReason;
+import dev.talma.MailboxFullException;
+import dev.talma.SendInterruptedException;
+import dev.talma.SystemClosedException;
 import dev.talma.cluster.ClusterUnavailableException;
+import dev.talma.cluster.NodeId;
 import dev.talma.codec.RemoteCause;
 import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.ByteOutput;
@@ -11,7 +15,7 @@ import dev.talma.remote.AskFailure;
 import java.util.List;
 
 /// Writes and reads the reasons why an ask has failed.
-final class AskFailureCodec {
+public final class AskFailureCodec {
   private static final int NO_PROCESS = 1;
   private static final int STOPPED = 2;
   private static final int NOT_ANSWERED = 3;
@@ -26,6 +30,11 @@ final class AskFailureCodec {
   private static final int DEADLOCK = 12;
 
   private AskFailureCodec() {}
+
+  /// {@return the failure of an ask that was open when another node shut down}
+  public static AskFailure nodeClosed(NodeId node) {
+    return new AskFailure.NodeLost("the actor", node.name() + " has shut down");
+  }
 
   static void write(PeerLink link, AskFailure failure, ByteOutput out) {
     switch (failure) {
@@ -42,6 +51,11 @@ final class AskFailureCodec {
       case AskFailure.NotSent(Object target, String why) -> texts(out, NOT_SENT, target, why);
       case AskFailure.Refused(ClusterUnavailableException why) ->
           texts(out, UNAVAILABLE, String.valueOf(why.getMessage()));
+      case AskFailure.Refused(MailboxFullException why) ->
+          texts(out, FULL, "the next receiver (" + why.getMessage() + ")");
+      case AskFailure.Refused(SendInterruptedException why) ->
+          texts(out, NOT_SENT, "the next receiver", String.valueOf(why.getMessage()));
+      // A repeat cannot help against the other refusals, such as a request that cannot be encoded.
       case AskFailure.Refused(var why) -> failed(link, why, out);
       case AskFailure.Deadlock(List<String> actors) ->
           texts(out, DEADLOCK, String.join("\n", actors));
@@ -91,9 +105,18 @@ final class AskFailureCodec {
     Throwable cause =
         RegisteredExceptions.restore(
             (Throwable) link.codec().read(in, Throwable.class, link.refCodec()));
-    return cause instanceof RemoteCause standIn
-        ? AskFailure.Failed.ofOtherNode(standIn.type(), standIn)
-        : new AskFailure.Failed(cause);
+    return switch (cause) {
+      case RemoteCause standIn when isShutdownOf(link.peer(), standIn) -> nodeClosed(link.peer());
+      case RemoteCause standIn -> AskFailure.Failed.ofOtherNode(standIn.type(), standIn);
+      default -> new AskFailure.Failed(cause);
+    };
+  }
+
+  /// A node of release 12 reports its shutdown as a failure of the actor, with exactly this exception.
+  private static boolean isShutdownOf(NodeId node, RemoteCause cause) {
+    String text = "The node %s is closed. It is not known whether the request was handled";
+    return cause.type().equals(SystemClosedException.class.getName())
+        && text.formatted(node.name()).equals(cause.getMessage());
   }
 
   private static ExitReason reason(PeerLink link, ByteInput in) {

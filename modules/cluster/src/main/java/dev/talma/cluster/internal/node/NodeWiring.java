@@ -1,6 +1,7 @@
 package dev.talma.cluster.internal.node;
 
 import dev.talma.ActorType;
+import dev.talma.SystemClosedException;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.NodeId;
@@ -63,6 +64,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -81,6 +83,9 @@ final class NodeWiring {
   /// How long a closing node waits at most for a new connection with another node, if messages for
   /// that node still wait.
   private static final Duration RECONNECTION = Duration.ofSeconds(1);
+
+  /// The causes of an exception can form a cycle.
+  private static final int MAX_CAUSES = 16;
 
   /// After this time without a cluster, the node logs a warning.
   private static final Duration FORMATION = Duration.ofSeconds(3);
@@ -160,7 +165,12 @@ final class NodeWiring {
     this.catalogBytes = catalog.bytes();
     this.encoder =
         new OutboundEncoder(
-            id, links, pendingAsks, new FrameSender(settings.outbound(), traffic), traffic);
+            id,
+            links,
+            pendingAsks,
+            new FrameSender(settings.outbound(), traffic),
+            traffic,
+            this::isOwnShutdown);
     EnvelopeDispatcher dispatcher = new EnvelopeDispatcher(gateway, encoder, traffic);
     this.exportedActors = new ExportedActors(id, gateway, links, encoder);
     this.driver =
@@ -547,6 +557,23 @@ final class NodeWiring {
 
   String closedNow() {
     return "The node " + id.name() + " is closed";
+  }
+
+  /// Returns whether the shutdown of this node has caused an exception. The program and other systems
+  /// can throw a [SystemClosedException], too, but not with the reason of this node.
+  private boolean isOwnShutdown(Throwable thrown) {
+    return driver
+        .closeReason()
+        .or(driver::leaveReason)
+        .filter(
+            reason ->
+                Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                    .limit(MAX_CAUSES)
+                    .anyMatch(
+                        it ->
+                            it instanceof SystemClosedException
+                                && String.valueOf(it.getMessage()).startsWith(reason)))
+        .isPresent();
   }
 
   /// Fails all open asks of this node, with the reason that this node is closed. Call this method

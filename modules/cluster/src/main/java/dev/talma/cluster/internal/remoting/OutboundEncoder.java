@@ -1,9 +1,11 @@
 package dev.talma.cluster.internal.remoting;
 
 import dev.talma.ActorRef;
+import dev.talma.ExitReason;
 import dev.talma.MailboxFullException;
 import dev.talma.TalmaException;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.link.AskFailureCodec;
 import dev.talma.cluster.internal.link.MessageFrameCodec;
 import dev.talma.cluster.internal.link.NodeLog;
 import dev.talma.cluster.internal.link.NodeMessage;
@@ -44,13 +46,17 @@ public final class OutboundEncoder {
   private final PendingRemoteAsks pendingAsks;
   private final FrameSender frameSender;
   private final TrafficCounters traffic;
+  private final Predicate<Throwable> isOwnShutdown;
 
+  /// @param isOwnShutdown whether the shutdown of this node has caused an exception
   public OutboundEncoder(
       NodeId self,
       PeerLinks links,
       PendingRemoteAsks pendingAsks,
       FrameSender frameSender,
-      TrafficCounters traffic) {
+      TrafficCounters traffic,
+      Predicate<Throwable> isOwnShutdown) {
+    this.isOwnShutdown = isOwnShutdown;
     this.self = self;
     this.links = links;
     this.pendingAsks = pendingAsks;
@@ -413,7 +419,21 @@ public final class OutboundEncoder {
     if (askId.asker().equals(self)) {
       pendingAsks.failed(askId.correlation(), failure);
     } else {
-      tell(askId.asker(), new NodeMessage.Failure(askId.correlation(), failure));
+      tell(askId.asker(), new NodeMessage.Failure(askId.correlation(), forOtherNode(failure)));
     }
+  }
+
+  /// For an asker on another node, the shutdown of this node is a lost node, and no failure of the actor.
+  /// For example, a bike has forwarded a request when its node shuts down. `askOnce` then repeats the
+  /// request for the bike's next node, and gets the reply.
+  private AskFailure forOtherNode(AskFailure failure) {
+    Throwable cause =
+        switch (failure) {
+          case AskFailure.Refused(TalmaException why) -> why;
+          case AskFailure.Failed(Throwable why) -> why;
+          case AskFailure.Stopped(_, ExitReason.Crashed(Throwable why)) -> why;
+          default -> null;
+        };
+    return cause != null && isOwnShutdown.test(cause) ? AskFailureCodec.nodeClosed(self) : failure;
   }
 }

@@ -67,7 +67,12 @@ class SharedAskTest {
   private final PendingRemoteAsks pendingAsks = new PendingRemoteAsks();
   private final OutboundEncoder encoder =
       new OutboundEncoder(
-          SELF, links, pendingAsks, new FrameSender(Outbound.defaults(), traffic), traffic);
+          SELF,
+          links,
+          pendingAsks,
+          new FrameSender(Outbound.defaults(), traffic),
+          traffic,
+          _ -> false);
   private final FakeSession session = new FakeSession(PEER);
   private final PeerLink link = link(session);
   private final BlockingQueue<ReplyTo<String>> rights = new LinkedBlockingQueue<>();
