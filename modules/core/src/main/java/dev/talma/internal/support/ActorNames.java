@@ -1,5 +1,6 @@
 package dev.talma.internal.support;
 
+import dev.talma.admin.ReservedNames;
 import dev.talma.durable.ActorId;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -23,7 +24,7 @@ public final class ActorNames {
   /// {@return the name of a system or a type, if it is legal}
   public static String check(String name) {
     requireLength(name);
-    if (name.charAt(0) == '$') {
+    if (ReservedNames.contains(name)) {
       throw new IllegalArgumentException(
           "The name \""
               + SafeToString.of(name)

@@ -1,5 +1,6 @@
 package dev.talma.store.internal.rehearsal;
 
+import dev.talma.admin.ReservedNames;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreException;
@@ -215,7 +216,7 @@ public final class StoredValueScanner {
     }
   }
 
-  /// {@return the types that own rows of a table}
+  /// {@return the types of programs that own rows of a table}
   public List<String> types(Table table) {
     List<String> types = new ArrayList<>();
     String next = "select type from " + table.sql() + " where type > ? order by type limit 1";
@@ -225,6 +226,7 @@ public final class StoredValueScanner {
           types.addAll(
               list(next, List.of(types.isEmpty() ? "" : types.getLast()), row -> row.getString(1)));
     }
+    types.removeIf(ReservedNames::contains);
     return types;
   }
 

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// The interventions that wait for a running system. Each is a row of `talma_timer` whose type no
-/// actor can have. `key` has the action and the type, and `period` has the operator. The row of an
+/// The interventions that wait for a running system. Each is a row of `talma_timer` whose type is
+/// [reserved][dev.talma.admin.ReservedNames]. `key` has the action and the type, and `period` has the operator. The row of an
 /// answer has the refusal there.
 public final class PendingInterventionRows {
   private static final String TYPE = "$intervention";
