@@ -246,9 +246,10 @@ class AskThroughClosingNodeTest {
   @Test
   @Tag("C-70")
   void shutdownThatANodeOfRelease12ReportsIsALostNode() {
-    String text = "The node %s is closed. It is not known whether the request was handled";
-    behaviour =
-        (dock, ctx) -> ctx.fail(dock, new SystemClosedException(text.formatted(closing.name())));
+    String text =
+        "The node %s is closed. It is not known whether the request was handled"
+            .formatted(closing.name());
+    behaviour = (dock, ctx) -> ctx.fail(dock, new SystemClosedException(text));
     assertThrows(NodeLostException.class, this::ask);
   }
 

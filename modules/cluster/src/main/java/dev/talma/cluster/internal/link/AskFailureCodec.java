@@ -114,9 +114,11 @@ public final class AskFailureCodec {
 
   /// A node of release 12 reports its shutdown as a failure of the actor, with exactly this exception.
   private static boolean isShutdownOf(NodeId node, RemoteCause cause) {
-    String text = "The node %s is closed. It is not known whether the request was handled";
+    String text =
+        "The node %s is closed. It is not known whether the request was handled"
+            .formatted(node.name());
     return cause.type().equals(SystemClosedException.class.getName())
-        && text.formatted(node.name()).equals(cause.getMessage());
+        && text.equals(cause.getMessage());
   }
 
   private static ExitReason reason(PeerLink link, ByteInput in) {
