@@ -2,8 +2,9 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.remote.RoomClaim;
 import java.util.Comparator;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
@@ -35,6 +36,9 @@ final class StreamFairShareQueue {
   /// have been killed. If the claim is repeated later, it returns to its place. This is also the
   /// longest time for which the first claim holds up smaller events that fit.
   static final long EXPIRY_NANOS = 500_000_000;
+
+  private static final Comparator<Claim> BY_ARRIVAL =
+      Comparator.comparingLong(claim -> claim.ticket);
 
   /// The room that is shared.
   interface Connection {
@@ -152,8 +156,11 @@ final class StreamFairShareQueue {
   }
 
   private final class Line {
-    private final NavigableSet<Claim> waiting =
-        new TreeSet<>(Comparator.comparingLong(claim -> claim.ticket));
+    private final NavigableSet<Claim> waiting = new TreeSet<>(BY_ARRIVAL);
+
+    /// The waiting claims again, by the highest bit of their size. So a small event need not look at
+    /// each of thousands of large ones that do not fit.
+    private final Map<Integer, NavigableSet<Claim>> waitingBySize = new HashMap<>();
 
     /// The claims that have room. Each request moves its claim to the end.
     private final SequencedSet<Claim> reserved = new LinkedHashSet<>();
@@ -167,6 +174,7 @@ final class StreamFairShareQueue {
         reservedBytes += claim.bytes;
       } else {
         waiting.add(claim);
+        ofSimilarSize(claim).add(claim);
       }
       claim.line = this;
       isEmpty = false;
@@ -177,6 +185,7 @@ final class StreamFairShareQueue {
         reservedBytes -= claim.bytes;
       } else {
         waiting.remove(claim);
+        ofSimilarSize(claim).remove(claim);
       }
       claim.line = null;
       isEmpty = waiting.isEmpty() && reserved.isEmpty();
@@ -196,7 +205,8 @@ final class StreamFairShareQueue {
         if (first.hasExpired(now)) {
           remove(first);
         } else if (fitsBesideReserved(first)) {
-          add(waiting.removeFirst(), true);
+          remove(first);
+          add(first, true);
         } else {
           return;
         }
@@ -205,19 +215,32 @@ final class StreamFairShareQueue {
 
     /// Lets a claim overtake the first one, after the earlier claims that may do so, too.
     void overtakeIfSmall(Claim claim) {
-      if (reserved.contains(claim)) {
-        return;
-      }
       long now = claim.requestedAt;
-      Iterator<Claim> inOrder = waiting.headSet(claim, true).iterator();
-      while (inOrder.hasNext() && mayOvertake(claim, now)) {
-        Claim next = inOrder.next();
-        if (!next.hasExpired(now) && mayOvertake(next, now)) {
+      while (!reserved.contains(claim) && mayOvertake(claim, now)) {
+        Claim next = earliestToOvertake(claim, now);
+        remove(next);
+        if (!next.hasExpired(now)) {
           waiting.getFirst().overtakenBy += next.bytes;
-          inOrder.remove();
           add(next, true);
         }
       }
+    }
+
+    /// Looks only at the first claim of each size, which stands for the later ones of that size.
+    private Claim earliestToOvertake(Claim claim, long now) {
+      Claim earliest = claim;
+      for (NavigableSet<Claim> similar : waitingBySize.values()) {
+        Claim first = similar.isEmpty() ? claim : similar.getFirst();
+        if (first.ticket < earliest.ticket && (first.hasExpired(now) || mayOvertake(first, now))) {
+          earliest = first;
+        }
+      }
+      return earliest;
+    }
+
+    private NavigableSet<Claim> ofSimilarSize(Claim claim) {
+      return waitingBySize.computeIfAbsent(
+          Integer.highestOneBit(claim.bytes), _ -> new TreeSet<>(BY_ARRIVAL));
     }
 
     private boolean mayOvertake(Claim claim, long now) {

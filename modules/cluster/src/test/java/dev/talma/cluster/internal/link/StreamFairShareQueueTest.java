@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
 import dev.talma.remote.RoomClaim;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,20 @@ class StreamFairShareQueueTest {
     usedBytes = 900;
     assertFalse(second.request(100, false));
     assertTrue(third.request(100, false));
+  }
+
+  @Test
+  void smallEventDoesNotLookAtEachLargeOneThatWaits() {
+    var looks = new AtomicInteger();
+    var crowded =
+        new StreamFairShareQueue(
+            (_, bytes) -> looks.incrementAndGet() > 0 && bytes < 100_000, 1_000_000, () -> now);
+    for (int i = 0; i < 1_000; i++) {
+      assertFalse(crowded.newClaim(true, () -> false).request(200_000 - i, false));
+    }
+    looks.set(0);
+    assertTrue(crowded.newClaim(true, () -> false).request(100, false));
+    assertTrue(looks.get() < 10, looks + " looks");
   }
 
   @Test

@@ -31,8 +31,6 @@ record ChildRerunCheck(Map<String, Command.Standing> answers) {
     String why;
     if (answer == null) {
       why = "does not answer";
-    } else if (!answer.isOpen() && answer.end().isEmpty()) {
-      return Optional.empty(); // no supported node omits the end
     } else if (answer.undos().contains(child)) {
       why = "has run its undo for the child, which may have taken back the child's steps";
     } else if (answer.startsAfterPivot().contains(child)) {
