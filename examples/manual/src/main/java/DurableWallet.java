@@ -7,11 +7,11 @@ import java.nio.file.Path;
 record Deposit(long cents) implements Request<Deposit, Long> {}
 
 final ActorType<Deposit> wallets =
-    ActorType.stateful(
+    ActorType.statefulFrom(
             "wallet",
             Deposit.class,
             Long.class,
-            () -> 0L, // the state of a name that the store does not have yet
+            0L, // the state of a name that the store does not have yet
             (balance, deposit, ctx) -> {
               ctx.reply(deposit, balance + deposit.cents());
               return balance + deposit.cents();

@@ -25,9 +25,8 @@ String handle(String address, Customer message, Context<Customer> ctx) {
 }
 
 final ActorType<Customer> customers =
-    ActorType.stateful("customer", Customer.class, String.class, () -> "nowhere", this::handle)
-        .durable()
-        .withConstantInitialState(); // a read does not store the name again
+    ActorType.statefulFrom("customer", Customer.class, String.class, "nowhere", this::handle)
+        .durable();
 
 void main() {
   var store = Stores.sqlite(Path.of("customers.db"));

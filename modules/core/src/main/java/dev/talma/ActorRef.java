@@ -67,6 +67,11 @@ public interface ActorRef<M> {
   /// default. If the calling actor is itself handling a request, the ask ends at the latest when
   /// the asker of that request stops waiting.
   ///
+  /// In the handler of a durable actor, the ask commits nothing: earlier messages and replies wait for
+  /// the end of the handler. After a [save][Context#save], the ask throws an [IllegalStateException],
+  /// unless [Context#stored()] came in between. For all rules, see
+  /// `docs/reference/durable.md#blocking-asks-in-a-handler`.
+  ///
   /// *Threading*: blocks the caller. An actor that waits for a reply does not block other actors.
   /// If the waiting thread is interrupted, the ask fails with an [AskInterruptedException], and the
   /// interrupt flag stays set.

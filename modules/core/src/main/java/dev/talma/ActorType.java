@@ -11,6 +11,7 @@ import dev.talma.internal.support.ActorNames;
 import dev.talma.internal.support.GenericType;
 import dev.talma.internal.support.LossySerializationCheck;
 import dev.talma.internal.support.Nanos;
+import dev.talma.spi.PlainText;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -114,6 +115,33 @@ public final class ActorType<M> {
       Actor.Step<M, S> step) {
     Objects.requireNonNull(initial, "initial");
     return stateful(name, protocol, state, (Context<M> _) -> initial.get(), step);
+  }
+
+  /// {@return a type of named actors whose state is one value, and which all begin with the same
+  /// value} So a durable actor stores nothing until its first change, and a read of an unknown or
+  /// erased name leaves no state behind. Otherwise, this is [#stateful(String, Class, Class, Supplier,
+  /// Actor.Step)], which you need for an initial state that is random, has the time, or is mutable.
+  ///
+  /// @param name the name of the type, as for [#of(String, Class, Supplier)]
+  /// @param protocol the class of the messages
+  /// @param state the class of the state
+  /// @param initial the state of each new actor, in each run of the program. It must be immutable,
+  ///   such as a number, or a record with `List.of()`
+  /// @param step takes the state and a message, and returns the next state
+  /// @param <M> the type of the messages
+  /// @param <S> the type of the state
+  /// @throws IllegalArgumentException if the name is not legal, or if a part of the initial state may
+  ///   be mutable
+  public static <M, S> ActorType<M> statefulFrom(
+      String name, Class<M> protocol, Class<S> state, S initial, Actor.Step<M, S> step) {
+    Optional<Class<?>> mutable =
+        ImmutableValues.mutablePart(Objects.requireNonNull(initial, "initial"));
+    if (mutable.isPresent()) {
+      throw new IllegalArgumentException(
+          "All actors of the type \"%s\" would share a %s in their initial state, which may be mutable. Use an immutable value, such as List.of(). Or call ActorType.stateful with a function that makes a new state"
+              .formatted(PlainText.of(name), mutable.get().getTypeName()));
+    }
+    return stateful(name, protocol, state, () -> initial, step).withConstantInitialState();
   }
 
   /// {@return a type of named actors whose state is one value, and whose initial function gets the

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The settings of a system. Immutable. To change a setting, call its `with…` method.
 public final class SystemSettings {
@@ -127,16 +128,19 @@ public final class SystemSettings {
     return with(copy -> copy.logContext = value);
   }
 
-  /// {@return these settings with other types of named actors that the system knows from its start}
+  /// {@return these settings with further types of named actors that the system knows from its start}
+  /// A second call adds its types. A type replaces an earlier one with the same name, as the stub of a
+  /// test does.
   ///
   /// Other types become known to the system at their first use by [ActorSystem#actor(ActorType,
   /// String)]. But some actors have to run even if the program never looks them up: actors with a
   /// due reminder, actors with a stored message, and actors that [always
   /// run][ActorType#withAlwaysRunning(String...)]. After a restart of the program, the system
-  /// starts these actors as soon as it knows their type.
+  /// starts these actors as soon as it knows their type. So with a database, Talma rejects a reminder or
+  /// a stored message of a type that no system has registered.
   ///
   /// @param value the types
-  /// @throws IllegalArgumentException if two types have the same name
+  /// @throws IllegalArgumentException if two of the given types have the same name
   public SystemSettings withTypes(ActorType<?>... value) {
     Set<String> names = new HashSet<>();
     for (ActorType<?> type : value) {
@@ -145,7 +149,9 @@ public final class SystemSettings {
             "The type \"" + type.name() + "\" is given twice; the names of types are unique");
       }
     }
-    return with(copy -> copy.types = List.of(value));
+    Stream<ActorType<?>> kept = types().stream().filter(type -> !names.contains(type.name()));
+    List<ActorType<?>> all = Stream.concat(kept, Stream.of(value)).toList();
+    return with(copy -> copy.types = all);
   }
 
   /// {@return these settings with a store for durable actors} When the system closes, it closes the

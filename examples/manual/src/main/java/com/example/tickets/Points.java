@@ -7,9 +7,8 @@ import java.time.Duration;
 
 record Points(int more) implements Request<Points, Integer> {
   static final ActorType<Points> TYPE =
-      ActorType.stateful("points", Points.class, Integer.class, () -> 0, Points::add)
+      ActorType.statefulFrom("points", Points.class, Integer.class, 0, Points::add)
           .durable()
-          .withConstantInitialState()
           .withIdleTimeout(Duration.ofMinutes(2)); // frees the memory; the state stays stored
 
   private static int add(int sum, Points points, Context<Points> ctx) {

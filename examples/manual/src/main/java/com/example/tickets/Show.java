@@ -33,10 +33,9 @@ sealed interface Show {
   }
 
   ActorType<Show> TYPE =
-      ActorType.stateful(
-              "show", Show.class, Seats.class, () -> new Seats(100, Map.of()), Show::handle)
+      ActorType.statefulFrom(
+              "show", Show.class, Seats.class, new Seats(100, Map.of()), Show::handle)
           .durable()
-          .withConstantInitialState()
           .withRequestComparison()
           .withEvents(Sold.class);
 

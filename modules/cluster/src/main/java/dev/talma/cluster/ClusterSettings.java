@@ -251,7 +251,8 @@ public final class ClusterSettings {
     return with(copy -> copy.isInsecure = true);
   }
 
-  /// {@return these settings with other types of named actors}
+  /// {@return these settings with further types of named actors} A second call adds its types, and a type
+  /// replaces an earlier one with the same name.
   ///
   /// @param value the types; actors of a type live only on the members that have it
   public ClusterSettings withTypes(ActorType<?>... value) {

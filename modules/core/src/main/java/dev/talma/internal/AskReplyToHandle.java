@@ -7,6 +7,7 @@ import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A `ReplyTo` for an ask.
@@ -67,7 +68,10 @@ final class AskReplyToHandle<R> implements ReplyTo<R> {
 
   /// A `ReplyTo` for a request that was sent without an ask. No asker waits, so each reply is only
   /// counted.
-  record Unasked<R>(SystemCounters systemCounters) implements ReplyTo<R> {
+  ///
+  /// @param onFailure gets the cause of a failure
+  record Unasked<R>(SystemCounters systemCounters, Consumer<Throwable> onFailure)
+      implements ReplyTo<R> {
     @Override
     public void reply(R value) {
       Objects.requireNonNull(value, "the reply");
@@ -76,7 +80,7 @@ final class AskReplyToHandle<R> implements ReplyTo<R> {
 
     @Override
     public void fail(Throwable cause) {
-      Objects.requireNonNull(cause, "cause");
+      onFailure.accept(Objects.requireNonNull(cause, "cause"));
       systemCounters.lateReply();
     }
 

@@ -34,6 +34,10 @@ final class AskTimeoutReasons {
     if (caller != null) {
       reasons += ". The ask has inherited the deadline of %s. %s".formatted(caller, OPTION);
     }
+    if (ask.holdsOutputs) {
+      reasons +=
+          ". The asking handler's earlier messages and replies are held until its end. If the reply depends on one of them, call ctx.stored() before the ask";
+    }
     return reasons.isEmpty()
         ? new AskFailure.TimedOut().exception(ask.request, ask.asked + delayed, timeout)
         : new AskTimeoutException(

@@ -171,6 +171,7 @@ public final class Asks {
     if (asker != null && asker.gate != null && !asker.gate.awaitOpen(asker, ask)) {
       throw notSent(ask);
     }
+    DurableWorkDispatcher.onReachesOther(asker);
     Cancellable announced = ask.announce();
     try {
       AskEnvelope envelope = kind.envelope(request, asker, ask);

@@ -24,9 +24,7 @@ final class CrashResumption {
       throw SneakyThrow.of(cause);
     }
     if (cell.commitHooks() != CommitHooks.NONE) {
-      if (awaitingRestart(cell) == null) {
-        cell.resources().awaitsRestart = cause;
-      }
+      requireRestart(cell, cause);
       throw SneakyThrow.of(cause);
     }
     LoopSpans.end(cell, cause);
@@ -34,6 +32,13 @@ final class CrashResumption {
     CrashHandler.failCurrentMessages(cell, cause);
     boolean _ = Thread.interrupted(); // a leftover interrupt must not fail the next message
     cell.requireNotKilled(); // the interrupt may have been that of a kill
+  }
+
+  /// Fails the current message of a durable actor, whatever its code does with the exception.
+  static void requireRestart(ActorRuntime<?> cell, Throwable cause) {
+    if (awaitingRestart(cell) == null) {
+      cell.resources().awaitsRestart = cause;
+    }
   }
 
   /// {@return the exception for which a durable actor has to restart; null if there is none}

@@ -43,7 +43,14 @@ public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate
       Object carried = isSystem ? ((Cast) message).carried() : message;
       if (durable
           .outputs()
-          .send(to, type, carried, isSystem, transport, durable.data().state.canChangeInPlace())) {
+          .send(
+              to,
+              type,
+              carried,
+              isSystem,
+              transport,
+              durable.data().state.canChangeInPlace(),
+              durable::requireResumable)) {
         return;
       }
     } else if (to != null && target instanceof NamedRef<?> && target.system == self.system) {
@@ -80,13 +87,18 @@ public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate
     return awaitOwned(self, durable, ask) && (lease == null || lease.awaitOpen(self, ask));
   }
 
-  /// Ends the current unit of work, waits until it is committed, and verifies that the actor still
-  /// owns its state. The result and the exception are those of [#awaitOpen].
+  /// Waits until the ended units of work are committed, and verifies that the actor still owns its
+  /// state. The ask of a handler [leaves the current unit open][DurableAskCheck]; any other wait ends
+  /// that unit first. The result and the exception are those of [#awaitOpen].
   static boolean awaitOwned(ActorCell<?> self, DurableActor durable, @Nullable PendingAsk ask) {
     if (self instanceof ActorRuntime<?> runtime) {
       CrashResumption.requireNoRestart(runtime);
     }
-    durable.endUnitOfWork();
+    if (ask != null && self instanceof ActorRuntime<?> runtime && isInHandler(runtime, durable)) {
+      DurableAskCheck.holdOutputs(runtime, durable, ask);
+    } else {
+      durable.endUnitOfWork();
+    }
     durable.committer().checkOwner();
     if (!CommitWaits.awaitSettled(self, ask)) {
       return false;
@@ -96,6 +108,12 @@ public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate
           "Another actor with the type and name of " + durable.id() + " has loaded its state");
     }
     return true;
+  }
+
+  /// The code after the last message of a run is its clean-up, whose changes a rejection would lose.
+  private static boolean isInHandler(ActorRuntime<?> self, DurableActor durable) {
+    return durable.commitsOnlyWholeHandlers()
+        && (self.latest() != null || (self.runEndReason == null && !self.isEnding()));
   }
 
   @Override

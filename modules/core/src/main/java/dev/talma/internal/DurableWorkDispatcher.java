@@ -217,8 +217,34 @@ public final class DurableWorkDispatcher {
   /// Acknowledges a stored message that a non-durable actor has handled. Does nothing for a durable
   /// actor, which acknowledges the message with the commit of its unit of work.
   static void acknowledge(ActorRuntime<?> cell, DurableMessageEnvelope stored) {
-    if (DurableEffectGate.of(cell) == null && deduplicator(cell).handled(stored.work)) {
+    if (DurableEffectGate.of(cell) != null) {
+      return;
+    }
+    if (stored.work.rejection != null) {
+      deduplicator(cell).rejected(stored.work).release();
+    } else if (deduplicator(cell).handled(stored.work)) {
       stored.pending.answerFrom(cell, Done.DONE);
+    }
+  }
+
+  /// Records that the actor has failed a stored message, which nobody has asked. A failure after the
+  /// end of the handler comes too late. Any thread may call this.
+  static void onFailed(ActorRuntime<?> cell, DurableMessageEnvelope stored, Throwable cause) {
+    if (ActorThreadLookup.currentCell() == cell) {
+      stored.work.rejection = cause;
+    }
+  }
+
+  /// Records that an actor asks another one, or sends it a message. If the actor then fails its
+  /// stored message, a retry could repeat that effect.
+  static void onReachesOther(@Nullable ActorCell<?> sender) {
+    if (sender instanceof ActorRuntime<?> cell && cell.isNamed) {
+      if (cell.current instanceof DurableMessageEnvelope stored) {
+        stored.work.hasReachedOthers = true;
+      }
+      if (cell.received instanceof DurableMessageEnvelope stored) {
+        stored.work.hasReachedOthers = true;
+      }
     }
   }
 

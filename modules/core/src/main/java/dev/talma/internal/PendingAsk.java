@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.ActorRef;
 import dev.talma.AskException;
 import dev.talma.internal.observe.CausalMessageChain;
 import dev.talma.internal.observe.LoadByType;
@@ -75,6 +76,13 @@ public abstract class PendingAsk implements PendingReply {
   /// Whether a durable actor has replied, but the reply still waits until the changes of this actor
   /// are stored.
   volatile boolean isReplyHeld;
+
+  /// The sender of the request. An actor with an [EffectGate] sets it when it replies, and any actor
+  /// when it defers the reply.
+  @Nullable ActorRef<?> sender;
+
+  /// Whether outputs of the asker wait for the end of its handler.
+  boolean holdsOutputs;
 
   /// The request as the durable actor that handles it knows it; null if the request has no id.
   volatile DurableWork.@Nullable Request storedFor;
@@ -293,6 +301,11 @@ public abstract class PendingAsk implements PendingReply {
       case AskFailure.Deadlock _ -> 0;
       default -> Long.MAX_VALUE;
     };
+  }
+
+  /// {@return the [identity][AbstractActorRef#identity()] of the [#sender]; null if it is unknown}
+  public final @Nullable Object askerIdentity() {
+    return sender == null ? null : AbstractActorRef.of(sender).identity();
   }
 
   /// {@return the caller whose deadline this ask has inherited; null if there is none}

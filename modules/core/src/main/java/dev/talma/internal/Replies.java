@@ -27,6 +27,7 @@ final class Replies {
         if (cell.gate == null) {
           ask.pending.answer(value);
         } else {
+          ask.pending.sender = ask.sender;
           cell.gate.reply(cell, ask.pending, value);
         }
         // after the reply: if a stack overflow prevents the reply, the request is still open
@@ -43,13 +44,18 @@ final class Replies {
     return switch (requireOpen(cell, request)) {
       case AskEnvelope ask -> {
         ask.duty = AskEnvelope.Duty.DEFERRED;
+        ask.pending.sender = ask.sender;
         cell.resources().addDeferred(ask.pending);
         if (ask instanceof DurableRequestEnvelope once) {
           DurableWorkDispatcher.onReplyDeferred(cell, once);
         }
         yield new AskReplyToHandle<>(ask.pending, cell.gate != null ? cell : null);
       }
-      default -> new AskReplyToHandle.Unasked<>(cell.system.systemCounters());
+      case DurableMessageEnvelope stored ->
+          new AskReplyToHandle.Unasked<>(
+              cell.system.systemCounters(),
+              cause -> DurableWorkDispatcher.onFailed(cell, stored, cause));
+      default -> new AskReplyToHandle.Unasked<>(cell.system.systemCounters(), _ -> {});
     };
   }
 

@@ -1,6 +1,8 @@
 package dev.talma.jdbc;
 
 import dev.talma.ActorType;
+import dev.talma.durable.StoreException;
+import java.sql.Connection;
 
 /// The [feature][dev.talma.durable.Store#feature] of a store with `talma_send` and the other SQL
 /// functions. With them, other programs fill the inbox without a word to this process. The functions
@@ -24,6 +26,19 @@ public interface SqlCatalog {
   /// @param type the name of the type
   /// @return false if the connection may not write the note
   boolean register(String type);
+
+  /// {@return whether any system has [registered][#register] a type} A database without the functions
+  /// has these notes, too.
+  ///
+  /// @param type the name of the type
+  boolean isRegistered(String type);
+
+  /// As [#isRegistered(String)], within a transaction of the program that has written to the inbox.
+  ///
+  /// @param connection the connection of that transaction
+  /// @param type the name of the type
+  /// @throws StoreException if the database fails
+  boolean isRegistered(Connection connection, String type);
 
   /// As [#publish], for a type that is not in `withTypes`. Does nothing if [#publish] or [#register]
   /// was ever called for the type, in any process.

@@ -7,6 +7,7 @@ import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.SystemClosedException;
+import dev.talma.plumbing.InternalRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,7 +24,7 @@ final class TopicSubscriber<E> implements Handler<Object> {
   private int failures;
 
   /// Begins the subscription. The reply confirms it.
-  record Confirm() implements Request<Object, Done> {}
+  record Confirm() implements InternalRequest, Request<Object, Done> {}
 
   private enum Cue {
     SUBSCRIBE,

@@ -5,6 +5,7 @@ import dev.talma.ActorOwner;
 import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.Request;
+import dev.talma.plumbing.InternalRequest;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
@@ -50,7 +51,7 @@ public final class Agent<S> {
 
   /// Runs a function and replies with its value.
   record Apply<S, R>(Function<? super S, Next<R, S>> change)
-      implements Message<S>, Request<Message<S>, R> {}
+      implements InternalRequest, Message<S>, Request<Message<S>, R> {}
 
   /// Changes the state, without a reply.
   record Change<S>(UnaryOperator<S> change) implements Message<S> {}

@@ -4,6 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.Request;
+import dev.talma.plumbing.InternalRequest;
 import java.util.List;
 import java.util.Objects;
 
@@ -12,11 +13,15 @@ sealed interface DynamicSupervisorMessage extends DynamicSupervisor.Message {
 
   /// See [DynamicSupervisor#whichChildren].
   record WhichChildren()
-      implements DynamicSupervisorMessage, Request<DynamicSupervisor.Message, List<ChildInfo>> {}
+      implements InternalRequest,
+          DynamicSupervisorMessage,
+          Request<DynamicSupervisor.Message, List<ChildInfo>> {}
 
   /// See [DynamicSupervisor#countChildren].
   record CountChildren()
-      implements DynamicSupervisorMessage, Request<DynamicSupervisor.Message, ChildCounts> {}
+      implements InternalRequest,
+          DynamicSupervisorMessage,
+          Request<DynamicSupervisor.Message, ChildCounts> {}
 
   /// See [DynamicSupervisor#startChild].
   record StartChild(ChildSpec<?> spec)

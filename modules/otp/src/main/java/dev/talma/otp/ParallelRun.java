@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.ActorOwner;
 import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
@@ -298,7 +299,7 @@ final class ParallelRun<T, R> {
     boolean interrupted = false;
     while (true) {
       try {
-        boolean _ = task.ref().awaitTermination(Start.FOREVER);
+        boolean _ = ActorEnds.await(task.ref(), Start.FOREVER);
         return interrupted;
       } catch (InterruptedException e) {
         interrupted = true;

@@ -2,6 +2,7 @@ package dev.talma.otp;
 
 import dev.talma.ActorRef;
 import dev.talma.Request;
+import dev.talma.plumbing.InternalRequest;
 import java.util.List;
 
 /// The messages of the actor of a registry.
@@ -13,7 +14,7 @@ sealed interface RegistryMessage {
 
   /// Asks for a lock. See [RegistryLocks#lock].
   record Lock(RegistryKey<?> key, RegistryLock lock)
-      implements RegistryMessage, Request<RegistryMessage, Boolean> {}
+      implements InternalRequest, RegistryMessage, Request<RegistryMessage, Boolean> {}
 
   /// Releases a lock, or ends the wait for a lock.
   record Unlock(RegistryLock lock) implements RegistryMessage {}

@@ -197,10 +197,19 @@ final class ServerHandler<M, S> implements Handler<M> {
       if (next == null) {
         return;
       }
+      saveForAsks(before);
       handleEvent(next);
       if (isStartingAgain && !Objects.deepEquals(before, state)) {
         ServerLog.replacesSavedState(ctx().self(), server.behaviour());
       }
+    }
+  }
+
+  /// An earlier callback for this message may have returned a new state, such as a lower balance. For
+  /// the ask of a later callback, that counts as a save.
+  private void saveForAsks(S current) {
+    if (ctx().isDurable() && ctx().saved(Object.class).filter(it -> it != current).isPresent()) {
+      ctx().save(current);
     }
   }
 
@@ -307,6 +316,7 @@ final class ServerHandler<M, S> implements Handler<M> {
     After todo = after;
     while (todo instanceof After.Continue more) {
       M message = ofProtocol(more.message());
+      saveForAsks(state());
       begin(ServerEvent.Kind.CONTINUE, message);
       CastResult<S> result = server.handleContinue(message, state());
       switch (Objects.requireNonNull(result, () -> returnedNull("handleContinue"))) {

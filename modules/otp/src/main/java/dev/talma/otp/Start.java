@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
@@ -216,7 +217,7 @@ final class Start {
   /// Waits until the server has ended and its name is free.
   private static void awaitEnd(ActorRef<?> ref) {
     try {
-      boolean _ = ref.awaitTermination(FOREVER);
+      boolean _ = ActorEnds.await(ref, FOREVER);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

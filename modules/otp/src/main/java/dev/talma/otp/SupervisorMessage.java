@@ -3,6 +3,7 @@ package dev.talma.otp;
 import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.Request;
+import dev.talma.plumbing.InternalRequest;
 import java.util.List;
 import java.util.Objects;
 
@@ -11,14 +12,15 @@ sealed interface SupervisorMessage extends Supervisor.Message {
 
   /// See [Supervisor#whichChildren].
   record WhichChildren()
-      implements SupervisorMessage, Request<Supervisor.Message, List<ChildInfo>> {}
+      implements InternalRequest, SupervisorMessage, Request<Supervisor.Message, List<ChildInfo>> {}
 
   /// See [Supervisor#countChildren].
-  record CountChildren() implements SupervisorMessage, Request<Supervisor.Message, ChildCounts> {}
+  record CountChildren()
+      implements InternalRequest, SupervisorMessage, Request<Supervisor.Message, ChildCounts> {}
 
   /// See [Supervisor#getChildSpec].
   record GetChildSpec(String id)
-      implements SupervisorMessage, Request<Supervisor.Message, SupervisorReply> {
+      implements InternalRequest, SupervisorMessage, Request<Supervisor.Message, SupervisorReply> {
     public GetChildSpec {
       Objects.requireNonNull(id, "id");
     }

@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
 
@@ -60,7 +61,7 @@ sealed interface SupervisorReply {
 
   private static void awaitEnd(ActorRef<?> child) {
     try {
-      boolean _ = child.awaitTermination(Start.FOREVER);
+      boolean _ = ActorEnds.await(child, Start.FOREVER);
     } catch (IllegalStateException callerIsTheChild) {
       return;
     } catch (InterruptedException e) {

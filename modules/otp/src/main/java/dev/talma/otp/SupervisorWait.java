@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.ActorRef;
 import dev.talma.plumbing.SneakyThrow;
 import java.time.Duration;
@@ -44,7 +45,7 @@ record SupervisorWait(ActorRef<?> supervisor, ActorRef<?> child) {
 
   private boolean isForCaller() throws InterruptedException {
     try {
-      boolean _ = child.awaitTermination(Duration.ZERO);
+      boolean _ = ActorEnds.await(child, Duration.ZERO);
       return false;
     } catch (IllegalStateException callerIsInside) {
       return true;

@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.ActorOwner;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
@@ -361,7 +362,7 @@ public final class Task<R> {
   /// Waits for the end of the task's actor. Called only when the actor is about to end.
   private TaskResult<R> awaitEnd() {
     try {
-      boolean _ = ref.awaitTermination(Start.FOREVER);
+      boolean _ = ActorEnds.await(ref, Start.FOREVER);
     } catch (InterruptedException e) {
       throw interrupted();
     }

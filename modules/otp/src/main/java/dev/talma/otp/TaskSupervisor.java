@@ -8,6 +8,7 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.Supervision;
+import dev.talma.plumbing.InternalRequest;
 import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class TaskSupervisor {
       implements Message, Request<Message, Optional<ActorRef<?>>> {}
 
   /// See [TaskSupervisor#children()].
-  record Children() implements Message, Request<Message, List<ActorRef<?>>> {}
+  record Children() implements InternalRequest, Message, Request<Message, List<ActorRef<?>>> {}
 
   /// Refuses new tasks from now on. The reply lists the tasks that still run.
   record Close() implements Message, Request<Message, List<ActorRef<?>>> {}

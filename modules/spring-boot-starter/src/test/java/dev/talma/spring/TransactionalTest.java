@@ -324,14 +324,15 @@ class TransactionalTest {
         "jdbc:sqlite:"
             + folder.resolve("shop.db")
             + "?transaction_mode=IMMEDIATE&busy_timeout=30000");
+    ActorType<Till> type = new Application().till();
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
         .withBean(DataSource.class, () -> pool)
+        .withBean(ActorType.class, () -> type)
         .withPropertyValues("talma.cluster.enabled=false")
         .run(
             context -> {
               ActorSystem system = context.getBean(ActorSystem.class);
-              ActorType<Till> type = new Application().till();
               var transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
               for (int i = 0; i < 50; i++) {
                 transaction.executeWithoutResult(

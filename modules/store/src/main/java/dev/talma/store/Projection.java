@@ -76,8 +76,7 @@ public final class Projection {
   /// @param <E> the type of the events
   @FunctionalInterface
   public interface Sender<E> {
-    /// Sends messages, or starts workflows. Do not ask here: an ask stores the earlier messages
-    /// without the position.
+    /// Sends messages, or starts workflows. They are stored together with the position.
     ///
     /// @param event the event
     /// @param ctx the context of the projection's durable actor

@@ -107,6 +107,7 @@ sealed interface Account {
       }
       case DepositAndAsk deposit -> {
         ctx.save(balance + deposit.amount);
+        ctx.stored();
         ctx.reply(deposit, deposit.other.ask(new Balance()));
         yield balance + deposit.amount;
       }

@@ -122,7 +122,7 @@ class EffectsTest {
     return rows;
   }
 
-  /// A stop needs no lease. A blocking ask stores the step before it, so a later crash is too late.
+  /// A stop needs no lease. The step is stored before its blocking ask, so a later crash is too late.
   private static boolean leaves(Effect effect, Kind kind, End end) {
     return switch (kind) {
       case PLAIN -> true;
@@ -148,7 +148,11 @@ class EffectsTest {
             isDurable,
             isLoop,
             (question, ctx) -> {
+              var _ = ctx.saved(String.class);
               ctx.save("changed");
+              if (isDurable && effect == Effect.ASK) {
+                ctx.stored();
+              }
               perform(effect, question, target, ctx);
               hasTried = true;
               if (end == End.CRASH) {
@@ -214,6 +218,7 @@ class EffectsTest {
             true,
             true,
             (_, ctx) -> {
+              var _ = ctx.saved(String.class);
               ctx.save("paid");
               later.reply("paid");
             });

@@ -135,12 +135,13 @@ class InterruptedWorkTest extends AtDesk {
     assertEquals(1, desk.attempts("charge"));
   }
 
-  /// The job stores a message at its ask, and is killed afterwards.
+  /// The job stores a message before its ask, and is killed afterwards.
   private void interruptAfterChange() {
     desk.on(
         "order",
         ctx -> {
           desk.at(ctx, "mail").send(new Job.Do("note"));
+          ctx.stored();
           desk.at(ctx, "account").ask(new Job.Ask("charge"), Duration.ofDays(1));
           if (desk.attempts("order") == 1) {
             ctx.self().kill();

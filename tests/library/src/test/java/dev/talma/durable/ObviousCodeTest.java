@@ -147,29 +147,6 @@ class ObviousCodeTest {
 
   @Test
   @Tag("DU-29")
-  void loopThatNeverReadsItsStateIsReportedOnce() {
-    ActorType<Voucher> type =
-        type(
-            (mailbox, ctx) -> {
-              for (Voucher each : mailbox) {
-                ctx.save("code");
-                ctx.reply(each, "code");
-              }
-            });
-    try (LoggedErrors log = new LoggedErrors(Level.WARN)) {
-      ask(type, Voucher.RENEW);
-      restart();
-      assertEquals(List.of(), log.messages());
-      ask(type, Voucher.RENEW);
-      ask(type, Voucher.RENEW);
-      system.close();
-      assertEquals(1, log.messages().size(), log.messages()::toString);
-      assertTrue(log.messages().getFirst().contains("voucher:a replaces a stored state"));
-    }
-  }
-
-  @Test
-  @Tag("DU-29")
   void backgroundWorkThatStopEndsIsReported() {
     ask(voucher(() -> "code"), Voucher.WORK);
     try (LoggedErrors log = new LoggedErrors(Level.WARN)) {
@@ -186,6 +163,7 @@ class ObviousCodeTest {
     Actor<String> child = Actor.<String>handler(() -> (text, _) -> heard.add(text));
     Actor<Voucher> loop =
         (mailbox, ctx) -> {
+          var _ = ctx.saved(String.class);
           ctx.save("sold");
           ctx.spawn(child).send("loop");
         };

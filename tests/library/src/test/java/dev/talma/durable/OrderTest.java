@@ -44,6 +44,7 @@ class OrderTest extends AtDesk {
         "both",
         ctx -> {
           desk.at(ctx, "b").send(new Job.Do("1"));
+          ctx.stored();
           desk.at(ctx, "b").ask(new Job.Ask("2"), Duration.ofDays(1));
         });
     desk.at("a").send(new Job.Do("both"));
@@ -66,6 +67,7 @@ class OrderTest extends AtDesk {
         "a",
         ctx -> {
           desk.at(ctx, "b").send(new Job.Do("held"));
+          ctx.stored();
           desk.at(ctx, "b").ask(new Job.Ask("open"));
         });
     desk.awaitStored("b", "held", "open", "held"); // the actor also notes the attempt that it held

@@ -55,6 +55,18 @@ class RemindersAtStartTest extends AtDesk {
     Instant _ = due("once");
     desk.close();
     desk.time.advance(HOUR.multipliedBy(3));
+    desk.run("a", ctx -> assertEquals(Optional.empty(), ctx.reminder("once")));
+    assertEquals(List.of("ring"), desk.stored("a"));
+  }
+
+  @Test
+  @Tag("DU-55")
+  void otherMessageOfTheStartAppliesAfterTheDueOne() {
+    desk.atStart = ctx -> ctx.remind("once", HOUR, new Job.Do("ring"));
+    Instant _ = due("once");
+    desk.close();
+    desk.atStart = ctx -> ctx.remind("once", HOUR, new Job.Do("knock"));
+    desk.time.advance(HOUR.multipliedBy(3));
     assertEquals(desk.time.now().plus(HOUR), due("once"));
     assertEquals(List.of("ring"), desk.stored("a"));
   }

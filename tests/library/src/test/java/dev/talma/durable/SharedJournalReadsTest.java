@@ -46,6 +46,7 @@ class SharedJournalReadsTest {
 
   private Actor<Use> log() {
     return (mailbox, ctx) -> {
+      var _ = ctx.saved(String.class);
       for (Use use : mailbox) {
         use.entries.forEach(text -> ctx.journal().append("line", "\"" + text + "\""));
         ctx.save("");

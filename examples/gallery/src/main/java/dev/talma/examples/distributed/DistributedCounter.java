@@ -41,11 +41,11 @@ public final class DistributedCounter {
   /// A counter that keeps its count when the counter moves to another node. With `durable()` and a
   /// store, the count also survives the crash of a node.
   public static final ActorType<Counter> COUNTER =
-      ActorType.stateful(
+      ActorType.statefulFrom(
               "counter",
               Counter.class,
               Integer.class,
-              () -> 0,
+              0,
               (count, message, ctx) ->
                   switch (message) {
                     case Counter.Increment increment -> {
@@ -58,7 +58,6 @@ public final class DistributedCounter {
                       yield count;
                     }
                   })
-          .withConstantInitialState() // so a durable counter stores nothing for a Get
           .withRole(ExampleTypes.ROLE);
 
   private static final int COUNTERS = 60;

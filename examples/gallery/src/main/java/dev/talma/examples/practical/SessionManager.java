@@ -54,11 +54,11 @@ final class SessionManager {
   }
 
   static final ActorType<User> USER =
-      ActorType.stateful(
+      ActorType.statefulFrom(
               "user",
               User.class,
               Sessions.class,
-              () -> Sessions.NONE,
+              Sessions.NONE,
               (sessions, message, ctx) ->
                   switch (message) {
                     case User.LogIn login -> {
@@ -86,8 +86,7 @@ final class SessionManager {
                     }
                     case User.Idle(String token) -> sessions.without(token);
                   })
-          .durable()
-          .withConstantInitialState(); // a visit with an unknown user name stores nothing
+          .durable();
 
   /// Ada and Grace log in. Grace is idle for too long, and Ada logs out everywhere.
   ///

@@ -30,13 +30,12 @@ final class Accounts {
   record Deposited(long balance) {}
 
   static final ActorType<Message> ACCOUNT =
-      ActorType.stateful(
+      ActorType.statefulFrom(
               "account",
               Message.class,
               Account.class,
-              () -> new Account(0, Offsets.NONE),
+              new Account(0, Offsets.NONE),
               Accounts::handle)
-          .withConstantInitialState()
           .durable()
           .withEvents(Deposited.class);
 

@@ -14,8 +14,7 @@ final class Positions {
   record Advance(long expected, long next) implements Request<Advance, Long> {}
 
   static final ActorType<Advance> TYPE =
-      ActorType.stateful("kafka-position", Advance.class, Long.class, () -> 0L, Positions::handle)
-          .withConstantInitialState()
+      ActorType.statefulFrom("kafka-position", Advance.class, Long.class, 0L, Positions::handle)
           .durable();
 
   private Positions() {}

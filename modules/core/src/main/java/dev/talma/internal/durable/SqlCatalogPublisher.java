@@ -33,9 +33,15 @@ public final class SqlCatalogPublisher {
   private final StoreWriter writer;
   private final SystemHost host;
   private final DurabilityLogging log;
+  private final TypeRegistrationCheck registration;
   private final Queue<CountDownLatch> awaited = new ConcurrentLinkedQueue<>();
 
-  SqlCatalogPublisher(StoreWriter writer, SystemHost host, DurabilityLogging log) {
+  SqlCatalogPublisher(
+      StoreWriter writer,
+      SystemHost host,
+      DurabilityLogging log,
+      TypeRegistrationCheck registration) {
+    this.registration = registration;
     this.writer = writer;
     this.host = host;
     this.log = log;
@@ -43,8 +49,8 @@ public final class SqlCatalogPublisher {
 
   /// Publishes a type that this system runs, in the background.
   public void publish(ActorType<?> type, Optional<Companion> companion) {
-    SqlCatalog catalog = writer.capabilities.sqlCatalog().orElse(null);
-    if (catalog != null) {
+    SqlCatalog catalog = writer.capabilities.registrations().orElse(null);
+    if (catalog != null && (catalog.hasFunctions() || registration.isOwn(type))) {
       var done = new CountDownLatch(1);
       awaited.add(done);
       host.inBackground(
@@ -63,15 +69,15 @@ public final class SqlCatalogPublisher {
     }
   }
 
-  private boolean isRegistered(ActorType<?> type) {
-    return host.settings().types().stream().anyMatch(it -> it.name().equals(type.name()));
-  }
-
   private void publish(SqlCatalog catalog, ActorType<?> type, Optional<Companion> companion) {
     if (writer.translator(type).handle((_, refusal) -> refusal != null).join()) {
       return; // the search for due actors reports it
     }
-    if (type.sqlCalls().isEmpty() && isRegistered(type)) {
+    if (!catalog.hasFunctions()) {
+      register(catalog, type);
+      return;
+    }
+    if (type.sqlCalls().isEmpty() && registration.isOwn(type)) {
       register(catalog, type);
     }
     if (type.sqlCalls().isEmpty()
@@ -87,7 +93,7 @@ public final class SqlCatalogPublisher {
                 store -> {
                   values.forEach(
                       (name, value) -> store.codec(type, name, value, host.references()));
-                  if (isRegistered(type)) {
+                  if (registration.isOwn(type)) {
                     catalog.publish(type);
                   } else {
                     catalog.offer(type);

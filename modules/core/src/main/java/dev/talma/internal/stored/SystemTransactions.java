@@ -67,6 +67,8 @@ final class SystemTransactions implements Transactions {
         translators.computeIfAbsent(type.name(), _ -> inbox.uncheckedTranslator(type, references));
     Dispatcher.prepareToBlock();
     inbox.add(connection, to, writes.writeMessage(type.protocol().cast(message)));
+    // after the insert, because on SQLite, a transaction that reads first may be unable to write
+    storage.requireRegistered(type, connection);
     storage.expectInbox();
   }
 

@@ -51,6 +51,16 @@ public final class TransientOutputs {
     }
 
     @Override
+    public Object receiver() {
+      return target.identity();
+    }
+
+    @Override
+    public boolean maySkipCommit() {
+      return true;
+    }
+
+    @Override
     public boolean isRepeatable() {
       return envelope instanceof DurableRequestEnvelope
           && target.system().registry().durableId(target) != null;
@@ -67,6 +77,16 @@ public final class TransientOutputs {
       } catch (TalmaException notSent) {
         RuntimeLog.logSignalNotSent(target, notSent);
       }
+    }
+
+    @Override
+    public Object receiver() {
+      return target.identity();
+    }
+
+    @Override
+    public boolean maySkipCommit() {
+      return true;
     }
 
     @Override
@@ -93,6 +113,11 @@ public final class TransientOutputs {
         release();
       }
       return onlyWakes;
+    }
+
+    @Override
+    public @Nullable Object receiver() {
+      return pending.askerIdentity();
     }
 
     @Override

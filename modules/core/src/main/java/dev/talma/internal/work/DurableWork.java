@@ -71,7 +71,7 @@ public abstract sealed class DurableWork {
   }
 
   /// Called before the handler gets the work: for the first time, or after it was on hold.
-  public final void begin() {
+  public void begin() {
     asks = 0;
     isDisturbed = false;
   }
@@ -115,6 +115,15 @@ public abstract sealed class DurableWork {
     /// Whether the store has, or is about to get, an entry for the id.
     public boolean isRecorded;
 
+    /// The argument of `ctx.fail` in this attempt; null if there was no such call.
+    public @Nullable Throwable rejection;
+
+    /// Whether this attempt has sent a stored message, such as a refund.
+    public boolean hasSentStoredMessage;
+
+    /// Whether this attempt has asked another actor, or has sent it a message.
+    public boolean hasReachedOthers;
+
     /// @param sender gets the answer
     public Message(StoredMessageTransport.Header header, PendingReply sender) {
       this.header = header;
@@ -125,6 +134,12 @@ public abstract sealed class DurableWork {
     @Override
     public int retries() {
       return header.retries();
+    }
+
+    @Override
+    public void begin() {
+      super.begin();
+      rejection = null;
     }
 
     public StoredMessageTransport.Header header() {

@@ -1,6 +1,7 @@
 package dev.talma.internal.work;
 
 import dev.talma.remote.AskFailure;
+import org.jspecify.annotations.Nullable;
 
 /// A message, a reply or a signal that waits until the changes of its actor are stored.
 public interface OutputAwaitingCommit {
@@ -28,6 +29,18 @@ public interface OutputAwaitingCommit {
   /// true for replies, and for requests whose receiver recognizes their id.
   default boolean isRepeatable() {
     return true;
+  }
+
+  /// {@return the identity of the actor that gets
+  /// this output; null if there is none}
+  default @Nullable Object receiver() {
+    return null;
+  }
+
+  /// Whether this output may be sent before its own unit of work is stored, so that a blocking ask
+  /// does not overtake it. A stored message must not, and neither must a reply, which confirms changes.
+  default boolean maySkipCommit() {
+    return false;
   }
 
   /// Whether this output only confirms a stored message, so that no asker waits for it.

@@ -76,7 +76,6 @@ class OfferTest {
   }
 
   private static void call(Call call, Context<Call> ctx) {
-    ctx.save(1);
     var node = (Cluster) ctx.system();
     var all = node.members().stream().flatMap(it -> node.at(it, call.name, Cache.class).stream());
     List<String> replies = new ArrayList<>();
@@ -84,6 +83,7 @@ class OfferTest {
       cache.send(new Where());
       replies.add(cache.ask(new Where()));
     }
+    ctx.save(ctx.saved(Integer.class).orElse(0) + 1);
     ctx.reply(call, replies);
   }
 

@@ -82,6 +82,7 @@ class AlteredStateTest {
                 Actor.<Save>handler(
                     () ->
                         (save, ctx) -> {
+                          var _ = ctx.saved(Object.class);
                           code.accept(ctx);
                           ctx.reply(save, true);
                         }))

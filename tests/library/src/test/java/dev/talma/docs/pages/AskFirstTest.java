@@ -99,7 +99,7 @@ class AskFirstTest {
 
   @Test
   @TolerateCrashes
-  void changeBeforeAFailedAskIsStored(TestSystem system) {
-    assertEquals(List.of(87L, 100L), balancesAfter(system, new Wallet.PayTooEarly(REFUSED, "bob")));
+  void askAfterASaveIsRejectedAndLeavesBothWallets(TestSystem system) {
+    assertEquals(List.of(100L, 100L), balancesAfter(system, new Wallet.PayTooEarly(10, "bob")));
   }
 }

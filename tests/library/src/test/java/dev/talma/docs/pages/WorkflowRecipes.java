@@ -226,9 +226,8 @@ final class WorkflowRecipes {
   }
 
   final ActorType<MeterEvent> meters =
-      ActorType.stateful(
-              "meter", MeterEvent.class, Meter.class, () -> new Meter("", 0, Map.of()), this::meter)
-          .withConstantInitialState()
+      ActorType.statefulFrom(
+              "meter", MeterEvent.class, Meter.class, new Meter("", 0, Map.of()), this::meter)
           .withIdleTimeout(Duration.ofMinutes(2))
           .durable();
 

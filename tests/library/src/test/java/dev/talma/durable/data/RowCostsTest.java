@@ -98,7 +98,7 @@ class RowCostsTest {
   @Test
   void clearOfAnEmptyMapIsNoChange() {
     var store = new MemoryStore();
-    change(store, ctx -> ctx.save(1));
+    change(store, ctx -> ctx.save(ctx.saved(Integer.class).orElse(1)));
     change(
         store,
         ctx -> {

@@ -89,6 +89,7 @@ class RowsManualTest {
     stock.items().forEach(ctx.rows(ITEMS)::put);
     var moved = new Stock(Map.of());
     ctx.save(moved);
+    ctx.stored();
     return moved;
   }
 
@@ -102,6 +103,7 @@ class RowsManualTest {
     ctx.rows(ITEMS).clear();
     var moved = new Stock(items);
     ctx.save(moved);
+    ctx.stored();
     return moved;
   }
 

@@ -120,6 +120,7 @@ class LeftoversTest {
                   return isLoop
                       ? (Actor<Pay>)
                           (mailbox, ctx) -> {
+                            var _ = ctx.saved(Pay.class);
                             ctx.save(state);
                             mailbox.forEach(pay -> ctx.reply(pay, 1));
                           }

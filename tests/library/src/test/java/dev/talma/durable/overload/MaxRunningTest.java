@@ -252,6 +252,7 @@ class MaxRunningTest {
         (tell, ctx) -> {
           var target = ctx.system().actor(accounts, tell.account);
           target.send(tell.message);
+          ctx.stored();
           ctx.reply(tell, tell.message instanceof Deposit ? target.ask(new Balance()) : 0);
         };
     var tellers =

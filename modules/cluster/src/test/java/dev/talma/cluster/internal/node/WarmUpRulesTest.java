@@ -35,7 +35,7 @@ class WarmUpRulesTest {
     assertTrue(isNeeded(HOST));
     assertTrue(isNeeded(withRole.withRoles("shop")));
     assertFalse(isNeeded(withRole.withRoles("web")));
-    assertFalse(isNeeded(HOST.withTypes()));
+    assertFalse(isNeeded(ClusterSettings.defaults()));
     assertFalse(isNeeded(HOST.withClient()));
   }
 

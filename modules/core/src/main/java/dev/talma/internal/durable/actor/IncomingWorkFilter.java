@@ -98,13 +98,21 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
   }
 
   private void record(DurableWork work, boolean isFinished, boolean changes, UnitOfWork unit) {
+    if (work instanceof DurableWork.Message message && !unit.sent.isEmpty()) {
+      message.hasSentStoredMessage = true;
+    }
     if (work.isFinished || (!isFinished && (!changes || work.isBegun))) {
       return;
     }
     work.isFinished = isFinished;
     if (work instanceof DurableWork.Message message) {
       Instant now = actor.time().now();
-      if (isFinished) {
+      if (isFinished && message.rejection != null && !message.hasSentStoredMessage) {
+        if (changes) {
+          deduplicator.begin(message, unit, now);
+        }
+        unit.outputs.add(deduplicator.rejected(message));
+      } else if (isFinished) {
         deduplicator.complete(message, unit, now);
       } else {
         deduplicator.begin(message, unit, now);

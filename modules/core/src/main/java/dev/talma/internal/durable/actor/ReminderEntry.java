@@ -115,6 +115,11 @@ record ReminderEntry(
     return Optional.of(timer.due().plus(period.multipliedBy(missed + 1)));
   }
 
+  private boolean comesOnce() {
+    return timer.period().isEmpty()
+        && CalendarReminderFormat.scheduleText(timer.message()).isEmpty();
+  }
+
   /// Whether both entries repeat, with the same period or schedule.
   boolean hasPeriodOf(ReminderEntry other) {
     return hasScheduleOf(other)
@@ -128,13 +133,21 @@ record ReminderEntry(
         && schedule.equals(CalendarReminderFormat.scheduleText(other.timer.message()));
   }
 
+  /// Whether both entries come once, with the same message, and this one is not due later.
+  private boolean isEarlierCopyOf(ReminderEntry other) {
+    return comesOnce()
+        && other.comesOnce()
+        && (timer.message().equals(other.timer.message()) || message.equals(other.message))
+        && !timer.due().isAfter(other.timer.due());
+  }
+
   /// {@return the entry that results if the start of the actor sets this reminder again} A start
   /// must not postpone a reminder for ever, because the reminder itself starts the actor, up to
   /// [WakeUpIntervals#AFTER_CRASH] early.
   ReminderEntry setAtStart(ReminderEntry wanted, Instant now) {
     StoredTimer asked = wanted.timer;
     boolean samePeriod = hasPeriodOf(wanted);
-    if (samePeriod && timer.message().equals(asked.message())) {
+    if ((samePeriod && timer.message().equals(asked.message())) || isEarlierCopyOf(wanted)) {
       return this;
     }
     Instant soon = now.plus(WakeUpIntervals.AFTER_CRASH);

@@ -125,16 +125,17 @@ public final class StoredJournal implements Journal, UnitOfWorkChangeSource {
     return head.hasWork();
   }
 
+  boolean hasChanged() {
+    return clears
+        || ended.isPresent()
+        || !appended.isEmpty()
+        || hasWork != head.hasWork()
+        || !label.equals(head.label());
+  }
+
   @Override
   public void endUnitOfWork(End end) {
-
-    boolean changes =
-        clears
-            || ended.isPresent()
-            || !appended.isEmpty()
-            || hasWork != head.hasWork()
-            || !label.equals(head.label());
-    if (changes) {
+    if (hasChanged()) {
       end.unit().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork);
       end.unit().inputKeys = keys;
       end.unit().ended = ended.orElse(null);

@@ -6,8 +6,7 @@ import dev.talma.internal.durable.io.DurabilityLogging;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Finds durable types whose actors keep their state in local variables, and so store nothing, or
-/// never read what they have stored.
+/// Finds durable types whose actors keep their state in local variables, and so store nothing.
 ///
 /// *Threading*: any thread.
 public final class UnsavedStateCheck {
@@ -17,9 +16,6 @@ public final class UnsavedStateCheck {
   private final Set<String> settled = ConcurrentHashMap.newKeySet();
 
   private final Set<String> reading = ConcurrentHashMap.newKeySet();
-
-  /// The types that have got the warning of [#replacesUnread].
-  private final Set<String> replacing = ConcurrentHashMap.newKeySet();
 
   public UnsavedStateCheck(DurabilityLogging log) {
     this.log = log;
@@ -34,13 +30,6 @@ public final class UnsavedStateCheck {
   void saves(ActorType<?> type) {
     if (!settled.contains(type.name())) {
       settled.add(type.name());
-    }
-  }
-
-  /// Called when an actor saves a state, although it has not read its stored state.
-  void replacesUnread(ActorId actor) {
-    if (replacing.add(actor.type())) {
-      log.neverRead(actor);
     }
   }
 

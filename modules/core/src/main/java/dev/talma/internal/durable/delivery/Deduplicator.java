@@ -8,9 +8,11 @@ import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.io.StoredExceptionFormat;
 import dev.talma.internal.support.LazyCollections;
 import dev.talma.internal.work.DurableWork;
+import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.OutputAwaitingCommit;
 import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.remote.AskFailure;
+import dev.talma.spi.PlainText;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -155,6 +157,18 @@ public final class Deduplicator {
       why = new AskFailure.Failed(thrown);
     }
     answer.accept(message.decide(why));
+  }
+
+  /// {@return the output that lets the sender park a message which the handler has failed}
+  public OutputAwaitingCommit rejected(DurableWork.Message message) {
+    admitted.remove(message.id());
+    var why =
+        new IllegalStateException(
+            PlainText.of(actor + " has rejected the message with ctx.fail"), message.rejection);
+    return message.decide(
+        message.isBegun || message.hasReachedOthers
+            ? new AskFailure.HandledBefore(StoredExceptionFormat.withTrace(why))
+            : new AskFailure.Failed(new FinalRefusal(why)));
   }
 
   /// Confirms a message when its unit of work is stored.

@@ -21,11 +21,18 @@ import dev.talma.remote.AskFailure;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the outputs of the current unit of work of an actor, and its messages for the [Outbox].
@@ -45,6 +52,12 @@ public final class OutputBuffer {
 
   /// Null between two units of work, because an idle actor needs none.
   private @Nullable UnitOfWork unit;
+
+  /// The first `indexed` outputs of the current unit of work, by their receivers. Only a blocking ask
+  /// fills it, so that a handler with many asks looks at each output once.
+  private @Nullable Map<Object, List<OutputAwaitingCommit>> byReceiver;
+
+  private int indexed;
 
   public OutputBuffer(
       ActorId id,
@@ -74,7 +87,7 @@ public final class OutputBuffer {
   /// Called after a unit of work that has nothing to store or to send.
   public void dropEmpty() {
     if (unit != null && unit.works.isEmpty() && unit.taken.isEmpty() && unit.wake == null) {
-      unit = null;
+      var _ = take();
     }
   }
 
@@ -82,6 +95,8 @@ public final class OutputBuffer {
   public UnitOfWork take() {
     UnitOfWork former = unit();
     unit = null;
+    byReceiver = null;
+    indexed = 0;
     return former;
   }
 
@@ -104,6 +119,46 @@ public final class OutputBuffer {
     return outbox.addBehind(to, output);
   }
 
+  /// Whether the current unit of work has an output.
+  public boolean hasOutputs() {
+    return unit != null && !unit.outputs.isEmpty();
+  }
+
+  /// {@return the outputs of the current unit of work to a [receiver][OutputAwaitingCommit#receiver()]}
+  public List<OutputAwaitingCommit> outputsTo(Object receiver) {
+    if (!hasOutputs()) {
+      return List.of();
+    }
+    if (byReceiver == null) {
+      byReceiver = new HashMap<>();
+    }
+    for (List<OutputAwaitingCommit> all = unit().outputs; indexed < all.size(); indexed++) {
+      OutputAwaitingCommit output = all.get(indexed);
+      Object to = output.receiver();
+      if (to != null) {
+        byReceiver.computeIfAbsent(to, _ -> new ArrayList<>()).add(output);
+      }
+    }
+    return byReceiver.getOrDefault(receiver, List.of());
+  }
+
+  /// Moves the first outputs to a receiver into an internal unit of work, as long as they [may skip
+  /// the commit][OutputAwaitingCommit#maySkipCommit()] of the current one.
+  public UnitOfWork takeUnstoredOutputsTo(Object receiver) {
+    UnitOfWork ahead = new UnitOfWork();
+    List<OutputAwaitingCommit> earlier = outputsTo(receiver);
+    earlier.stream().takeWhile(OutputAwaitingCommit::maySkipCommit).forEach(ahead.outputs::add);
+    if (!ahead.outputs.isEmpty()) {
+      earlier.subList(0, ahead.outputs.size()).clear();
+      Set<OutputAwaitingCommit> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+      taken.addAll(ahead.outputs);
+      List<OutputAwaitingCommit> all = unit().outputs;
+      all.subList(all.lastIndexOf(ahead.outputs.getFirst()), all.size()).removeIf(taken::contains);
+      indexed = all.size();
+    }
+    return ahead;
+  }
+
   private record InOrder(Outbox outbox, ActorId to, OutputAwaitingCommit output)
       implements OutputAwaitingCommit {
     @Override
@@ -119,6 +174,16 @@ public final class OutputBuffer {
     }
 
     @Override
+    public Object receiver() {
+      return to;
+    }
+
+    @Override
+    public boolean maySkipCommit() {
+      return output.maySkipCommit();
+    }
+
+    @Override
     public boolean isRepeatable() {
       return output.isRepeatable();
     }
@@ -127,6 +192,7 @@ public final class OutputBuffer {
   /// Stores a message to a named actor with the current unit of work.
   ///
   /// @param needsCopy whether a later unit can change a part of the message in place
+  /// @param check gets the receiver before the message is stored, and may reject it
   /// @return false if the message belongs to this process, and so is not stored: it contains a
   ///   reference to an actor without a name, or the receiver's protocol has no text
   /// @throws IllegalArgumentException if a value in the message cannot be stored
@@ -136,9 +202,11 @@ public final class OutputBuffer {
       Object message,
       boolean isCast,
       StoredMessageTransport transport,
-      boolean needsCopy) {
+      boolean needsCopy,
+      Consumer<ActorType<?>> check) {
     Optional<String> text = write(to, receiver, message);
     if (text.isPresent()) {
+      check.accept(receiver);
       Instant now = time.now();
       store(
           new OutboxEntry.Stored(
@@ -219,8 +287,20 @@ public final class OutputBuffer {
   }
 
   private void store(OutboxEntry.Stored entry, UnitOfWork with) {
-
     with.sent.add(entry.stored);
-    with.outputs.add(() -> outbox.add(committer, entry));
+    with.outputs.add(new StoredOutput(outbox, committer, entry));
+  }
+
+  private record StoredOutput(Outbox outbox, Committer committer, OutboxEntry.Stored entry)
+      implements OutputAwaitingCommit {
+    @Override
+    public void release() {
+      outbox.add(committer, entry);
+    }
+
+    @Override
+    public Object receiver() {
+      return entry.stored.target();
+    }
   }
 }

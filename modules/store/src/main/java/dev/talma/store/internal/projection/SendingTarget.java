@@ -4,8 +4,10 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Context;
+import dev.talma.Handler;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.store.Projection;
 
 /// Gives events to code that runs in a durable actor, whose state is the position.
@@ -48,17 +50,34 @@ public record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
   }
 
   public Actor<ProjectionCommand> actor() {
-    return Actor.stateful(() -> 0L, this::next);
+    return Actor.handler(ProjectionCommand.class, Position::new);
   }
 
-  private Long next(Long position, ProjectionCommand command, Context<ProjectionCommand> ctx)
+  /// The state is up to date after each event, in case that the code for the next event commits early.
+  private final class Position implements Handler<ProjectionCommand> {
+    private Long value = 0L;
+
+    @Override
+    public void init(Context<ProjectionCommand> ctx) {
+      BehaviourContext.of(ctx).stateFrom(() -> value, former -> value = (Long) former);
+      ctx.saved(Long.class).ifPresent(stored -> value = stored);
+    }
+
+    @Override
+    public void handle(ProjectionCommand command, Context<ProjectionCommand> ctx) throws Exception {
+      value = next(this, command, ctx);
+    }
+  }
+
+  private Long next(Position state, ProjectionCommand command, Context<ProjectionCommand> ctx)
       throws Exception {
+    Long position = state.value;
     Long next = position;
     switch (command) {
       case ProjectionCommand.ShowPosition show -> ctx.reply(show, position);
       case ProjectionCommand.Advance advance -> {
         if (advance.from() == position) {
-          next = send(advance, ctx);
+          next = send(state, advance, ctx);
         }
         ctx.reply(advance, next);
       }
@@ -76,7 +95,8 @@ public record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
     return next;
   }
 
-  private long send(ProjectionCommand.Advance advance, Context<?> ctx) throws Exception {
+  private long send(Position state, ProjectionCommand.Advance advance, Context<?> ctx)
+      throws Exception {
     long position = advance.from();
     EventFeed.Page<E> page =
         feed.page(
@@ -96,7 +116,7 @@ public record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
       }
       sender.apply(each.getValue(), ctx);
       position = each.getKey();
-      ctx.save(position); // in case that the code for a later event ends the unit of work early
+      state.value = position;
     }
     return page.end();
   }

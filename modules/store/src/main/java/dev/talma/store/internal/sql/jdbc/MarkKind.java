@@ -22,7 +22,8 @@ public enum MarkKind {
   NOTE,
   /// The position and the stamp of the last batch that the retention has deleted.
   DELETED,
-  /// A system has had the type in `withTypes`, so only such systems change its SQL calls.
+  /// A system has had the type in `withTypes`, so only such systems change its SQL calls, and other
+  /// systems may store work for it.
   CALLS,
   /// See [dev.talma.durable.CrashMarks].
   CRASH;
@@ -64,6 +65,11 @@ public enum MarkKind {
     String sql =
         "insert into talma_mark values (?, ?, ?, ?) on conflict (kind, type, name) do update set value = excluded.value";
     return session.write(sql, kind, type, name, value);
+  }
+
+  /// Gives a type its row, unless it has one. {@return true}
+  public boolean writeIfAbsent(JdbcSession session, String type) throws SQLException {
+    return read(session, type, "").isPresent() || write(session, type, "", 1) > 0;
   }
 
   /// {@return the number of deleted rows}

@@ -55,9 +55,7 @@ public final class SqlFunctions {
 
   /// See [dev.talma.jdbc.SqlCatalog#register]. Only the first start of a type writes.
   public static boolean register(JdbcSession session, String type) throws SQLException {
-    return session.finds(MAY_MARK)
-        && (MarkKind.CALLS.read(session, type, "").isPresent()
-            || MarkKind.CALLS.write(session, type, "", 1) > 0);
+    return session.finds(MAY_MARK) && MarkKind.CALLS.writeIfAbsent(session, type);
   }
 
   /// See [dev.talma.jdbc.SqlCatalog#publish] and [dev.talma.jdbc.SqlCatalog#offer].

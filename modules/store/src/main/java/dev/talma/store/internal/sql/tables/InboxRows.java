@@ -1,10 +1,12 @@
 package dev.talma.store.internal.sql.tables;
 
+import java.util.concurrent.ConcurrentHashMap;
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.InboxStore;
 import dev.talma.durable.References;
+import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
@@ -77,6 +79,9 @@ public final class InboxRows implements InboxStore, SqlCatalog {
   private final SqlDialect dialect;
   private final PollLowWatermark lowWatermark = new PollLowWatermark("talma_inbox");
   private volatile @Nullable Place place;
+
+  /// The registered types that wait for the tables. A start creates no table, only the first use does.
+  private final Set<String> unmarked = ConcurrentHashMap.newKeySet();
 
   public InboxRows(Sessions sessions, TableProvisioner tables, SqlDialect dialect) {
     this.sessions = sessions;
@@ -297,8 +302,43 @@ public final class InboxRows implements InboxStore, SqlCatalog {
 
   @Override
   public boolean register(String type) {
+    if (!tables.exist(Set.of())) {
+      unmarked.add(type);
+      return false;
+    }
     return sessions.write(
-        "register the type " + type, session -> SqlFunctions.register(session, type));
+        "register the type " + type,
+        session ->
+            hasFunctions()
+                ? SqlFunctions.register(session, type)
+                : MarkKind.CALLS.writeIfAbsent(session, type));
+  }
+
+  /// Writes the mark of a type that was registered before the tables existed.
+  public void registerLate(String type) {
+    if (unmarked.contains(type)) {
+      boolean _ = register(type);
+      unmarked.remove(type);
+    }
+  }
+
+  @Override
+  public boolean isRegistered(String type) {
+    return sessions.read(
+        "read the mark of " + type, session -> MarkKind.CALLS.read(session, type, "").isPresent());
+  }
+
+  @Override
+  public boolean isRegistered(Connection connection, String type) {
+    String sql = "select 1 from %s.talma_mark where kind = 'calls' and type = ?";
+    try (PreparedStatement select = connection.prepareStatement(sql.formatted(place().schema))) {
+      select.setString(1, type);
+      try (ResultSet mark = select.executeQuery()) {
+        return mark.next();
+      }
+    } catch (SQLException failure) {
+      throw new StoreException("The transaction could not read the mark of " + type, failure);
+    }
   }
 
   @Override

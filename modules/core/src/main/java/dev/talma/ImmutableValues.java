@@ -1,0 +1,118 @@
+package dev.talma;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Currency;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether actors can share a value. In doubt, a value counts as mutable.
+final class ImmutableValues {
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private ImmutableValues() {}
+
+  /// {@return the class of a part of a value that may change in place; empty if there is none}
+  static Optional<Class<?>> mutablePart(Object value) {
+    return Optional.ofNullable(new ImmutableValues().search(value));
+  }
+
+  private @Nullable Class<?> search(@Nullable Object value) {
+    if (value == null || isPlain(value.getClass()) || !seen.add(value)) {
+      return null;
+    }
+    return switch (value) {
+      case Optional<?> optional -> search(optional.orElse(null));
+      case Collection<?> elements when isFixedCollection(value) -> searchAll(elements);
+      case Map<?, ?> map when isFixedCollection(value) ->
+          searchAll(List.of(List.copyOf(map.keySet()), List.copyOf(map.values())));
+      default -> value.getClass().isArray() ? value.getClass() : searchFields(value);
+    };
+  }
+
+  private @Nullable Class<?> searchAll(Collection<?> values) {
+    for (Object each : values) {
+      Class<?> found = search(each);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /// The fields of the JDK's other classes are not accessible, so these classes count as mutable.
+  private @Nullable Class<?> searchFields(Object value) {
+    for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        Class<?> found = Modifier.isStatic(field.getModifiers()) ? null : search(value, field);
+        if (found != null) {
+          return found;
+        }
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Class<?> search(Object owner, Field field) {
+    if (!Modifier.isFinal(field.getModifiers())) {
+      return owner.getClass();
+    }
+    try {
+      return isPlain(field.getType())
+          ? null
+          : field.trySetAccessible() ? search(field.get(owner)) : owner.getClass();
+    } catch (IllegalAccessException _) {
+      return owner.getClass();
+    }
+  }
+
+  private static boolean isPlain(Class<?> type) {
+    return type.isPrimitive()
+        || Enum.class.isAssignableFrom(type)
+        || ActorRef.class.isAssignableFrom(type)
+        || (!type.isArray() && type.getPackageName().equals("java.time"))
+        || List.of(
+                String.class,
+                Boolean.class,
+                Character.class,
+                Byte.class,
+                Short.class,
+                Integer.class,
+                Long.class,
+                Float.class,
+                Double.class,
+                BigInteger.class,
+                BigDecimal.class,
+                UUID.class,
+                URI.class,
+                Currency.class,
+                Locale.class,
+                OptionalInt.class,
+                OptionalLong.class,
+                OptionalDouble.class)
+            .contains(type);
+  }
+
+  /// Whether a collection comes from a factory such as `List.of` or `Collections.emptyList`. An
+  /// unmodifiable view does not count, because the collection behind it can change.
+  private static boolean isFixedCollection(Object value) {
+    String name = value.getClass().getName();
+    return name.startsWith("java.util.ImmutableCollections$")
+        || name.startsWith("java.util.Collections$Empty")
+        || name.startsWith("java.util.Collections$Singleton");
+  }
+}

@@ -1,0 +1,67 @@
+package dev.talma.internal;
+
+import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.work.OutputAwaitingCommit;
+import dev.talma.plumbing.InternalRequest;
+import dev.talma.plumbing.SystemRequest;
+import dev.talma.remote.AskFailure;
+import dev.talma.spi.PlainText;
+import java.util.List;
+import java.util.Optional;
+
+/// Lets a blocking ask leave a durable actor while the unit of work stays open, so that a handler is
+/// stored whole or not at all.
+///
+/// For example, a wallet sends a credit, asks for a fee, and returns its lower balance. The credit
+/// waits for the end of the handler, so a timeout drops it together with the debit. But if the wallet
+/// saves the debit, and then asks another wallet to take the credit, no choice is safe: the other
+/// wallet may take the credit after the timeout, or never. Such an ask is rejected.
+///
+/// *Threading*: only the actor.
+final class DurableAskCheck {
+  private DurableAskCheck() {}
+
+  /// Prepares an ask of a handler. Unstored messages to the asked actor are sent ahead, because the
+  /// ask must not overtake them.
+  ///
+  /// @throws IllegalStateException if the handler may rely on a commit before the ask. The message of
+  ///   the handler then fails, even if the handler catches the exception
+  static void holdOutputs(ActorRuntime<?> self, DurableActor durable, PendingAsk ask) {
+    Object receiver = ((AbstractActorRef<?>) ask.asked).identity();
+    List<OutputAwaitingCommit> earlier = durable.outputs().outputsTo(receiver);
+    if (!(ask.request instanceof InternalRequest || ask.request instanceof SystemRequest)) {
+      Optional<String> obstacle = obstacle(durable, earlier);
+      if (obstacle.isPresent()) {
+        throw reject(self, ask, obstacle.get());
+      }
+    }
+    durable.sendAhead(receiver);
+    ask.holdsOutputs = durable.outputs().hasOutputs();
+  }
+
+  /// {@return what the handler has done that a failure after the ask would lose}
+  ///
+  /// @param earlier its outputs to the asked actor
+  private static Optional<String> obstacle(
+      DurableActor durable, List<OutputAwaitingCommit> earlier) {
+    if (durable.data().hasWrites()) {
+      return Optional.of("saved its state or rows");
+    } else if (!earlier.stream().allMatch(OutputAwaitingCommit::maySkipCommit)) {
+      return Optional.of("sent a stored message or a reply to that actor");
+    } else if (durable.outputs().hasOutputs() && durable.data().state.hasChangedInPlace()) {
+      return Optional.of("changed its state in place, and sent a message or a reply");
+    }
+    return Optional.empty();
+  }
+
+  private static IllegalStateException reject(ActorRuntime<?> self, PendingAsk ask, String done) {
+    boolean _ = ask.finish(new AskFailure.Cancelled());
+    var rejection =
+        new IllegalStateException(
+            "%s cannot ask %s with a %s, because its handler has already %s. A later failure would drop that part, while the effect of the ask would stay. The request was not sent, and the handler's changes are not stored. Ask first; or, to keep that part even if the rest fails, call ctx.stored() before the ask"
+                .formatted(self, ask.asked, ask.request.getClass().getName(), done)
+                .transform(PlainText::of));
+    CrashResumption.requireRestart(self, rejection); // a fallback for timeouts must not hide it
+    return rejection;
+  }
+}

@@ -1,0 +1,334 @@
+package dev.talma.durable.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.AskTimeoutException;
+import dev.talma.Request;
+import dev.talma.durable.Rows;
+import dev.talma.durable.data.Purses.Add;
+import dev.talma.durable.data.Purses.Style;
+import dev.talma.otp.Agent;
+import dev.talma.otp.CallResult;
+import dev.talma.otp.CastResult;
+import dev.talma.otp.DynamicSupervisor;
+import dev.talma.otp.GenServer;
+import dev.talma.otp.InitResult;
+import dev.talma.otp.Task;
+import dev.talma.streams.TopicType;
+import dev.talma.testkit.Await;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A handler of a durable actor is stored whole or not at all, also if it makes blocking asks.
+@ParameterizedClass
+@MethodSource("setups")
+class BlockingAsksTest extends DataTestBase {
+  private static final Add READ = new Add(0);
+  private static final Add PAY = new Add(30);
+  private static final Rows<Integer> SLOTS = Rows.of("slots", Integer.class);
+
+  record Coins(List<Integer> all) {}
+
+  private Purses purses;
+
+  private void start(Style style, ActorType<?>... more) {
+    purses = new Purses(style);
+    List<ActorType<?>> all = new ArrayList<>(List.of(more));
+    all.add(purses.type);
+    types = all;
+  }
+
+  private ActorRef<Add> purse(String name) {
+    return system().actor(purses.type, name);
+  }
+
+  private void awaitBalance(String name, int coins) {
+    Await.untilPasses(PATIENCE, () -> assertEquals(coins, purses.balance(system(), name)));
+  }
+
+  private static void assertFailsWith(String part, ActorRef<Add> actor) {
+    assertContains(part, assertThrows(AskException.class, () -> actor.ask(PAY)));
+  }
+
+  /// A restart can wait for its back-off.
+  private int balanceAfterRestart(String name) {
+    crash();
+    return purses.balance(system(), name);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("DU-51")
+  void failureAfterAnAskDropsTheCreditWithTheDebit(Style style) {
+    start(style);
+    var fails = new AtomicBoolean(true);
+    purses.scripts.put(
+        "ada",
+        (balance, pay, ctx) -> {
+          purses.of(ctx, "bob").send(pay);
+          int _ = purses.of(ctx, "fees").ask(READ);
+          if (fails.getAndSet(false)) {
+            throw new IOException("planned");
+          }
+          ctx.reply(pay, 0);
+          return balance - pay.coins();
+        });
+    assertFailsWith("planned", purse("ada"));
+    assertEquals(100, balanceAfterRestart("ada"));
+
+    int _ = purse("ada").ask(PAY);
+    purses.scripts.put(
+        "ada",
+        (balance, read, ctx) -> {
+          ctx.reply(read, purses.of(ctx, "bob").ask(READ)); // follows all stored credits
+          return balance;
+        });
+    assertEquals(130, purse("ada").ask(PAY));
+    assertEquals(70, purses.balance(system(), "ada"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("DU-52")
+  void askAfterASaveFailsItsMessageAlthoughTheHandlerCatchesIt(Style style) {
+    start(style);
+    purses.scripts.put(
+        "ada",
+        (balance, pay, ctx) -> {
+          ctx.save(balance - pay.coins());
+          try {
+            int _ = purses.of(ctx, "bob").ask(pay);
+          } catch (RuntimeException _) {
+            // a fallback for timeouts
+          }
+          ctx.reply(pay, 0);
+          return balance - pay.coins();
+        });
+    assertFailsWith("has already saved its state or rows", purse("ada"));
+    assertEquals(100, balanceAfterRestart("ada"));
+    assertEquals(100, purses.balance(system(), "bob"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("DU-52")
+  void storedKeepsTheFirstPartOfAHandler(Style style) {
+    start(style);
+    purses.scripts.put(
+        "ada",
+        (balance, pay, ctx) -> {
+          ctx.save(balance - pay.coins());
+          purses.of(ctx, "bob").send(pay);
+          ctx.stored();
+          throw new IOException("bob has " + purses.of(ctx, "bob").ask(READ));
+        });
+    assertFailsWith("bob has 130", purse("ada"));
+    assertEquals(70, balanceAfterRestart("ada"));
+  }
+
+  @Test
+  @Tag("DU-52")
+  void askAfterAStoredMessageOrAReplyToTheAskedActorIsRejected() {
+    start(Style.FUNCTION);
+    purses.scripts.put(
+        "ada",
+        (_, pay, ctx) -> {
+          purses.of(ctx, "bob").send(pay);
+          return purses.of(ctx, "bob").ask(READ);
+        });
+    assertFailsWith("a stored message or a reply to that actor", purse("ada"));
+
+    purses.scripts.put("cy", (_, pay, ctx) -> purses.of(ctx, "dan").ask(pay));
+    purses.scripts.put(
+        "dan",
+        (_, pay, ctx) -> {
+          ctx.reply(pay, 0);
+          return purses.of(ctx, "cy").ask(READ);
+        });
+    assertFailsWith("a stored message or a reply to that actor", purse("cy"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"row", "deletion", "change and output", "change"})
+  @Tag("DU-52")
+  void changeInPlaceCountsOnlyTogetherWithAnOutput(String name) {
+    var jars =
+        ActorType.stateful(
+                "jar",
+                Add.class,
+                Coins.class,
+                () -> new Coins(new ArrayList<>()),
+                (coins, add, ctx) -> {
+                  switch (name) {
+                    case "row" -> ctx.rows(SLOTS).put("first", add.coins());
+                    case "deletion" -> ctx.deleteState();
+                    default -> coins.all().add(add.coins());
+                  }
+                  if (name.endsWith("output")) {
+                    purses.of(ctx, "receipts").send(add);
+                  }
+                  ctx.reply(add, purses.of(ctx, "bob").ask(add));
+                  return coins;
+                })
+            .durable()
+            .withRows(SLOTS);
+    start(Style.FUNCTION, jars);
+    if (name.equals("change")) {
+      assertEquals(130, system().actor(jars, "1").ask(PAY));
+    } else {
+      assertFailsWith("its handler has already", system().actor(jars, "1"));
+      assertEquals(100, purses.balance(system(), "bob"));
+    }
+  }
+
+  @Test
+  @Tag("DU-52")
+  void stateOfAnEarlierCallbackCountsAsSaved() {
+    final class Paying extends GenServer<Add, Integer> {
+      @Override
+      protected InitResult<Integer> init() {
+        return ok(100);
+      }
+
+      @Override
+      protected CallResult<Integer> handleCall(Request<Add, ?> request, Integer balance) {
+        Add pay = (Add) request;
+        return reply(pay, 0, balance - pay.coins(), continueWith(pay));
+      }
+
+      @Override
+      protected CastResult<Integer> handleContinue(Add pay, Integer balance) {
+        int _ = purses.of(ctx(), "bob").ask(pay);
+        return noReply(balance);
+      }
+    }
+    var payers =
+        ActorType.of("payer", Add.class, () -> GenServer.actor(Paying::new))
+            .withState(Integer.class)
+            .durable();
+    start(Style.FUNCTION, payers);
+    assertEquals(0, system().actor(payers, "ada").ask(READ));
+    assertFailsWith("has already saved its state", system().actor(payers, "ada"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("DU-52")
+  void ownWaitsOfTalmaAreNotRejectedAndCommitNothing(Style style) {
+    var news = TopicType.of("news", Add.class);
+    start(style, news.actors());
+    purses.scripts.put(
+        "ada",
+        (balance, pay, ctx) -> {
+          ctx.save(balance - pay.coins());
+          var _ = news.on(ctx.system(), "all").subscribe(ctx, it -> it);
+          var workers = DynamicSupervisor.start(ctx, "workers", DynamicSupervisor.spec());
+          var _ = DynamicSupervisor.whichChildren(workers);
+          int sum = Task.async(ctx, () -> 1).join() + Agent.start(ctx, () -> 2).get(it -> it);
+          throw new IOException("the sum is " + sum);
+        });
+    assertFailsWith("the sum is 3", purse("ada"));
+    assertEquals(100, balanceAfterRestart("ada"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("DU-51")
+  void askFollowsTheUnstoredMessagesToItsTargetOnly(Style style) {
+    start(style);
+    var seenByOther = new AtomicInteger();
+    purses.scripts.put(
+        "ada",
+        (balance, pay, ctx) -> {
+          ActorRef<Add> other = ctx.spawn(counter(seenByOther));
+          ActorRef<Add> child = ctx.spawn(counter(new AtomicInteger()));
+          List<Integer> sums = new ArrayList<>();
+          for (int i = 0; i < 3; i++) {
+            child.send(pay);
+            other.send(pay);
+            child.send(pay);
+            sums.add(child.ask(READ));
+          }
+          assertEquals(List.of(60, 120, 180), sums);
+          assertEquals(0, seenByOther.get());
+          ctx.reply(pay, other.ask(READ));
+          return balance;
+        });
+    assertEquals(90, purse("ada").ask(PAY));
+  }
+
+  private static Actor<Add> counter(AtomicInteger sum) {
+    return Actor.handler(() -> (add, ctx) -> ctx.reply(add, sum.addAndGet(add.coins())));
+  }
+
+  @Test
+  @Tag("DU-51")
+  void timeoutSaysThatMessagesAreHeld() {
+    start(Style.FUNCTION);
+    var isAsked = new CompletableFuture<Boolean>();
+    purses.scripts.put(
+        "ada",
+        (balance, pay, ctx) -> {
+          purses.of(ctx, "bob").send(pay);
+          ActorRef<Add> silent =
+              ctx.spawn(
+                  Actor.handler(() -> (add, own) -> isAsked.complete(own.deferReply(add) != null)));
+          var late =
+              assertThrows(
+                  AskTimeoutException.class, () -> silent.ask(READ, Duration.ofSeconds(1)));
+          assertContains("call ctx.stored() before the ask", late);
+          assertFalse(late.isOverload());
+          ctx.reply(pay, 0);
+          return balance;
+        });
+    var payment = purse("ada").askAsync(PAY);
+    boolean _ = isAsked.join();
+    time.advance(Duration.ofSeconds(1));
+    assertEquals(0, payment.join());
+    awaitBalance("bob", 130);
+  }
+
+  @Test
+  @Tag("DU-51")
+  void initialStateIsStoredBeforeTheFirstAsk() {
+    Set<Integer> shown = ConcurrentHashMap.newKeySet();
+    var numbers = new AtomicInteger();
+    var customers =
+        ActorType.stateful(
+                "customer",
+                Add.class,
+                Integer.class,
+                () -> numbers.incrementAndGet(),
+                (number, _, ctx) -> {
+                  shown.add(number);
+                  throw new IOException("bob has " + purses.of(ctx, "bob").ask(READ));
+                })
+            .durable();
+    start(Style.FUNCTION, customers);
+    for (int run = 0; run < 2; run++) {
+      assertFailsWith("bob has 100", system().actor(customers, "ada"));
+      crash();
+    }
+    assertEquals(Set.of(1), shown);
+  }
+}
