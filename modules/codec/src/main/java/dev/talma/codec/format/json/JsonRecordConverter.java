@@ -2,6 +2,7 @@ package dev.talma.codec.format.json;
 
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.types.JavaType.OptionalType;
+import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.OptionalLibraryReflection;
 import dev.talma.codec.format.types.TypeCompatibility;
@@ -167,12 +168,14 @@ final class JsonRecordConverter implements ValueToJsonConverter {
           record.name + " " + TypeCompatibility.guess(descriptor, constructor.places()));
     }
     @Nullable Object[] arguments = new @Nullable Object[constructor.places().size()];
+    boolean makesUpField = false;
     from.enter();
     for (int i = 0; i < arguments.length; i++) {
       int place = constructor.places().get(i);
       Part part = parts.get(place);
       JsonNode field = fields.get(part.key(inUnion));
       if (field == null) {
+        makesUpField |= !part.isNullOptional(fields);
         arguments[i] =
             part.isNullOptional(fields) ? null : record.components().get(place).ifAbsent();
         if (from.unknown != null && arguments[i] == LocalRecord.ABSENT) {
@@ -184,6 +187,9 @@ final class JsonRecordConverter implements ValueToJsonConverter {
     }
     from.leave();
     Object value = construct(constructor, arguments);
+    if (makesUpField) {
+      rejectErasure(value, constructor.places(), arguments, fields, inUnion);
+    }
     if (from.unknown != null) {
       from.unknown.add(
           record, value, unknown(fields, inUnion, from.unknown.history.removed(record)));
@@ -192,6 +198,44 @@ final class JsonRecordConverter implements ValueToJsonConverter {
       from.onLacking.accept(record, unknown(fields, inUnion, Set.of()));
     }
     return value;
+  }
+
+  /// A constructor must not compute a stored field from the zeros of fields that the data lack. For
+  /// example, `coins = earned + bought` would empty a purse that was stored with only 120 `coins`.
+  /// But if a lacking field has got a value, the constructor may have moved the stored value there.
+  private void rejectErasure(
+      Object value,
+      List<Integer> places,
+      @Nullable Object[] arguments,
+      Map<String, JsonNode> fields,
+      boolean inUnion) {
+    List<String> stored = new ArrayList<>();
+    List<String> lacking = new ArrayList<>();
+    List<String> erased = new ArrayList<>();
+    for (int place = 0; place < parts.size(); place++) {
+      Part part = parts.get(place);
+      JavaType type = record.components().get(place).type();
+      Object result = component(value, place);
+      if (part.isIn(fields, inUnion)) {
+        stored.add('"' + part.name + '"');
+        if (EmptyValues.isErased(type, arguments[places.indexOf(place)], result)) {
+          erased.add(part.name);
+        }
+      } else if (EmptyValues.isEmpty(type, result)) {
+        lacking.add(part.name);
+      } else {
+        return;
+      }
+    }
+    if (!erased.isEmpty()) {
+      throw new JsonMisfit(
+          "the text lacks the field %s, and the constructor of %s then turns the stored value of %s into zero or empty, so that value would be lost. Give the record a constructor for such data, with @FromFields({%s})"
+              .formatted(
+                  String.join(", ", lacking),
+                  record.name,
+                  String.join(", ", erased),
+                  String.join(", ", stored)));
+    }
   }
 
   private Object readForeign(Map<String, JsonNode> fields, boolean inUnion, From from) {

@@ -20,6 +20,8 @@ public final class LocalRecord extends LocalTypeDescriptor {
   // A method handle takes at most 255 arguments, and a long or a double counts as two.
   private static final int MOST = 120;
 
+  private static final MethodType GETTER = MethodType.genericMethodType(1);
+
   private List<Component> components = List.of();
   private List<Creator> constructors = List.of();
   private List<String> removed = List.of();
@@ -51,6 +53,11 @@ public final class LocalRecord extends LocalTypeDescriptor {
       boolean hasDefault) {
     public boolean isNullable() {
       return nulls != Nulls.NEVER;
+    }
+
+    /// {@return this component of a record}
+    public @Nullable Object of(Object record) {
+      return OptionalLibraryReflection.get(accessor.asType(GETTER), record);
     }
 
     /// {@return the argument of a constructor if the data lack this component}
