@@ -1,8 +1,8 @@
 package dev.talma.codec.format.json;
 
 import dev.talma.codec.format.json.JsonNode.Fields;
-import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType;
+import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.OptionalLibraryReflection;
 import dev.talma.codec.format.types.TypeCompatibility;
