@@ -18,8 +18,7 @@ final ActorType<Deposit> wallets =
               ctx.reply(deposit, balance + deposit.cents());
               return balance + deposit.cents();
             })
-        .durable()
-        .withRequestComparison();
+        .durable();
 
 void main() {
   var store = Stores.sqlite(Path.of("deposits.db"));

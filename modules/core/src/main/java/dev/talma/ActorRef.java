@@ -104,6 +104,11 @@ public interface ActorRef<M> {
   /// the id for the [request retention][SystemSettings#withRequestRetention], which is 30 days by
   /// default.
   ///
+  /// A repetition must have the same values, apart from points in time such as an `Instant`.
+  /// Otherwise it fails, and a [dev.talma.durable.ReusedIdException] has the first reply. Only if
+  /// Talma runs a step, a stored message or a reminder again, its repetition gets the first reply
+  /// whatever its values are.
+  ///
   /// *Threading*: as for [#ask(Request)].
   ///
   /// @param requestId the name of the request, also known as idempotency key; 1 to 255 characters,
@@ -113,8 +118,8 @@ public interface ActorRef<M> {
   /// @return the reply
   /// @throws IllegalArgumentException if the actor is not durable, or if the id is empty or too
   ///   long
-  /// @throws RequestFailedException if the actor has handled a request of another class with this
-  ///   id
+  /// @throws RequestFailedException if the actor fails the request, or has handled a request of
+  ///   another class or with other values under this id
   /// @throws NotAnsweredException if the actor handles the request and does not reply. Also thrown
   ///   if the actor has handled the request before, and the store has no reply to it at the end of
   ///   the timeout

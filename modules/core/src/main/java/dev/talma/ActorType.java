@@ -557,9 +557,10 @@ public final class ActorType<M> {
   }
 
   /// {@return a copy of this type whose actors reject a repeated id of
-  /// [askOnce][ActorRef#askOnce(String, Request)] unless the request equals the first one} The
-  /// store then keeps each such request beside its reply. By default, only the classes of the
-  /// requests are compared.
+  /// [askOnce][ActorRef#askOnce(String, Request)] unless the request equals the first one in all
+  /// values} The store then keeps each such request beside its reply. Use this if the points in time
+  /// in a request matter, as in a booking: by default, Talma compares a hash that ignores them. The
+  /// comparison makes no exception for retried work.
   public ActorType<M> withRequestComparison() {
     return with(copy -> copy.comparesRequests = true);
   }

@@ -36,7 +36,6 @@ sealed interface Show {
       ActorType.statefulFrom(
               "show", Show.class, Seats.class, new Seats(100, Map.of()), Show::handle)
           .durable()
-          .withRequestComparison()
           .withEvents(Sold.class);
 
   private static Seats handle(Seats seats, Show message, Context<Show> ctx) {

@@ -18,6 +18,9 @@ import java.lang.annotation.Target;
 /// }
 /// }
 ///
+/// Without such a constructor, older data are unreadable if the canonical constructor turns one of
+/// their values into zero or empty.
+///
 /// A constructor that passes its parameters unchanged to the first fields needs no annotation. An
 /// empty list, `@FromFields({})`, on a constructor with parameters tells Talma never to call it.
 @Documented

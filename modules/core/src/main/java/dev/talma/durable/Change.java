@@ -28,8 +28,9 @@ import java.util.Optional;
 /// @param confirmed the numbers of sent messages to delete, because their receivers have handled
 ///   them
 /// @param replies the requests and messages that the actor has handled, with its replies
-/// @param lateReplies replies to requests that were stored without a reply. Each late reply
-///   completes its stored request; if the request is not stored any more, the late reply is ignored
+/// @param lateReplies replies to requests that are stored already. A late reply completes a request
+///   without a reply. Or it replaces a reply, together with its [note][Remarks#notes()], if the actor
+///   has handled the id anew. If the request is not stored any more, the late reply is ignored
 public record Change(
     ActorId actor,
     long epoch,

@@ -12,10 +12,12 @@ import dev.talma.internal.stored.RetryingAsk;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.DurableWork;
+import dev.talma.plumbing.RetriedCaller;
 import dev.talma.plumbing.SystemRequest;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -85,7 +87,10 @@ public final class Asks {
     return id == null
         ? new AskEnvelope(request, asker, ask)
         : new DurableRequestEnvelope(
-            new RepeatableRequest<>(id.text(), id.isRepeated(), request, true), asker, ask);
+            new RepeatableRequest<>(
+                id.text(), id.isRepeated(), request, true, Optional.of(RetriedCaller.NONE)),
+            asker,
+            ask);
   }
 
   static <R> R blocking(AbstractActorRef<?> target, SystemRequest<R> request, Duration timeout) {

@@ -144,6 +144,7 @@ final class ClassInitializer implements Runnable {
       internal.support.Nanos
       internal.support.RuntimeTimers
       internal.support.SafeLog
+      plumbing.RetriedCaller
       plumbing.SafeToString
       internal.support.Spinner
       internal.support.StackReserve

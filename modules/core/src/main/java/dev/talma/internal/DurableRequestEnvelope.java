@@ -4,6 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.remote.AskFailure;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A [RepeatableRequest] in the mailbox of its receiver. The code of the receiver sees only the
@@ -20,6 +21,7 @@ public final class DurableRequestEnvelope extends AskEnvelope {
         new DurableWork.Request(
             new DurableWork.AskId(request.id(), request.repeated()),
             request.nested(),
+            request.caller(),
             request.request(),
             pending);
   }
@@ -47,11 +49,12 @@ public final class DurableRequestEnvelope extends AskEnvelope {
 
   @Override
   AskEnvelope forwardedAs(Object other, PendingAsk ask) {
-    return new DurableRequestEnvelope(carrying(other), sender, ask);
+    return new DurableRequestEnvelope(carrying(other, work.callerOfForward()), sender, ask);
   }
 
-  private RepeatableRequest<?> carrying(Object carried) {
-    return new RepeatableRequest<>(request.id(), work.isRepeated(), carried, request.nested());
+  private RepeatableRequest<?> carrying(Object carried, Optional<String> caller) {
+    return new RepeatableRequest<>(
+        request.id(), work.isRepeated(), carried, request.nested(), caller);
   }
 
   // --- as an envelope to an actor on another node
@@ -63,6 +66,6 @@ public final class DurableRequestEnvelope extends AskEnvelope {
 
   @Override
   public Object message() {
-    return carrying(message);
+    return carrying(message, request.caller());
   }
 }

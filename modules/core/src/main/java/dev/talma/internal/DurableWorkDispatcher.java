@@ -14,6 +14,7 @@ import dev.talma.internal.support.TimeoutCauseFinder;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.ForwardedRequest;
+import dev.talma.plumbing.RetriedCaller;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.remote.AskFailure;
 import java.util.List;
@@ -235,15 +236,12 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Records that an actor asks another one, or sends it a message. If the actor then fails its
-  /// stored message, a retry could repeat that effect.
+  /// Records that an actor asks another one, or sends it a message. If the actor handles its
+  /// current work again, it could repeat that effect.
   static void onReachesOther(@Nullable ActorCell<?> sender) {
     if (sender instanceof ActorRuntime<?> cell && cell.isNamed) {
-      if (cell.current instanceof DurableMessageEnvelope stored) {
-        stored.work.hasReachedOthers = true;
-      }
-      if (cell.received instanceof DurableMessageEnvelope stored) {
-        stored.work.hasReachedOthers = true;
+      for (DurableWork work : cell.currentWork()) {
+        work.hasReachedOthers = true;
       }
     }
   }
@@ -341,6 +339,17 @@ public final class DurableWorkDispatcher {
       }
     }
     return null;
+  }
+
+  /// {@return the step or the durable work that this thread runs; null if it runs neither}
+  public static @Nullable RetriedCaller currentCaller() {
+    if (RetriedCaller.STEP.isBound()) {
+      return RetriedCaller.STEP.get();
+    }
+    return ActorThreadLookup.currentCell() instanceof ActorRuntime<?> cell
+            && !cell.currentWork().isEmpty()
+        ? cell.currentWork().getFirst().asCaller(cell.id())
+        : null;
   }
 
   /// Whether the replies of an actor need no commit. Any thread may call this.

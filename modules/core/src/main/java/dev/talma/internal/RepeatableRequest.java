@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.Request;
 import dev.talma.plumbing.SystemRequest;
+import java.util.Optional;
 
 /// A request to a durable actor, with an id. If the request arrives again with the same id, the
 /// actor does not handle it again.
@@ -10,8 +11,11 @@ import dev.talma.plumbing.SystemRequest;
 /// @param repeated whether the actor may have handled the request already
 /// @param message the request
 /// @param nested whether Talma has made the id, for an ask of a durable actor
+/// @param caller the name of the [dev.talma.plumbing.RetriedCaller]; empty if the request comes from
+///   a node of the last release, which lacks this field
 /// @param <M> the type of the receiver's messages
-public record RepeatableRequest<M>(String id, boolean repeated, M message, boolean nested)
+public record RepeatableRequest<M>(
+    String id, boolean repeated, M message, boolean nested, Optional<String> caller)
     implements SystemRequest<Object> {
 
   @Override

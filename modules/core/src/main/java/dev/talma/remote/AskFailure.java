@@ -13,6 +13,8 @@ import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.RepeatedFailure;
+import dev.talma.durable.ReusedIdException;
 import dev.talma.internal.work.FinalRefusal;
 import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
@@ -78,10 +80,18 @@ public sealed interface AskFailure {
   record Failed(Throwable cause) implements AskFailure {
     /// {@return the failure for an exception of another node whose class has not arrived with it} A
     /// permanent rejection of a stored message keeps its meaning, so that the sender does not retry.
+    /// A [ReusedIdException] keeps its class.
     ///
     /// @param type the name of the exception's class on the other node
     /// @param standIn the exception that has arrived
     public static Failed ofOtherNode(String type, Throwable standIn) {
+      if (type.equals(ReusedIdException.class.getName())) {
+        Throwable cause = standIn.getCause();
+        if (cause != null && cause.toString().startsWith(RepeatedFailure.class.getName())) {
+          cause = new RepeatedFailure(String.valueOf(cause.getMessage()));
+        }
+        return new Failed(new ReusedIdException(String.valueOf(standIn.getMessage()), null, cause));
+      }
       return type.equals(FinalRefusal.class.getName())
               && standIn.getCause() instanceof RuntimeException reason
           ? new Failed(new FinalRefusal(reason))

@@ -13,7 +13,6 @@ import dev.talma.durable.ReusedIdException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.web.server.ResponseStatusException;
@@ -36,7 +35,8 @@ final class FailedAsks {
     return switch (failure) {
       case CompletionException _, ExecutionException _ ->
           Optional.ofNullable(failure.getCause()).flatMap(FailedAsks::status);
-      case RequestFailedException _, IllegalStateException _ when isReusedId(failure.getCause()) ->
+      case RequestFailedException _, IllegalStateException _
+          when failure.getCause() instanceof ReusedIdException ->
           Optional.of(HttpStatusCode.valueOf(422));
       case AskTimeoutException _ -> Optional.of(HttpStatus.GATEWAY_TIMEOUT);
       case TargetStoppedException _ when failure.getCause() != null -> Optional.empty(); // a crash
@@ -51,11 +51,6 @@ final class FailedAsks {
           Optional.of(HttpStatus.SERVICE_UNAVAILABLE);
       default -> Optional.empty();
     };
-  }
-
-  /// An exception from another node has only the name of its class.
-  private static boolean isReusedId(@Nullable Throwable cause) {
-    return String.valueOf(cause).startsWith(ReusedIdException.class.getName());
   }
 
   /// {@return whether the request was not sent, because this node leaves or is closed}

@@ -11,7 +11,6 @@ import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import dev.talma.codec.RemoteCause;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
@@ -39,8 +38,7 @@ class ReusedIdTest {
                           return sum + pay.amount;
                         }))
             .withState(Integer.class)
-            .durable()
-            .withRequestComparison();
+            .durable();
     try (var system =
         ActorSystem.create(
             "test", s -> s.withStore(new MemoryStore()).withAskTimeout(Duration.ofSeconds(30)))) {
@@ -51,14 +49,9 @@ class ReusedIdTest {
   }
 
   @Test
-  void statusIs422InMvcAndWebFluxAlsoFromAnotherNode() {
+  void statusIs422InMvcAndWebFlux() {
     RuntimeException local = refusal();
-    var remote =
-        new RemoteCause(
-            local.getCause().getClass().getName(), "reused", true, new StackTraceElement[0]);
-    for (Exception each :
-        List.of(
-            local, new CompletionException(local), new RequestFailedException("failed", remote))) {
+    for (Exception each : List.of(local, new CompletionException(local))) {
       assertStatusIs422(each);
     }
   }

@@ -153,7 +153,7 @@ class OneOutcomeTest {
     var refused =
         assertThrows(RequestFailedException.class, () -> a().askOnce("1", new Till.Withdraw(5)));
     assertTrue(refused.getMessage().contains("it was a Deposit"), refused::getMessage);
-    assertEquals(5, a().askOnce("1", new Till.Deposit(6)));
+    assertEquals(5, a().askOnce("1", new Till.Deposit(5)));
   }
 
   @Test

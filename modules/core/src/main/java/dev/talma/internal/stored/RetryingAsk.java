@@ -10,6 +10,7 @@ import dev.talma.internal.ActorCell;
 import dev.talma.internal.AskEnvelope;
 import dev.talma.internal.Asks;
 import dev.talma.internal.DurableRequestEnvelope;
+import dev.talma.internal.DurableWorkDispatcher;
 import dev.talma.internal.PendingAsk;
 import dev.talma.internal.RepeatableRequest;
 import dev.talma.internal.RequestTypeArguments;
@@ -18,9 +19,11 @@ import dev.talma.internal.support.BackgroundWorkClock;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.DurableWork;
+import dev.talma.plumbing.RetriedCaller;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// An ask that sends its request again if the node of the actor is lost, or if the actor ends
@@ -33,20 +36,23 @@ public final class RetryingAsk {
   private final AbstractActorRef<?> target;
   private final DurableWork.AskId id;
   private final boolean isNested;
+  private final String caller;
 
   /// The ask of the last try; null before the first try.
   private @Nullable PendingAsk last;
 
-  private RetryingAsk(AbstractActorRef<?> target, DurableWork.AskId id, boolean isNested) {
+  private RetryingAsk(
+      AbstractActorRef<?> target, DurableWork.AskId id, boolean isNested, String caller) {
     this.target = target;
     this.id = id;
     this.isNested = isNested;
+    this.caller = caller;
   }
 
   /// Implements the blocking ask of a durable actor whose id Talma has made.
   public static <R> R nested(
       AbstractActorRef<?> target, DurableWork.AskId id, Request<?, R> request, Duration timeout) {
-    return new RetryingAsk(target, id, true)
+    return new RetryingAsk(target, id, true, RetriedCaller.NONE)
         .ask(request, Nanos.positive(timeout, "The timeout of an ask"));
   }
 
@@ -70,11 +76,16 @@ public final class RetryingAsk {
               + "; nothing was sent. Call durable() on its ActorType, and get the reference from"
               + " system.actor(type, name)");
     }
-    return new RetryingAsk(
-            AbstractActorRef.of(target.system().registry().refer(actor)),
-            new DurableWork.AskId(id, true),
-            false)
-        .ask(request, nanos);
+    var receiver = AbstractActorRef.of(target.system().registry().refer(actor));
+    var askId = new DurableWork.AskId(id, true);
+    RetriedCaller caller = DurableWorkDispatcher.currentCaller();
+    if (caller == null) {
+      return new RetryingAsk(receiver, askId, false, RetriedCaller.NONE).ask(request, nanos);
+    }
+    String key = id.length() + "/" + id + "/" + actor;
+    R reply = new RetryingAsk(receiver, askId, false, caller.nameFor(key)).ask(request, nanos);
+    caller.onReply(key);
+    return reply;
   }
 
   private <R> R ask(Request<?, R> request, long nanos) {
@@ -101,7 +112,9 @@ public final class RetryingAsk {
     boolean repeated = id.isRepeated() || last != null;
     last = ask;
     return new DurableRequestEnvelope(
-        new RepeatableRequest<>(id.text(), repeated, request, isNested), asker, ask);
+        new RepeatableRequest<>(id.text(), repeated, request, isNested, Optional.of(caller)),
+        asker,
+        ask);
   }
 
   /// Whether another try may get a reply.

@@ -3,6 +3,8 @@ package dev.talma.internal.work;
 import dev.talma.admission.RetryGate;
 import dev.talma.admission.WorkGate;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Translator.MessageHash;
+import dev.talma.plumbing.RetriedCaller;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +23,18 @@ public abstract sealed class DurableWork {
 
   private int asks;
 
+  /// Null until this attempt calls `askOnce`.
+  private @Nullable RetriedCaller attempt;
+
   /// Whether a unit of work of this attempt has stored effects, and so has marked the work as
   /// begun.
   public boolean isBegun;
 
   /// Whether a unit of work has completed the work, or its attempt has failed.
   public boolean isFinished;
+
+  /// Whether this attempt has asked another actor, or has sent it a message.
+  public boolean hasReachedOthers;
 
   /// The permit to run, while the actor handles a message or a reminder. Any thread may release it.
   public WorkGate.@Nullable AdmissionPermit permit;
@@ -73,6 +81,7 @@ public abstract sealed class DurableWork {
   /// Called before the handler gets the work: for the first time, or after it was on hold.
   public void begin() {
     asks = 0;
+    attempt = null;
     isDisturbed = false;
   }
 
@@ -83,6 +92,21 @@ public abstract sealed class DurableWork {
     // the length shows where `sender` ends, because `sender` and the id may contain slashes
     String unique = sender.length() + "/" + sender + "/" + id() + "/" + asks++;
     return new AskId(hash(unique), isRepeated());
+  }
+
+  /// {@return this attempt, as the caller of `askOnce`}
+  ///
+  /// @param actor the actor that handles the work; null if it has no name
+  public final RetriedCaller asCaller(@Nullable ActorId actor) {
+    if (attempt == null) {
+      attempt = new RetriedCaller(actor + "/" + identity());
+    }
+    return attempt;
+  }
+
+  /// {@return what distinguishes this work from all other work of its actor}
+  String identity() {
+    return id();
   }
 
   public static String hash(String text) {
@@ -120,9 +144,6 @@ public abstract sealed class DurableWork {
 
     /// Whether this attempt has sent a stored message, such as a refund.
     public boolean hasSentStoredMessage;
-
-    /// Whether this attempt has asked another actor, or has sent it a message.
-    public boolean hasReachedOthers;
 
     /// @param sender gets the answer
     public Message(StoredMessageTransport.Header header, PendingReply sender) {
@@ -206,8 +227,17 @@ public abstract sealed class DurableWork {
     /// Whether an actor has admitted this copy. The next actor of the name may get the same copy.
     public boolean wasAdmitted;
 
+    /// The name of the asker's [RetriedCaller]; empty if the asker's node has not said it.
+    public final Optional<String> caller;
+
     /// The hash to store with the id. It is taken before the handler can change the request.
-    public Optional<String> hash = Optional.empty();
+    public Optional<MessageHash> hash = Optional.empty();
+
+    /// Whether the store has the id with the reply to another request, which had no effect.
+    public boolean replacesFirst;
+
+    /// Whether the actor has deferred the reply, or has forwarded the request.
+    public boolean isPostponed;
 
     /// Whether the actor has passed the request on to another actor.
     public boolean isForwarded;
@@ -223,7 +253,12 @@ public abstract sealed class DurableWork {
 
     /// @param isNested whether Talma has made the id, for an ask of a durable actor
     public Request(
-        AskId id, boolean isNested, dev.talma.Request<?, ?> request, PendingReply asker) {
+        AskId id,
+        boolean isNested,
+        Optional<String> caller,
+        dev.talma.Request<?, ?> request,
+        PendingReply asker) {
+      this.caller = isNested ? caller.or(() -> Optional.of(RetriedCaller.NONE)) : caller;
       this.id = id.text();
       this.isRepeated = id.isRepeated();
       this.isNested = isNested;
@@ -234,6 +269,22 @@ public abstract sealed class DurableWork {
     @Override
     public String id() {
       return id;
+    }
+
+    /// A request that has left no trace can come again with other values. It is then other work,
+    /// unless the same retried caller has sent it.
+    @Override
+    String identity() {
+      String origin = caller.orElse("unknown");
+      return origin.equals(RetriedCaller.NONE)
+          ? id + "/" + hash.map(MessageHash::values).orElse(0L)
+          : id + "/" + origin;
+    }
+
+    /// {@return the caller that a forward of this request names} If the actor handles the request
+    /// again, it may forward other values.
+    public Optional<String> callerOfForward() {
+      return hash.isEmpty() ? caller : caller.map(_ -> hash(identity()));
     }
 
     /// {@return the id in the store} The ids of messages begin with a type and a colon.

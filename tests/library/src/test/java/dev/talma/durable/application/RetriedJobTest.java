@@ -3,7 +3,6 @@ package dev.talma.durable.application;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
@@ -12,7 +11,6 @@ import dev.talma.Request;
 import dev.talma.codec.Converters;
 import dev.talma.cron.Cron;
 import dev.talma.store.MemoryStore;
-import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -26,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,17 +65,16 @@ class RetriedJobTest {
     numbers.put(invoice, number);
   }
 
-  /// Runs a job until it has succeeded or is parked. {@return the warnings}
+  /// Runs a job until it has succeeded or is parked. {@return the errors of the parked work}
   private List<String> run(Consumer<Context<?>> code) {
     var job = Cron.of("0 * * * *", ZoneOffset.UTC).job("billing", (_, ctx) -> code.accept(ctx));
-    try (var log = new LoggedErrors(Level.WARN);
-        var system =
-            TestSystem.create(
-                "shop",
-                test ->
-                    test.withVirtualTime()
-                        .toleratingCrashes()
-                        .withSystem(s -> s.withStore(new MemoryStore()).withTypes(ledgers, job)))) {
+    try (var system =
+        TestSystem.create(
+            "shop",
+            test ->
+                test.withVirtualTime()
+                    .toleratingCrashes()
+                    .withSystem(s -> s.withStore(new MemoryStore()).withTypes(ledgers, job)))) {
       system.await(
           "the end of the job",
           () -> {
@@ -84,7 +82,7 @@ class RetriedJobTest {
             system.advanceThrough(Duration.ofMinutes(10));
             return numbers.size() == 4 || system.parkedWork().count() > 0;
           });
-      return log.all("Retried work has asked");
+      return system.parkedWork().list(10).stream().map(it -> it.error()).toList();
     }
   }
 
@@ -94,25 +92,28 @@ class RetriedJobTest {
   }
 
   @Test
-  void otherRequestsKeepTheFirstRepliesAndCauseOneWarning() {
-    List<String> warnings = run(this::askPlainly);
+  @Tag("DU-60")
+  void otherRequestsParkTheJobAndGiveNoInvoiceAWrongNumber() {
+    List<String> errors = run(this::askPlainly);
 
-    assertEquals(Map.of(1, 101, 2, 102, 3, 101, 4, 102), numbers);
-    assertEquals(1, warnings.size());
-    assertTrue(warnings.getFirst().matches("(?s).*askOnce.*withRequestComparison.*"));
+    assertEquals(Map.of(1, 101, 2, 102), numbers);
+    assertEquals(List.of(1, 2, 3), booked);
+    assertEquals(1, errors.size());
+    assertTrue(
+        errors.getFirst().matches("(?s).*ledger.*other values.*askOnce.*"), errors::toString);
   }
 
   @Test
   void comparisonGivesNoInvoiceAWrongNumber() {
     ledgers = ledgers.withRequestComparison();
 
-    assertEquals(List.of(), run(this::askPlainly));
-    assertEquals(numbers.size(), Set.copyOf(numbers.values()).size());
+    assertEquals(1, run(this::askPlainly).size());
+    assertEquals(Map.of(1, 101, 2, 102), numbers);
   }
 
   @Test
-  void equalRequestsCauseNoWarningEvenIfASetHasAnotherOrder() {
-    List<String> warnings =
+  void equalRequestsGetTheirRepliesEvenIfASetHasAnotherOrder() {
+    List<String> errors =
         run(
             ctx -> {
               var tags = new LinkedHashSet<>(fails.get() ? List.of("a", "b") : List.of("b", "a"));
@@ -122,23 +123,24 @@ class RetriedJobTest {
               }
             });
 
-    assertEquals(List.of(), warnings);
+    assertEquals(List.of(), errors);
     assertEquals(List.of(1, 2, 3, 4), booked);
   }
 
   @ParameterizedTest
-  @CsvSource({"4000, 4001, 1", "4000, 4100, 0", "4100, 4000, 0", "4100, 4101, 0"})
-  void onlyRequestsUpToFourKilobytesAreCompared(int first, int second, int warnings) {
+  @CsvSource({"0, 1", "1000, 1", "5000, 0"})
+  @Tag("DU-60")
+  void onlyTheBeginningOfALargeRequestIsCompared(int equalCharacters, int parked) {
     Consumer<Context<?>> job =
         ctx -> {
-          Set<String> tags = Set.of("x".repeat(fails.get() ? first : second));
+          Set<String> tags = Set.of("x".repeat(equalCharacters) + (fails.get() ? "a" : "b"));
           for (int invoice = 1; invoice <= 4; invoice++) {
             saveNumber(invoice, ctx.system().actor(ledgers, "main").ask(new Book(invoice, tags)));
           }
         };
 
-    assertEquals(warnings, run(job).size());
-    assertEquals(List.of(1, 2, 3, 4), booked);
+    assertEquals(parked, run(job).size());
+    assertEquals(parked == 0 ? List.of(1, 2, 3, 4) : List.of(1, 2, 3), booked);
   }
 
   record Card(String number) {}
@@ -146,7 +148,7 @@ class RetriedJobTest {
   record Charge(List<Card> cards, Map<Card, Integer> limits) implements Request<Charge, Integer> {}
 
   @Test
-  void encryptingConverterCausesNoWarning() {
+  void plainAskCallsNoConverter() {
     var salt = new AtomicInteger();
     Converters.register(
         Card.class,
@@ -178,10 +180,11 @@ class RetriedJobTest {
 
     assertEquals(List.of(), run(job));
     assertEquals(Map.of(1, 1, 2, 2, 3, 3, 4, 4), numbers);
+    assertEquals(0, salt.get());
   }
 
   @Test
-  void receiverForEachInvoiceBooksTwiceWithoutAWarning() {
+  void receiverForEachInvoiceBooksTwice() {
     assertEquals(
         List.of(),
         run(

@@ -49,8 +49,7 @@ final class Protocol {
       };
     } catch (RequestFailedException rejected) {
       Throwable cause = Objects.requireNonNull(rejected.getCause());
-      // An exception from another node has only the name of its class.
-      boolean isTaken = cause.toString().startsWith(ReusedIdException.class.getName());
+      boolean isTaken = cause instanceof ReusedIdException;
       return "ERROR " + (isTaken ? "this id is taken" : cause.getMessage());
     } catch (TalmaException _) { // the line may have taken effect, so each line is idempotent
       return RETRY;

@@ -59,6 +59,7 @@ public final class MessageFrameCodec {
   private static final int DETOUR = 14;
   private static final int GENERIC_STATE = 15;
   private static final int NAME_QUERY = 16;
+  private static final int REUSED_ID = 17;
 
   private static final int HAS_SENDER = 1;
   private static final int HAS_ASK_ID = 2;
@@ -93,12 +94,15 @@ public final class MessageFrameCodec {
     ///   handoff
     record OfState(RemoteTarget.Named target, Object state, boolean moved) implements Arrival {}
 
-    /// A node message, except for [NodeMessage.Answer].
+    /// A node message, except for [NodeMessage.Answer] and [NodeMessage.ReusedId].
     record OfNodeMessage(NodeMessage nodeMessage) implements Arrival {}
 
     /// A reply. The reply is not decoded yet, because its type depends on the ask that waits for
     /// it.
     record OfAnswer(long correlation, ByteInput in) implements Arrival {}
+
+    /// A [NodeMessage.ReusedId], whose reply is still to be read as that of an [OfAnswer].
+    record OfReusedId(long correlation, String why, ByteInput in) implements Arrival {}
   }
 
   // --- envelopes
@@ -339,6 +343,12 @@ public final class MessageFrameCodec {
         out.varlong(correlation);
         link.codec().writeReply(request, value, out, link.refCodec());
       }
+      case NodeMessage.ReusedId(long correlation, String why, Class<?> request, Object reply) -> {
+        out.u8(REUSED_ID);
+        out.varlong(correlation);
+        out.text(why);
+        link.codec().writeReply(request, reply, out, link.refCodec());
+      }
       case NodeMessage.Failure(long correlation, var failure) -> {
         out.u8(FAILURE);
         out.varlong(correlation);
@@ -414,6 +424,7 @@ public final class MessageFrameCodec {
                   (ExitReason) link.codec().read(in, ExitReason.class, link.refCodec())));
       case BUSY -> nodeMessage(new NodeMessage.Busy(target(link, in), in.u8() != 0));
       case ANSWER -> new Arrival.OfAnswer(in.varlong(), in);
+      case REUSED_ID -> new Arrival.OfReusedId(in.varlong(), in.text(), in);
       case FAILURE ->
           nodeMessage(new NodeMessage.Failure(in.varlong(), AskFailureCodec.read(link, in)));
       case ASK_MOVED -> nodeMessage(new NodeMessage.AskMoved(in.varlong(), ActorRefCodec.node(in)));

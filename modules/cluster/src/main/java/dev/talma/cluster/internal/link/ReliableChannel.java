@@ -56,6 +56,7 @@ public final class ReliableChannel {
   private @Nullable Session session;
   private long disconnectedAt = System.nanoTime();
   private boolean closed;
+  private volatile int version;
 
   /// The session for the fast path, which does not take the lock of this channel. It was open at
   /// the last check. Null if there is no such session.
@@ -85,6 +86,11 @@ public final class ReliableChannel {
 
   public NodeId peer() {
     return peer;
+  }
+
+  /// {@return the [version of the protocol][Session#version()]; 0 before the first session}
+  public int version() {
+    return version;
   }
 
   // --- the sessions
@@ -133,6 +139,7 @@ public final class ReliableChannel {
     acknowledged += more;
     peerId = next.peerResumeState().id();
     session = next;
+    version = next.version();
     drain();
     return ResumeResult.RESUMED;
   }

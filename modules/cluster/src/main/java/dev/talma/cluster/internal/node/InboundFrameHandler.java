@@ -21,6 +21,7 @@ import dev.talma.cluster.internal.sharding.PlacementDriver;
 import dev.talma.cluster.internal.sharding.ShardEnvelope;
 import dev.talma.codec.format.types.ByteInput;
 import dev.talma.codec.format.types.MalformedException;
+import dev.talma.durable.ReusedIdException;
 import dev.talma.observation.DeadLetter;
 import dev.talma.plumbing.SystemMessage;
 import dev.talma.remote.AskFailure;
@@ -91,6 +92,8 @@ final class InboundFrameHandler {
           handleNodeMessage(link, nodeMessage);
       case MessageFrameCodec.Arrival.OfAnswer(long correlation, ByteInput in) ->
           answer(link, correlation, in);
+      case MessageFrameCodec.Arrival.OfReusedId(long correlation, String why, ByteInput in) ->
+          failAsReused(link, correlation, why, in);
       case MessageFrameCodec.Arrival.Unreadable(
               RemoteTarget target,
               Optional<RemoteAskId> askId,
@@ -206,8 +209,23 @@ final class InboundFrameHandler {
       case NodeMessage.Placement(var message) -> driver.onMessage(link, message);
       case NodeMessage.OfDetour(var detour) -> router.received(link, detour);
       case NodeMessage.OfNameQuery(var query) -> router.runningActorQuery().received(link, query);
-      case NodeMessage.Answer answer -> throw new AssertionError(answer);
+      case NodeMessage.Answer _, NodeMessage.ReusedId _ -> throw new AssertionError(nodeMessage);
     }
+  }
+
+  private void failAsReused(PeerLink link, long correlation, String why, ByteInput in) {
+    Optional<Class<?>> request = pendingAsks.request(correlation);
+    if (request.isEmpty()) {
+      return; // the asker does not wait any more
+    }
+    ReusedIdException reused;
+    try {
+      Object reply = link.codec().readReply(request.get(), in, link.refCodec());
+      reused = new ReusedIdException(why, reply, null);
+    } catch (TalmaException unreadable) {
+      reused = new ReusedIdException(why, null, unreadable);
+    }
+    pendingAsks.failed(correlation, link.peer(), new AskFailure.Failed(reused));
   }
 
   private void answer(PeerLink link, long correlation, ByteInput in) {

@@ -18,6 +18,7 @@ import dev.talma.cluster.internal.link.SenderReplies;
 import dev.talma.cluster.internal.link.SystemMessageTypes;
 import dev.talma.cluster.internal.link.TrafficCounters;
 import dev.talma.cluster.internal.transport.Session;
+import dev.talma.durable.ReusedIdException;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Gateway;
@@ -371,7 +372,10 @@ public final class OutboundEncoder {
   private Session.Frame frame(PeerLink link, NodeMessage nodeMessage) {
     byte[] bytes = MessageFrameCodec.nodeMessage(link, nodeMessage);
     return switch (nodeMessage) {
-      case NodeMessage.Answer _, NodeMessage.Failure _, NodeMessage.Ended _ ->
+      case NodeMessage.Answer _,
+          NodeMessage.ReusedId _,
+          NodeMessage.Failure _,
+          NodeMessage.Ended _ ->
           new NodeMessageFrame(bytes, traffic);
       case NodeMessage.Placement _,
           NodeMessage.OfDetour _,
@@ -412,6 +416,26 @@ public final class OutboundEncoder {
     } catch (TalmaException notSendable) {
       fail(askId, new AskFailure.Failed(notSendable));
     }
+  }
+
+  /// As [#fail(RemoteAskId, AskFailure)], but a [ReusedIdException] keeps its first reply, if the
+  /// node of the asker can read that.
+  void fail(RemoteAskId askId, Class<?> request, AskFailure failure) {
+    if (failure instanceof AskFailure.Failed(ReusedIdException reused)
+        && reused.firstReply().isPresent()
+        && links.find(askId.asker()).orElse(null) instanceof PeerLink link
+        && link.channel().version() >= NodeMessage.ReusedId.SINCE_VERSION) {
+      String why = String.valueOf(reused.getMessage());
+      var message =
+          new NodeMessage.ReusedId(askId.correlation(), why, request, reused.firstReply().get());
+      try {
+        sendSurely(link, frame(link, message));
+        return;
+      } catch (TalmaException notSendable) {
+        // the asker still gets the exception
+      }
+    }
+    fail(askId, failure);
   }
 
   /// Tells an asker that its ask has failed.

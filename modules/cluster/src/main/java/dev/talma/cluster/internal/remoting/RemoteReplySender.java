@@ -14,6 +14,6 @@ public record RemoteReplySender(RemoteAskId askId, Class<?> request, OutboundEnc
 
   @Override
   public void onFailure(AskFailure failure) {
-    encoder.fail(askId, failure);
+    encoder.fail(askId, request, failure);
   }
 }

@@ -101,6 +101,8 @@ class MessageFrameCodecFuzzTest {
         MessageFrameCodec.Arrival arrival = MessageFrameCodec.read(link, ByteInput.of(frame));
         if (arrival instanceof MessageFrameCodec.Arrival.OfAnswer(_, ByteInput in)) {
           Object _ = link.codec().readReply(Shop.Stock.class, in, link.refCodec());
+        } else if (arrival instanceof MessageFrameCodec.Arrival.OfReusedId(_, _, ByteInput in)) {
+          Object _ = link.codec().readReply(Shop.Stock.class, in, link.refCodec());
         }
       } catch (MalformedException e) {
         refused++;
@@ -191,6 +193,7 @@ class MessageFrameCodecFuzzTest {
         new NodeMessage.Unwatch(new RemoteTarget.Single(3, "/x"), false),
         new NodeMessage.Ended(named, crashed),
         new NodeMessage.Answer(77, Shop.Stock.class, Map.of("apples", 3)),
+        new NodeMessage.ReusedId(84, "why", Shop.Stock.class, Map.of("apples", 3)),
         new NodeMessage.Failure(78, new AskFailure.Stopped("it", crashed)),
         new NodeMessage.Failure(79, new AskFailure.NodeLost("it", "gone")),
         new NodeMessage.Failure(83, new AskFailure.NotSent("it", "no way")),

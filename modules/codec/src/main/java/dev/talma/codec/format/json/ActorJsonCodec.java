@@ -13,6 +13,7 @@ import dev.talma.codec.format.types.UnsupportedTypeErrors;
 import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.durable.References;
 import dev.talma.durable.Translator.LoadedState;
+import dev.talma.durable.Translator.MessageHash;
 import dev.talma.durable.Translator.Snapshot;
 import dev.talma.durable.Translator.StateWriter;
 import dev.talma.durable.Translator.WrittenState;
@@ -38,6 +39,7 @@ public final class ActorJsonCodec {
   private final JavaType messages;
   private final Optional<Kind> states;
   private final Kind requests;
+  private final MessageHasher hasher;
   private final Map<Class<?>, Kind> replies = new HashMap<>();
 
   /// Prepares the conversion for an actor type.
@@ -78,6 +80,7 @@ public final class ActorJsonCodec {
     ValueToJsonConverters converters = new ValueToJsonConverters(references);
     this.states = state.map(it -> kind(converters, it, noun + actors));
     this.requests = kind(converters, messages, "message" + actors);
+    this.hasher = new MessageHasher(messages, references);
     for (LocalTypeDescriptor each : walker.descriptors().values()) {
       if (each instanceof LocalRecord record && record.type instanceof Class<?> request) {
         record
@@ -107,6 +110,15 @@ public final class ActorJsonCodec {
   /// {@return the converter for messages}
   public Kind messages() {
     return requests;
+  }
+
+  /// See [dev.talma.durable.Translator#hashMessage].
+  public Optional<MessageHash> hash(Object message, boolean isBounded) {
+    try {
+      return Optional.of(hasher.hash(message, isBounded));
+    } catch (RuntimeException | StackOverflowError unwritable) {
+      return Optional.empty();
+    }
   }
 
   /// {@return the converter for the replies to a request; empty if the actor type has no such
@@ -197,18 +209,9 @@ public final class ActorJsonCodec {
 
     /// See [dev.talma.durable.ValueCodec#writeUpTo].
     public Optional<String> writeUpTo(Object value, int maxLength) {
-      return writeInto(new BoundedJsonWriter(maxLength, /* allowsConverters= */ true), value);
-    }
-
-    /// See [dev.talma.durable.Translator#writePlainMessage].
-    public Optional<String> writePlain(Object value, int maxLength) {
-      return writeInto(new BoundedJsonWriter(maxLength, /* allowsConverters= */ false), value);
-    }
-
-    private Optional<String> writeInto(BoundedJsonWriter text, Object value) {
+      var text = new BoundedJsonWriter(maxLength);
       try {
-        return Optional.of(write(value, null, text))
-            .filter(json -> json.length() <= text.maxLength);
+        return Optional.of(write(value, null, text)).filter(json -> json.length() <= maxLength);
       } catch (UnwritableException e) {
         if (text.isExceeded()) {
           return Optional.empty();

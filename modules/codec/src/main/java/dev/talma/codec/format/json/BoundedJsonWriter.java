@@ -7,27 +7,16 @@ import java.io.Writer;
 /// pieces, also that of one long string.
 final class BoundedJsonWriter extends Writer {
   private final StringBuilder text = new StringBuilder();
-  final int maxLength;
-  private final boolean allowsConverters;
+  private final int maxLength;
   private boolean isExceeded;
 
-  BoundedJsonWriter(int maxLength, boolean allowsConverters) {
+  BoundedJsonWriter(int maxLength) {
     this.maxLength = maxLength;
-    this.allowsConverters = allowsConverters;
   }
 
   /// Converters wrap exceptions, so the caller asks this method instead.
   boolean isExceeded() {
     return isExceeded;
-  }
-
-  /// Called before a converter of the program runs, which can be slow, or give another text each time.
-  static void beforeConverter(ValueToJsonConverter.To to) {
-    if (to.out.streamWriteOutputTarget() instanceof BoundedJsonWriter text
-        && !text.allowsConverters) {
-      text.isExceeded = true;
-      throw new UnwritableException("Its JSON needs a converter of the program");
-    }
   }
 
   /// Called before work whose result has at least this many characters.

@@ -21,14 +21,12 @@ import org.jspecify.annotations.Nullable;
 /// @param key converts the keys
 /// @param value converts the values
 /// @param names converts the keys to field names; null if the keys cannot be converted to strings
-/// @param keysNeedProgram whether the keys have a converter of the program
 /// @param where the place of the map in words, for error messages
 record JsonMapConverter(
     boolean sorted,
     ValueToJsonConverter key,
     ValueToJsonConverter value,
     @Nullable TextConverter names,
-    boolean keysNeedProgram,
     String where)
     implements ValueToJsonConverter {
 
@@ -39,9 +37,6 @@ record JsonMapConverter(
     }
     Map<?, ?> entries = (Map<?, ?>) map;
     BoundedJsonWriter.beforeWriting(entries.size(), to);
-    if (keysNeedProgram && !entries.isEmpty()) {
-      BoundedJsonWriter.beforeConverter(to);
-    }
     to.enter(where);
     if (names != null && areNames(entries, names)) {
       to.out.writeStartObject();

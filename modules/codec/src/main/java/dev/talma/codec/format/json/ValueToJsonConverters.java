@@ -70,12 +70,10 @@ final class ValueToJsonConverters {
               of(key, "a key of " + where),
               of(value, "a value of " + where),
               text(key),
-              needsProgram(key),
               where);
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
           mapped(
               conversion.isJson ? new JacksonValueConverter(conversion) : of(substitute, where),
-              conversion.isOfProgram(),
               conversion::toSubstitute,
               it -> restore(conversion, it));
       case OptionalType optional ->
@@ -90,20 +88,9 @@ final class ValueToJsonConverters {
   /// {@return a converter that writes each value as another value}
   static ValueToJsonConverter mapped(
       ValueToJsonConverter other, Function<Object, Object> there, Function<Object, Object> back) {
-    return mapped(other, /* isOfProgram= */ false, there, back);
-  }
-
-  private static ValueToJsonConverter mapped(
-      ValueToJsonConverter other,
-      boolean isOfProgram,
-      Function<Object, Object> there,
-      Function<Object, Object> back) {
     return new ValueToJsonConverter() {
       @Override
       public void write(Object value, To to) {
-        if (isOfProgram) {
-          BoundedJsonWriter.beforeConverter(to);
-        }
         other.write(there.apply(value), to);
       }
 
@@ -112,11 +99,6 @@ final class ValueToJsonConverters {
         return back.apply(other.read(node, from));
       }
     };
-  }
-
-  private static boolean needsProgram(JavaType type) {
-    return type instanceof ConvertedType(SubstituteConversion conversion, JavaType substitute)
-        && (conversion.isOfProgram() || needsProgram(substitute));
   }
 
   private static Object restore(SubstituteConversion conversion, Object substitute) {

@@ -29,13 +29,19 @@ public final class LocalUnion extends LocalTypeDescriptor {
     return inOrder.contains(descriptor);
   }
 
-  @Override
-  public void write(Object value, WriteContext to) {
+  /// {@return the record or the enum of a value}
+  public LocalTypeDescriptor memberOf(Object value) {
     Class<?> type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
     LocalTypeDescriptor member = members.get(type);
     if (member == null) {
       throw new ClassCastException(type.getName() + " is no part of " + name);
     }
+    return member;
+  }
+
+  @Override
+  public void write(Object value, WriteContext to) {
+    LocalTypeDescriptor member = memberOf(value);
     to.check(member);
     to.out.varint(member.number);
     member.write(value, to);

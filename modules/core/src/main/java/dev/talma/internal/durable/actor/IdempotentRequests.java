@@ -76,19 +76,17 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
       request.asker.fail(new AskFailure.HandledBefore(actor.host())); // the asker tries again
       return false;
     }
+    if (!(request.request instanceof Pinned)) { // Talma's own requests may differ in a repetition
+      request.hash = actor.translator().hashMessage(request.request, request.isNested);
+    }
     Optional<StoreWriter.Found> found = handled.request(request);
-    if (found.isPresent()) {
+    request.replacesFirst = found.isPresent() && isHandledAnew(request, found.get());
+    if (found.isPresent() && !request.replacesFirst) {
       Object outcome = outcome(request, found.get());
       if (!(outcome instanceof AskFailure.HandledBefore) || !resumeForward(request, found.get())) {
         internalUnits.accept(UnitOfWork.of(new DurableWork.Answer(request.asker, outcome)));
       }
       return false;
-    }
-    // Workflows and limits have internal requests, for which the warning has no remedy.
-    if (request.isNested
-        && !actor.type().comparesRequests()
-        && !(request.request instanceof Pinned)) {
-      request.hash = RequestHash.of(request.request, actor.translator());
     }
     request.wasAdmitted = true;
     request.isBegun = false;
@@ -130,35 +128,72 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
     return false;
   }
 
+  /// Whether a plain ask differs from the first one with its id, which has only read. For example, a
+  /// retried job asks for the balance at the current millisecond.
+  private boolean isHandledAnew(DurableWork.Request again, StoreWriter.Found first) {
+    return again.isNested
+        && first.note().isPresent()
+        && first
+            .note()
+            .flatMap(IdempotentRequests::hashIn)
+            .filter(RequestHash::hasNoEffect)
+            .isPresent()
+        && (hasOtherClass(again, first.note().get()) || hasOtherValues(again, first.note().get()));
+  }
+
   private Object outcome(DurableWork.Request again, StoreWriter.Found first) {
+    Optional<RequestNote> note = first.note();
+    if (note.isPresent() && hasOtherClass(again, note.get())) {
+      return refusal(again, "it was a " + note.get().kind(), null, null);
+    }
+    Throwable failure = note.flatMap(RequestNote::failure).map(RepeatedFailure::new).orElse(null);
+    Object reply = null;
+    if (failure == null && !first.reply().reply().isEmpty()) {
+      try {
+        reply = actor.translator().readReply(again.request, first.reply().reply());
+      } catch (RuntimeException unreadable) {
+        String text =
+            "%s has handled a %s with the id \"%s\" before, and cannot read its stored reply. The request was not handled again. Deploy classes that read the reply, and repeat the request with the same id"
+                .formatted(actor.host(), again.request.getClass().getName(), again.id());
+        failure = new IllegalArgumentException(PlainText.of(text), unreadable);
+      }
+    }
+    if (note.isPresent() && hasOtherValues(again, note.get())) {
+      return refusal(again, "it had other values", reply, failure);
+    } else if (failure != null) {
+      return new AskFailure.Failed(failure);
+    }
+    return reply == null ? new AskFailure.HandledBefore(actor.host()) : reply;
+  }
+
+  private boolean hasOtherClass(DurableWork.Request again, RequestNote first) {
+    return !actor.translator().namesOf(again.request).contains(first.kind());
+  }
+
+  private boolean hasOtherValues(DurableWork.Request again, RequestNote first) {
+    Optional<String> stored = first.request().flatMap(ForwardedRequestFormat::requestIn);
+    if (stored.isEmpty() || RequestHash.isHash(stored.get())) {
+      return again.hash.isPresent()
+          && hashIn(first).filter(it -> it.differsFrom(again.hash.get(), again.caller)).isPresent();
+    }
     Translator reads = actor.translator();
     try {
-      if (first.note().isPresent()) {
-        RequestNote note = first.note().get();
-        if (!reads.namesOf(again.request).contains(note.kind())) {
-          return refusal(again, "it was a " + note.kind(), null);
-        }
-        Optional<String> stored = note.request().flatMap(ForwardedRequestFormat::requestIn);
-        if (stored.filter(RequestHash::isHash).isPresent()) {
-          Optional<String> hash = RequestHash.of(again.request, reads);
-          if (hash.isPresent() && !hash.equals(stored)) {
-            log.replyOfAnotherRequest(actor.id(), again.request.getClass());
-          }
-        } else if (actor.type().comparesRequests()
-            && stored.filter(text -> !isSame(again.request, text, reads)).isPresent()) {
-          return refusal(again, "it had other values", null);
-        }
-        if (note.failure().isPresent()) {
-          return new AskFailure.Failed(new RepeatedFailure(note.failure().get()));
-        }
-      }
-      String reply = first.reply().reply();
-      return reply.isEmpty()
-          ? new AskFailure.HandledBefore(actor.host())
-          : reads.readReply(again.request, reply);
-    } catch (RuntimeException unreadable) {
-      return refusal(again, "its stored reply has another type", unreadable);
+      return actor.type().comparesRequests()
+          ? !isSame(again.request, stored.get(), reads)
+          : again.hash.isPresent()
+              && !reads
+                  .hashMessage(reads.readMessage(stored.get()), again.isNested)
+                  .equals(again.hash);
+    } catch (RuntimeException unreadable) { // the classes have changed
+      return actor.type().comparesRequests();
     }
+  }
+
+  private static Optional<RequestHash> hashIn(RequestNote note) {
+    return note.request()
+        .flatMap(ForwardedRequestFormat::requestIn)
+        .filter(RequestHash::isHash)
+        .flatMap(RequestHash::read);
   }
 
   /// Equal sets can have different texts, and arrays with the same text are not equal.
@@ -167,13 +202,16 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
         || translator.readMessage(stored).equals(request);
   }
 
-  private AskFailure refusal(DurableWork.Request again, String why, @Nullable Throwable cause) {
+  private AskFailure refusal(
+      DurableWork.Request again, String why, @Nullable Object reply, @Nullable Throwable cause) {
+    String kind = again.request.getClass().getName();
     String text =
-        "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id only for a new request. A repetition must equal the earlier request, which may have succeeded"
-            .formatted(actor.host(), again.id(), why, again.request.getClass().getName())
-            .transform(PlainText::of);
-    return new AskFailure.Failed(
-        cause == null ? new ReusedIdException(text) : new IllegalArgumentException(text, cause));
+        again.isNested
+            ? "%s has handled another request for an earlier attempt of this work: %s. This %s was not handled, because that request may have had an effect. Give each request a business id, as in askOnce(\"invoice-\" + number, request)"
+                .formatted(actor.host(), why, kind)
+            : "%s has handled another request with the id \"%s\" before: %s. This %s was not handled, and the earlier request may have succeeded. Use another id only for a new request. In a repetition, send the same values, or continue with ReusedIdException.firstReply()"
+                .formatted(actor.host(), again.id(), why, kind);
+    return new AskFailure.Failed(new ReusedIdException(PlainText.of(text), reply, cause));
   }
 
   // --- the current unit of work
@@ -193,6 +231,7 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
 
   public void postpone(DurableWork.Request request, boolean isForwarded) {
     request.isForwarded = isForwarded;
+    request.isPostponed = true;
     postponed = LazyCollections.writable(postponed);
     postponed.add(request);
   }
@@ -253,7 +292,8 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
     boolean mustRecord = hasEffects || request.isBegun;
     Optional<String> reply = value instanceof AskFailure ? Optional.empty() : write(request, value);
     if (reply.isPresent()) {
-      record(request, reply.get(), Optional.empty(), unit);
+      boolean onlyReplies = !mustRecord && !request.hasReachedOthers && !request.isPostponed;
+      record(request, reply.get(), Optional.empty(), request.isNested && onlyReplies, unit);
     } else if (value instanceof AskFailure.Failed(Throwable cause)
         && (mustRecord || !request.isNested)) {
       record(request, "", Optional.of(StoredExceptionFormat.text(cause)), unit);
@@ -283,28 +323,41 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
 
   private void record(
       DurableWork.Request request, String reply, Optional<String> failure, UnitOfWork unit) {
+    record(request, reply, failure, /* hasNoEffect= */ false, unit);
+  }
+
+  private void record(
+      DurableWork.Request request,
+      String reply,
+      Optional<String> failure,
+      boolean hasNoEffect,
+      UnitOfWork unit) {
     Translator writes = actor.translator();
-    Optional<String> text = text(request, writes);
+    Optional<String> text = text(request, hasNoEffect, writes);
     ForwardedRequest forward = reply.isEmpty() && failure.isEmpty() ? request.forward : null;
     if (forward != null && (request.isReturned || forwards.isRepeatable(forward))) {
       text = forwards.addTo(text, forward);
     }
     var note = new RequestNote(writes.namesOf(request.request).getFirst(), text, failure);
     var stored = new StoredReply(request.key(), reply, actor.time().now());
-    unit.add(new UnitOfWork.Receipt(stored, Optional.of(note), !request.isBegun));
+    unit.add(
+        new UnitOfWork.Receipt(
+            stored, Optional.of(note), !request.isBegun && !request.replacesFirst));
     request.isBegun = true;
     unrecorded.remove(request);
     handled.add(request.key(), "");
   }
 
-  private Optional<String> text(DurableWork.Request request, Translator writes) {
-    try {
-      return actor.type().comparesRequests()
-          ? Optional.of(writes.writeMessage(request.request))
-          : request.hash;
-    } catch (IllegalArgumentException unwritable) { // only its class can be compared
-      return Optional.empty();
+  private Optional<String> text(
+      DurableWork.Request request, boolean hasNoEffect, Translator writes) {
+    if (actor.type().comparesRequests()) {
+      try {
+        return Optional.of(writes.writeMessage(request.request));
+      } catch (IllegalArgumentException unwritable) {
+        // the hash can still be compared
+      }
     }
+    return request.hash.map(it -> new RequestHash(it, request.caller, hasNoEffect).text());
   }
 
   private void forget(DurableWork.Request request) {

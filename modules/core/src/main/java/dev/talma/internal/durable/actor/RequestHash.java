@@ -1,67 +1,71 @@
 package dev.talma.internal.durable.actor;
 
-import dev.talma.durable.Translator;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import dev.talma.durable.Translator.MessageHash;
+import dev.talma.plumbing.RetriedCaller;
 import java.util.Optional;
 
-/// The hash of a request whose id Talma has made. The store keeps it as a field in the JSON of
-/// [dev.talma.durable.RequestNote#request()]. It only decides about a warning.
+/// What the store keeps to recognize a request, instead of the request's values. It is the JSON in
+/// [dev.talma.durable.RequestNote#request()]:
 ///
-/// A retry with another request still gets the first reply, because a program may put a timestamp
-/// into a request. With the hash in the id, such a payment would be made twice. The hash ignores
-/// the order of elements, because a set can have another order after a restart. A new field changes
-/// the hash, so the hash must never reject a request.
-final class RequestHash {
+/// ```json
+/// {"request hash":"9f3c…","classes":"51e0…","caller":"","effects":"none"}
+/// ```
+///
+/// The last release recognizes such a text by its first field, and then repeats the first reply. Its
+/// own texts have only that field, with another hash, and are not compared.
+///
+/// @param caller the name of the [RetriedCaller]; empty if the asker's node has not said it
+/// @param hasNoEffect whether the request is a plain ask that has only replied
+record RequestHash(MessageHash hash, Optional<String> caller, boolean hasNoEffect) {
   private static final String BEGIN = "{\"request hash\":\"";
-
-  /// A warning is not worth the encoding of a larger request.
-  private static final int MAX_LENGTH = 4_096;
-
-  // The constants of FNV-1a.
-  private static final long OFFSET = 0xcbf29ce484222325L;
-  private static final long PRIME = 0x100000001b3L;
-
-  private RequestHash() {}
-
-  /// {@return the text to store; empty if the request is large, needs a converter of the program, or
-  /// cannot be written}
-  static Optional<String> of(Object request, Translator translator) {
-    try {
-      return translator
-          .writePlainMessage(request, MAX_LENGTH)
-          .map(text -> BEGIN + Long.toHexString(hash(text)) + "\"}");
-    } catch (RuntimeException _) {
-      return Optional.empty();
-    }
-  }
 
   static boolean isHash(String stored) {
     return stored.startsWith(BEGIN);
   }
 
-  /// Adds up the hashes of the fields and elements, because the order of a set or a map can differ
-  /// after a restart.
-  private static long hash(String json) {
-    Deque<Long> outer = new ArrayDeque<>();
-    long sum = 0;
-    long part = OFFSET;
-    for (int i = 0; i < json.length(); i++) {
-      char next = json.charAt(i);
-      switch (next) {
-        case ',', '[', ']', '{', '}' -> {
-          sum += part * (part >>> Integer.SIZE);
-          part = OFFSET;
-          if (next == '{') {
-            outer.push(sum);
-            sum = 0;
-          } else if (next == '}' && !outer.isEmpty()) { // a field counts together with its object
-            sum = outer.pop() + sum * (sum >>> Integer.SIZE);
-          }
-        }
-        default -> part = (part ^ next) * PRIME;
-      }
-    }
-    return sum + part;
+  /// {@return empty if the text has no hash that can be compared}
+  static Optional<RequestHash> read(String stored) {
+    return field(stored, "classes")
+        .map(
+            classes ->
+                new RequestHash(
+                    new MessageHash(
+                        Long.parseUnsignedLong(classes, 16),
+                        Long.parseUnsignedLong(field(stored, "request hash").orElseThrow(), 16)),
+                    field(stored, "caller"),
+                    field(stored, "effects").filter("none"::equals).isPresent()));
+  }
+
+  private static Optional<String> field(String stored, String name) {
+    String label = '"' + name + "\":\"";
+    int at = stored.indexOf(label);
+    int begin = at + label.length();
+    return at < 0
+        ? Optional.empty()
+        : Optional.of(stored.substring(begin, stored.indexOf('"', begin)));
+  }
+
+  String text() {
+    return BEGIN
+        + Long.toHexString(hash.values())
+        + "\",\"classes\":\""
+        + Long.toHexString(hash.classes())
+        + caller.map(it -> "\",\"caller\":\"" + it).orElse("")
+        + (hasNoEffect ? "\",\"effects\":\"none\"}" : "\"}");
+  }
+
+  /// Whether a later request with the same id is certainly no repetition of this one.
+  boolean differsFrom(MessageHash later, Optional<String> laterCaller) {
+    return hash.classes() == later.classes()
+        && hash.values() != later.values()
+        && !maybeSameWork(caller, laterCaller);
+  }
+
+  /// A node of the last release names no caller, and its retried steps must not fail.
+  private static boolean maybeSameWork(Optional<String> first, Optional<String> later) {
+    Optional<String> none = Optional.of(RetriedCaller.NONE);
+    return !first.equals(none)
+        && !later.equals(none)
+        && (first.isEmpty() || later.isEmpty() || first.equals(later));
   }
 }

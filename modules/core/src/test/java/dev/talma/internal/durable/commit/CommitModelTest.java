@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -241,7 +242,8 @@ class CommitModelTest {
       unit.count = isInternal ? 0 : 1;
       if (!isInternal && effect.changes && oneIn(2)) {
         unit.works.add(
-            new DurableWork.Request(new DurableWork.AskId("id", false), false, null, null));
+            new DurableWork.Request(
+                new DurableWork.AskId("id", false), false, Optional.empty(), null, null));
       }
       return unit;
     }

@@ -5,6 +5,7 @@ import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
 import dev.talma.admission.WorkGate;
+import dev.talma.plumbing.RetriedCaller;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.workflow.NothingToUndoException;
 import dev.talma.workflow.Retry;
@@ -291,6 +292,7 @@ final class AttemptExecutor<T> {
           ScopedValue.where(
                   StepAttemptContext.CURRENT,
                   new StepAttemptContext(calls.self, before, context, attempt, stepKey()))
+              .where(RetriedCaller.STEP, new RetriedCaller(before.key()))
               .call(
                   () ->
                       isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before));

@@ -49,10 +49,14 @@ public final class CommitWriter {
         (type, name, request, at, reply, sender_type, sender_name, message, kind, body, failure)
       $values\
       """;
+
+  /// A row that has a reply is replaced only for a request that was handled anew, with another hash.
   private static final String REPLACE_REPLIES =
       PostgresSession.BY_KEY
           + """
-      update talma_reply set at = r.at, reply = r.reply, failure = r.failure from $rows as r
+      update talma_reply set at = r.at, reply = r.reply, failure = r.failure, kind = r.kind,
+        body = case when talma_reply.reply is null then talma_reply.body else r.body end
+      from $rows as r
       where talma_reply.type = $type and talma_reply.name = r.name
         and talma_reply.request = r.request\
       """;
