@@ -76,6 +76,7 @@ class MessageHashTest {
 
   /// Stores keep hashes. If this test fails, raise `MessageHasher.VERSION`.
   @Test
+  @Tag("DU-58")
   void hashIsTheSameInEachRelease() {
     assertEquals(
         List.of(new MessageHash(5548757519010786442L, -8873994434130840673L)),

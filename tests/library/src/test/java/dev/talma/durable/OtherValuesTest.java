@@ -157,6 +157,7 @@ class OtherValuesTest {
   }
 
   @Test
+  @Tag("DU-58")
   void requestThatWasStoredWholeIsComparedWithoutTheOption() {
     ActorType<Wallet> strict = wallets.withRequestComparison();
     try (var system = system(store, strict)) {
