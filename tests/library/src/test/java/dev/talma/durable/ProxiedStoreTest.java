@@ -22,6 +22,7 @@ class ProxiedStoreTest {
   }
 
   @Test
+  @Tag("DU-47")
   void systemStartsWhileTheProxySimulatesAnOutage() {
     var isDown = new AtomicBoolean(true);
     Store store =
