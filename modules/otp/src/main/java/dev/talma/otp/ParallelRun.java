@@ -1,11 +1,11 @@
 package dev.talma.otp;
 
-import dev.talma.plumbing.ActorEnds;
 import dev.talma.ActorOwner;
 import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Mailbox;
 import dev.talma.TaskResult;
+import dev.talma.plumbing.ActorEnds;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

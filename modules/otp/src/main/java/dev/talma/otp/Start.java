@@ -1,6 +1,5 @@
 package dev.talma.otp;
 
-import dev.talma.plumbing.ActorEnds;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
@@ -13,6 +12,7 @@ import dev.talma.MailboxFullException;
 import dev.talma.NoProcessException;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.plumbing.SystemMessages;

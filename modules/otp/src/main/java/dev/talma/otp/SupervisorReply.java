@@ -1,8 +1,8 @@
 package dev.talma.otp;
 
-import dev.talma.plumbing.ActorEnds;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
+import dev.talma.plumbing.ActorEnds;
 
 /// The reply of a supervisor to a call about a child. The caller turns the reply into a value or an
 /// exception.

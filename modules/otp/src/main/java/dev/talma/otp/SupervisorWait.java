@@ -1,7 +1,7 @@
 package dev.talma.otp;
 
-import dev.talma.plumbing.ActorEnds;
 import dev.talma.ActorRef;
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.plumbing.SneakyThrow;
 import java.time.Duration;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package dev.talma.otp;
 
-import dev.talma.plumbing.ActorEnds;
 import dev.talma.ActorOwner;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
@@ -10,6 +9,7 @@ import dev.talma.ExitReason;
 import dev.talma.NoProcessException;
 import dev.talma.TargetStoppedException;
 import dev.talma.TaskResult;
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.plumbing.SneakyThrow;
 import java.time.Duration;

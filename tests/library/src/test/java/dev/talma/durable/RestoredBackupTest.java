@@ -48,7 +48,11 @@ class RestoredBackupTest {
     Store store = Stores.sharedSqlite(folder.resolve("bank.db"));
     try (var system =
         ActorSystem.create(
-            "bank", s -> s.withStore(store).withTypes(Account.STATEFUL).withAskTimeout(Duration.ofSeconds(30)))) {
+            "bank",
+            s ->
+                s.withStore(store)
+                    .withTypes(Account.STATEFUL)
+                    .withAskTimeout(Duration.ofSeconds(30)))) {
       ActorRef<Account> a = system.actor(Account.STATEFUL, "a");
       ActorRef<Account> b = system.actor(Account.STATEFUL, "b");
       Runnable awaitDelivery =

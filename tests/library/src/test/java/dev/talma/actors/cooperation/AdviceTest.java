@@ -22,7 +22,11 @@ class AdviceTest {
   record Sockets(List<ActorRef<Call>> all) {}
 
   private static ActorType<Call> durable(Class<?> state, Handler<Call> code) {
-    Handler<Call> reading = (call, ctx) -> { var _ = ctx.saved(state); code.handle(call, ctx); };
+    Handler<Call> reading =
+        (call, ctx) -> {
+          var _ = ctx.saved(state);
+          code.handle(call, ctx);
+        };
     return ActorType.of("device", Call.class, () -> Actor.<Call>handler(() -> reading))
         .withState(state)
         .durable()

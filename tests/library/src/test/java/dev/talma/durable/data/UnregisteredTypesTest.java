@@ -94,10 +94,12 @@ class UnregisteredTypesTest extends DataTestBase {
   void jobNeedsNoTypesOnceItsServiceHasStarted() throws SQLException {
     restartWith(purses.type, tills);
     assertEquals(100, purses.balance(system(), "ada")); // creates the tables
-    clock().advanceUntil(Duration.ofSeconds(1),
-        () ->
-            assertEquals(
-                List.of("2"), sql("select count(*) from talma_mark where kind = 'calls'")));
+    clock()
+        .advanceUntil(
+            Duration.ofSeconds(1),
+            () ->
+                assertEquals(
+                    List.of("2"), sql("select count(*) from talma_mark where kind = 'calls'")));
 
     restartWith();
     assertEquals(0, system().actor(purses.type, "reminds").ask(PAY));
