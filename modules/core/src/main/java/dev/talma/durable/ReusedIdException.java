@@ -20,18 +20,18 @@ public final class ReusedIdException extends IllegalArgumentException {
   ///
   /// @param message what happened
   public ReusedIdException(String message) {
-    this(message, null, null);
+    this(message, Optional.empty(), Optional.empty());
   }
 
   /// Called by the runtime.
   ///
   /// @param message what happened
-  /// @param firstReply null if the reply to the first request is not known
-  /// @param cause the failure of the first request, or why its reply cannot be read; null if there
+  /// @param firstReply empty if the reply to the first request is not known
+  /// @param cause the failure of the first request, or why its reply cannot be read; empty if there
   ///   is neither
-  public ReusedIdException(String message, @Nullable Object firstReply, @Nullable Throwable cause) {
-    super(message, cause);
-    this.firstReply = firstReply;
+  public ReusedIdException(String message, Optional<Object> firstReply, Optional<Throwable> cause) {
+    super(message, cause.orElse(null));
+    this.firstReply = firstReply.orElse(null);
   }
 
   /// {@return the reply to the first request with this id} It is empty if that request had another

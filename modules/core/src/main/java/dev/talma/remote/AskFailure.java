@@ -19,6 +19,7 @@ import dev.talma.internal.work.FinalRefusal;
 import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// The reason why an ask has no reply. The asker's thread converts this reason to an exception, so
 /// that the exception has the stack trace of the asker.
@@ -90,7 +91,11 @@ public sealed interface AskFailure {
         if (cause != null && cause.toString().startsWith(RepeatedFailure.class.getName())) {
           cause = new RepeatedFailure(String.valueOf(cause.getMessage()));
         }
-        return new Failed(new ReusedIdException(String.valueOf(standIn.getMessage()), null, cause));
+        return new Failed(
+            new ReusedIdException(
+                String.valueOf(standIn.getMessage()),
+                Optional.empty(),
+                Optional.ofNullable(cause)));
       }
       return type.equals(FinalRefusal.class.getName())
               && standIn.getCause() instanceof RuntimeException reason

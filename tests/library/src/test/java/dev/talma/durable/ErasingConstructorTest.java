@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests constructors that turn a stored value into zero, because the data lack a field.
+@SuppressWarnings("SameNameButDifferent") // the versions of a class have one name
 class ErasingConstructorTest {
   interface Coins {
     int coins();

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("SameNameButDifferent") // the versions of a class have one name
 class MessageHashTest {
   record Order(
       long cents,

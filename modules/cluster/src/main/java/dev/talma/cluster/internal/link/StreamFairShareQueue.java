@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Ordinary messages do not queue, so they can take reserved room. The reservation then ends.
 ///
-/// Room that is too small for the first claim would stay unused, so smaller events may take it, in
-/// their order. When as many bytes as that claim needs have overtaken it, it holds them up, so that its
+/// Room that is too small for the first claim would stay unused, so smaller events may take it, about
+/// in their order. When as many bytes as that claim needs have overtaken it, it holds them up, so that its
 /// room can become free. It does so for at most 500 ms, because ordinary messages may take all room that
 /// becomes free. After that, it still gets its room first, but each smaller event that fits may pass.
 ///

@@ -221,9 +221,9 @@ final class InboundFrameHandler {
     ReusedIdException reused;
     try {
       Object reply = link.codec().readReply(request.get(), in, link.refCodec());
-      reused = new ReusedIdException(why, reply, null);
+      reused = new ReusedIdException(why, Optional.of(reply), Optional.empty());
     } catch (TalmaException unreadable) {
-      reused = new ReusedIdException(why, null, unreadable);
+      reused = new ReusedIdException(why, Optional.empty(), Optional.of(unreadable));
     }
     pendingAsks.failed(correlation, link.peer(), new AskFailure.Failed(reused));
   }

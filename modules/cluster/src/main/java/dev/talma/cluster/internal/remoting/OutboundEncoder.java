@@ -421,9 +421,10 @@ public final class OutboundEncoder {
   /// As [#fail(RemoteAskId, AskFailure)], but a [ReusedIdException] keeps its first reply, if the
   /// node of the asker can read that.
   void fail(RemoteAskId askId, Class<?> request, AskFailure failure) {
+    PeerLink link = links.find(askId.asker()).orElse(null);
     if (failure instanceof AskFailure.Failed(ReusedIdException reused)
         && reused.firstReply().isPresent()
-        && links.find(askId.asker()).orElse(null) instanceof PeerLink link
+        && link != null
         && link.channel().version() >= NodeMessage.ReusedId.SINCE_VERSION) {
       String why = String.valueOf(reused.getMessage());
       var message =

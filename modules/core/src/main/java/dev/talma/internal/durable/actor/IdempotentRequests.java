@@ -211,7 +211,9 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
                 .formatted(actor.host(), why, kind)
             : "%s has handled another request with the id \"%s\" before: %s. This %s was not handled, and the earlier request may have succeeded. Use another id only for a new request. In a repetition, send the same values, or continue with ReusedIdException.firstReply()"
                 .formatted(actor.host(), again.id(), why, kind);
-    return new AskFailure.Failed(new ReusedIdException(PlainText.of(text), reply, cause));
+    return new AskFailure.Failed(
+        new ReusedIdException(
+            PlainText.of(text), Optional.ofNullable(reply), Optional.ofNullable(cause)));
   }
 
   // --- the current unit of work

@@ -330,8 +330,9 @@ public final class InboxRows implements InboxStore, SqlCatalog {
 
   @Override
   public boolean isRegistered(Connection connection, String type) {
-    String sql = "select 1 from %s.talma_mark where kind = 'calls' and type = ?";
-    try (PreparedStatement select = connection.prepareStatement(sql.formatted(place().schema))) {
+    String sql =
+        "select 1 from " + place().schema + ".talma_mark where kind = 'calls' and type = ?";
+    try (PreparedStatement select = connection.prepareStatement(sql)) {
       select.setString(1, type);
       try (ResultSet mark = select.executeQuery()) {
         return mark.next();
