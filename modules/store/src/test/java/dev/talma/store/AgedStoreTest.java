@@ -39,7 +39,6 @@ class AgedStoreTest {
           "InboxStore.uncheckedTranslator",
           "Store.close",
           "Store.feature",
-          "Store.format",
           "Store.isForRehearsal",
           "Store.isShared",
           "Store.lanes",
