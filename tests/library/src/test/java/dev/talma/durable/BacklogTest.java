@@ -140,6 +140,7 @@ class BacklogTest extends AtDesk {
         "sender",
         ctx -> {
           send(ctx, "free", MANY);
+          ctx.stored();
           var count = ctx.system().actor(receiver, "free").ask(new Counted.Count(), PATIENCE);
           assertEquals(MANY, count);
         });

@@ -136,7 +136,8 @@ final class BankProcess implements AutoCloseable {
   }
 
   static ActorSystem alone(String store) {
-    return ActorSystem.create("bank", settings -> settings.withStore(open(store)));
+    return ActorSystem.create(
+        "bank", settings -> settings.withStore(open(store)).withTypes(Bank.ACCOUNT));
   }
 
   private static ActorSystem node(String store, int port, String other) {

@@ -51,7 +51,7 @@ final class SmallHeapProcess {
     return (mailbox, ctx) -> {
       int visits = 0;
       if (!name.startsWith("unsaved")) {
-        ctx.save(new Page(0, ""));
+        ctx.save(ctx.saved(Page.class).orElse(new Page(0, "")));
       }
       if (name.startsWith("timer")) {
         Cancellable _ = ctx.schedule(new Visit(), Duration.ofDays(1));

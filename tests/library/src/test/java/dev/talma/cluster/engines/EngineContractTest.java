@@ -194,7 +194,11 @@ class EngineContractTest {
   @Tag("C-59")
   void onlyMembersWithTypeRunItAndClientRunsNothing() throws Exception {
     ActorType<Tally> added = Tally.type("added");
-    try (Nodes nodes = nodes(UnaryOperator.identity()).start(3)) {
+    try (Nodes nodes = new Nodes(engine, s -> s.withSystem(system -> system.withStore(store)))) {
+      for (int i = 0; i < 3; i++) {
+        Cluster _ = nodes.join(s -> s.withTypes(DURABLE, IN_MEMORY));
+      }
+      nodes.awaitMembers();
       Cluster upgraded = nodes.join(s -> s.withTypes(added));
       nodes.awaitMembers();
       assertEquals(Set.of(upgraded.name()), expect(1, upgraded, added));

@@ -121,7 +121,7 @@ class RowCostsTest {
     change(
         store.get(),
         ctx -> {
-          ctx.save(1);
+          ctx.save(ctx.saved(Integer.class).orElse(1));
           ctx.rows(COUNTS).put("a", 1);
         });
     try (Connection connection =
