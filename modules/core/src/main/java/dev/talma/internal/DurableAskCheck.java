@@ -28,9 +28,8 @@ final class DurableAskCheck {
   ///   the handler then fails, even if the handler catches the exception
   static void holdOutputs(ActorRuntime<?> self, DurableActor durable, PendingAsk ask) {
     Object receiver = ((AbstractActorRef<?>) ask.asked).identity();
-    List<OutputAwaitingCommit> earlier = durable.outputs().outputsTo(receiver);
     if (!(ask.request instanceof InternalRequest || ask.request instanceof SystemRequest)) {
-      Optional<String> obstacle = obstacle(durable, earlier);
+      Optional<String> obstacle = obstacle(durable, receiver);
       if (obstacle.isPresent()) {
         throw reject(self, ask, obstacle.get());
       }
@@ -41,15 +40,17 @@ final class DurableAskCheck {
 
   /// {@return what the handler has done that a failure after the ask would lose}
   ///
-  /// @param earlier its outputs to the asked actor
-  private static Optional<String> obstacle(
-      DurableActor durable, List<OutputAwaitingCommit> earlier) {
+  /// @param receiver the identity of the asked actor
+  static Optional<String> obstacle(DurableActor durable, Object receiver) {
+    List<OutputAwaitingCommit> earlier = durable.outputs().outputsTo(receiver);
     if (durable.data().hasWrites()) {
       return Optional.of("saved its state or rows");
     } else if (!earlier.stream().allMatch(OutputAwaitingCommit::maySkipCommit)) {
       return Optional.of("sent a stored message or a reply to that actor");
-    } else if (durable.outputs().hasOutputs() && durable.data().state.hasChangedInPlace()) {
-      return Optional.of("changed its state in place, and sent a message or a reply");
+    } else if ((durable.outputs().hasOutputs() || durable.data().hasEventsOrReminders())
+        && durable.data().state.hasChangedInPlace()) {
+      return Optional.of(
+          "changed its state in place, and has a message, a reply, an event or a reminder");
     }
     return Optional.empty();
   }

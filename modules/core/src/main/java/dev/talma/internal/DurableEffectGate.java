@@ -110,6 +110,22 @@ public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate
     return true;
   }
 
+  /// Prepares the wait for the end of an actor, if the unit of work can stay open meanwhile.
+  ///
+  /// @return false if the caller has to end that unit, because [an ask][DurableAskCheck] would be
+  ///   rejected. For example, a task may have taken the credit for a debit that the handler has saved
+  static boolean holdsOutputs(ActorRuntime<?> self, AbstractActorRef<?> awaited) {
+    DurableActor durable = of(self);
+    if (durable == null
+        || !isInHandler(self, durable)
+        || DurableAskCheck.obstacle(durable, awaited.identity()).isPresent()) {
+      return false;
+    }
+    CrashResumption.requireNoRestart(self);
+    durable.sendAhead(awaited.identity());
+    return true;
+  }
+
   /// The code after the last message of a run is its clean-up, whose changes a rejection would lose.
   private static boolean isInHandler(ActorRuntime<?> self, DurableActor durable) {
     return durable.commitsOnlyWholeHandlers()

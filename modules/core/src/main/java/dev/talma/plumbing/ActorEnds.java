@@ -8,8 +8,9 @@ import java.time.Duration;
 public final class ActorEnds {
   private ActorEnds() {}
 
-  /// As [ActorRef#awaitTermination], for an actor that ends without a message from the caller, such as
-  /// a task whose work is over. So the handler of a durable caller commits nothing.
+  /// As [ActorRef#awaitTermination], for an actor whose end needs none of the caller's messages to
+  /// other actors, such as a task whose work is over. So the handler of a durable caller commits only
+  /// if it could not make a blocking ask, for example after a save.
   ///
   /// @param actor the actor
   /// @param timeout the longest wait

@@ -4,6 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
 import dev.talma.ExitReason;
 import dev.talma.NoProcessException;
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.plumbing.SystemMessages;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +37,7 @@ final class ActorStopper {
     AskWithoutDeadline.refuseItself(
         () -> SystemMessages.ask(actor, ServerMessage.AwaitStart.INSTANCE, Duration.ZERO));
     try {
-      return actor.awaitTermination(Duration.ZERO);
+      return ActorEnds.await(actor, Duration.ZERO);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AskInterruptedException(

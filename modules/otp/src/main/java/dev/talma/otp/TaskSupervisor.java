@@ -8,6 +8,7 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.Supervision;
+import dev.talma.plumbing.ActorEnds;
 import dev.talma.plumbing.InternalRequest;
 import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
@@ -224,7 +225,7 @@ public final class TaskSupervisor {
     try {
       for (ActorRef<?> task : left) {
         Duration rest = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
-        if (!task.awaitTermination(rest)) {
+        if (!ActorEnds.await(task, rest)) {
           task.kill();
         }
       }

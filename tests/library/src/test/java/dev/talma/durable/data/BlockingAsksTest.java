@@ -10,6 +10,8 @@ import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Request;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Loaded;
 import dev.talma.durable.Rows;
 import dev.talma.durable.data.Purses.Add;
 import dev.talma.durable.data.Purses.Style;
@@ -97,13 +99,7 @@ class BlockingAsksTest extends DataTestBase {
     assertEquals(100, balanceAfterRestart("ada"));
 
     int _ = purse("ada").ask(PAY);
-    purses.scripts.put(
-        "ada",
-        (balance, read, ctx) -> {
-          ctx.reply(read, purses.of(ctx, "bob").ask(READ)); // follows all stored credits
-          return balance;
-        });
-    assertEquals(130, purse("ada").ask(PAY));
+    assertEquals(130, balanceOfBobAsAdaSeesIt());
     assertEquals(70, purses.balance(system(), "ada"));
   }
 
@@ -169,7 +165,15 @@ class BlockingAsksTest extends DataTestBase {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"row", "deletion", "change and output", "change"})
+  @ValueSource(
+      strings = {
+        "row",
+        "deletion",
+        "change and output",
+        "change and event",
+        "change and reminder",
+        "change"
+      })
   @Tag("DU-52")
   void changeInPlaceCountsOnlyTogetherWithAnOutput(String name) {
     var jars =
@@ -186,12 +190,17 @@ class BlockingAsksTest extends DataTestBase {
                   }
                   if (name.endsWith("output")) {
                     purses.of(ctx, "receipts").send(add);
+                  } else if (name.endsWith("event")) {
+                    ctx.emit(add);
+                  } else if (name.endsWith("reminder")) {
+                    ctx.remind("later", Duration.ofDays(1), add);
                   }
                   ctx.reply(add, purses.of(ctx, "bob").ask(add));
                   return coins;
                 })
             .durable()
-            .withRows(SLOTS);
+            .withRows(SLOTS)
+            .withEvents(Add.class);
     start(Style.FUNCTION, jars);
     if (name.equals("change")) {
       assertEquals(130, system().actor(jars, "1").ask(PAY));
@@ -234,7 +243,7 @@ class BlockingAsksTest extends DataTestBase {
   @ParameterizedTest
   @EnumSource
   @Tag("DU-52")
-  void ownWaitsOfTalmaAreNotRejectedAndCommitNothing(Style style) {
+  void ownAsksOfTalmaAreNotRejectedAndCommitNothing(Style style) {
     var news = TopicType.of("news", Add.class);
     start(style, news.actors());
     purses.scripts.put(
@@ -244,11 +253,59 @@ class BlockingAsksTest extends DataTestBase {
           var _ = news.on(ctx.system(), "all").subscribe(ctx, it -> it);
           var workers = DynamicSupervisor.start(ctx, "workers", DynamicSupervisor.spec());
           var _ = DynamicSupervisor.whichChildren(workers);
-          int sum = Task.async(ctx, () -> 1).join() + Agent.start(ctx, () -> 2).get(it -> it);
-          throw new IOException("the sum is " + sum);
+          throw new IOException("the agent has " + Agent.start(ctx, () -> 2).get(it -> it));
         });
-    assertFailsWith("the sum is 3", purse("ada"));
+    assertFailsWith("the agent has 2", purse("ada"));
     assertEquals(100, balanceAfterRestart("ada"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("DU-52")
+  void waitForATaskOrAStopCommitsNoCreditWithoutItsDebit(Style style) {
+    start(style);
+    purses.scripts.put(
+        "ada",
+        (_, pay, ctx) -> {
+          purses.of(ctx, "bob").send(pay);
+          Agent.start(ctx, () -> 2).stop();
+          throw new IOException("the task has " + Task.async(ctx, () -> 1).join());
+        });
+    assertFailsWith("the task has 1", purse("ada"));
+    assertEquals(100, balanceAfterRestart("ada"));
+    assertEquals(100, balanceOfBobAsAdaSeesIt());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("DU-52")
+  void waitForATaskKeepsASavedDebitBesideTheCreditOfThatTask(Style style) {
+    start(style);
+    purses.scripts.put(
+        "ada",
+        (balance, pay, ctx) -> {
+          ctx.save(balance - pay.coins());
+          ActorRef<Add> bob = purses.of(ctx, "bob");
+          throw new IOException("bob has " + Task.async(ctx, () -> bob.ask(pay)).join());
+        });
+    assertFailsWith("bob has 130", purse("ada"));
+    Await.untilPasses(PATIENCE, () -> assertEquals(List.of("70"), storedBalanceOfAda()));
+  }
+
+  private List<String> storedBalanceOfAda() {
+    var store = system().settings().store().orElseThrow();
+    return store.read(new ActorId("purse", "ada")).flatMap(Loaded::state).stream().toList();
+  }
+
+  /// The ask of Ada follows all her stored credits.
+  private int balanceOfBobAsAdaSeesIt() {
+    purses.scripts.put(
+        "ada",
+        (balance, read, ctx) -> {
+          ctx.reply(read, purses.of(ctx, "bob").ask(READ));
+          return balance;
+        });
+    return purse("ada").ask(PAY);
   }
 
   @ParameterizedTest

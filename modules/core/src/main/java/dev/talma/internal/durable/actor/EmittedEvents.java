@@ -50,9 +50,13 @@ public final class EmittedEvents implements UnitOfWorkChangeSource {
     deletes = last > 0;
   }
 
+  boolean hasChanged() {
+    return deletes || !emitted.isEmpty();
+  }
+
   @Override
   public void endUnitOfWork(End end) {
-    if (deletes || !emitted.isEmpty()) {
+    if (hasChanged()) {
       end.unit().events = new EventChange(deletes ? last : 0, List.copyOf(emitted));
       last += emitted.size();
       discardUnitOfWork();
