@@ -23,6 +23,7 @@ module dev.talma.examples {
   opens dev.talma.examples.patterns to
       dev.talma.codec;
   opens dev.talma.examples.practical to
+      dev.talma, // checks the initial state of ActorType.statefulFrom
       dev.talma.codec;
   opens dev.talma.examples.practical.devices to
       dev.talma.codec;

@@ -11,7 +11,6 @@ import dev.talma.internal.support.ActorNames;
 import dev.talma.internal.support.GenericType;
 import dev.talma.internal.support.LossySerializationCheck;
 import dev.talma.internal.support.Nanos;
-import dev.talma.spi.PlainText;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -131,16 +130,10 @@ public final class ActorType<M> {
   /// @param <M> the type of the messages
   /// @param <S> the type of the state
   /// @throws IllegalArgumentException if the name is not legal, or if a part of the initial state may
-  ///   be mutable
+  ///   be mutable, or is in a named module that does not open its package to `dev.talma`
   public static <M, S> ActorType<M> statefulFrom(
       String name, Class<M> protocol, Class<S> state, S initial, Actor.Step<M, S> step) {
-    Optional<Class<?>> mutable =
-        ImmutableValues.mutablePart(Objects.requireNonNull(initial, "initial"));
-    if (mutable.isPresent()) {
-      throw new IllegalArgumentException(
-          "All actors of the type \"%s\" would share a %s in their initial state, which may be mutable. Use an immutable value, such as List.of(). Or call ActorType.stateful with a function that makes a new state"
-              .formatted(PlainText.of(name), mutable.get().getTypeName()));
-    }
+    ImmutableValues.requireInitialState(name, Objects.requireNonNull(initial, "initial"));
     return stateful(name, protocol, state, () -> initial, step).withConstantInitialState();
   }
 

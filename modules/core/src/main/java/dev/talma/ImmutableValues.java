@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.spi.PlainText;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -26,9 +27,26 @@ final class ImmutableValues {
 
   private ImmutableValues() {}
 
-  /// {@return the class of a part of a value that may change in place; empty if there is none}
-  static Optional<Class<?>> mutablePart(Object value) {
-    return Optional.ofNullable(new ImmutableValues().search(value));
+  /// @throws IllegalArgumentException if a part of the initial state of a type may change in place
+  static void requireInitialState(String type, Object state) {
+    Class<?> part = new ImmutableValues().search(state);
+    if (part == null) {
+      return;
+    }
+    String advice =
+        isClosedByProgram(part)
+            ? "Talma cannot read its fields, so add \"opens %s to dev.talma, dev.talma.codec;\" to module-info.java"
+                .formatted(part.getPackageName())
+            : "Use an immutable value, such as List.of()";
+    throw new IllegalArgumentException(
+        "All actors of the type \"%s\" would share a %s in their initial state, which may be mutable. %s. Or call ActorType.stateful with a function that makes a new state"
+            .formatted(PlainText.of(type), part.getTypeName(), advice));
+  }
+
+  private static boolean isClosedByProgram(Class<?> type) {
+    return !type.isArray()
+        && !type.getName().startsWith("java.")
+        && !type.getModule().isOpen(type.getPackageName(), ImmutableValues.class.getModule());
   }
 
   private @Nullable Class<?> search(@Nullable Object value) {
