@@ -110,14 +110,9 @@ public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate
     return true;
   }
 
-  /// Prepares the wait for the end of an actor, if the unit of work can stay open meanwhile.
-  ///
-  /// @return false if the caller has to end that unit, because [an ask][DurableAskCheck] would be
-  ///   rejected. For example, a task may have taken the credit for a debit that the handler has saved
-  static boolean holdsOutputs(ActorRuntime<?> self, AbstractActorRef<?> awaited) {
-    DurableActor durable = of(self);
-    if (durable == null
-        || !isInHandler(self, durable)
+  @Override
+  public boolean holdsOutputs(ActorRuntime<?> self, AbstractActorRef<?> awaited) {
+    if (!isInHandler(self, durable)
         || DurableAskCheck.obstacle(durable, awaited.identity()).isPresent()) {
       return false;
     }

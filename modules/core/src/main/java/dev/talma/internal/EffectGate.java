@@ -42,6 +42,14 @@ public interface EffectGate {
   /// @throws dev.talma.ActorStoppingException if no effect may leave any more
   boolean awaitOpen(ActorCell<?> self, @Nullable PendingAsk ask);
 
+  /// Prepares the wait for the end of an actor, if the unit of work can stay open meanwhile.
+  ///
+  /// @return false if the caller has to end that unit, because an ask would be rejected. For example, a
+  ///   task may have taken the credit for a debit that the handler has saved
+  default boolean holdsOutputs(ActorRuntime<?> self, AbstractActorRef<?> awaited) {
+    return false;
+  }
+
   /// Replies to a request that the actor is handling.
   void reply(ActorCell<?> self, PendingAsk ask, Object value);
 
