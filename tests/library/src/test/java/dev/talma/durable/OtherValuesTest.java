@@ -254,6 +254,7 @@ class OtherValuesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"memory", "SQLite", "PostgreSQL"})
+  @Tag("gate")
   @Tag("DU-60")
   void plainAskIsHandledAnewUntilItHasHadAnEffect(String kind, @TempDir Path folder)
       throws SQLException {

@@ -3,11 +3,8 @@ package dev.talma.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
 import dev.talma.cron.Cron;
 import dev.talma.durable.Intervention;
-import dev.talma.support.LoggedErrors;
-import dev.talma.testkit.Await;
 import dev.talma.upgrade.Jobs.Attempt;
 import dev.talma.workflow.WorkflowQuery;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -21,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Opens the [Rentals] that released versions have stored.
 @ParameterizedClass
@@ -88,17 +85,14 @@ class ReleasedFormat7Test extends ReleasedDatabase {
     advanceUntil(() -> assertEquals(List.of(firstMissed), rentals.inspections));
   }
 
+  /// The hash in these databases covers timestamps, so a comparison could reject a correct retry.
   @ParameterizedTest
-  @CsvSource({"3, 0", "4, 1"})
-  void storedHashTellsAnotherRequestFromTheSameOne(int rides, int warnings) {
-    try (var log = new LoggedErrors(Level.WARN)) {
-      rentals.rides = rides;
-      startAfter(MINUTE, rentals.types());
-      advanceUntil(() -> assertTrue(rentals.totals.contains(3), rentals.totals::toString));
-      assertEquals(3, system.actor(rentals.station, "city").ask(new Rentals.Add(0)));
-      Await.untilPasses(
-          PATIENCE, () -> assertEquals(warnings, log.all("differs from the request").size()));
-    }
+  @ValueSource(ints = {3, 4})
+  void requestWithAnOlderHashGetsItsStoredReply(int rides) {
+    rentals.rides = rides;
+    startAfter(MINUTE, rentals.types());
+    advanceUntil(() -> assertTrue(rentals.totals.contains(3), rentals.totals::toString));
+    assertEquals(3, system.actor(rentals.station, "city").ask(new Rentals.Add(0)));
   }
 
   private void await(String name, Phase phase) {

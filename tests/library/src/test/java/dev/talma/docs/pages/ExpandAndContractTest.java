@@ -1,12 +1,14 @@
 package dev.talma.docs.pages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.Request;
+import dev.talma.TargetStoppedException;
 import dev.talma.codec.Removed;
 import dev.talma.codec.SchemaFile;
 import dev.talma.docs.pages.Purses.Add;
@@ -20,6 +22,7 @@ import dev.talma.docs.pages.Purses.Rewrite;
 import dev.talma.docs.pages.Purses.Switched;
 import dev.talma.docs.pages.WorkflowRecipes.Visited;
 import dev.talma.durable.Rows;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.testkit.TestSystem;
@@ -127,7 +130,10 @@ class ExpandAndContractTest {
     deploys.deploy(Expanded.TYPE);
     assertEquals(Map.of("ada", new Coins(120, 0)), coinsIn(Expanded.TYPE));
     deploys.deploy(Switched.TYPE);
-    assertEquals(Map.of("ada", new Coins(0, 0)), coinsIn(Switched.TYPE));
+    var failure = assertThrows(TargetStoppedException.class, () -> coinsIn(Switched.TYPE));
+    assertInstanceOf(UnreadableStateException.class, failure.getCause());
+    deploys.deploy(Expanded.TYPE);
+    assertEquals(Map.of("ada", new Coins(120, 0)), coinsIn(Expanded.TYPE));
   }
 
   @Test
