@@ -51,7 +51,13 @@ final class ActorScopeHandle implements ActorScope {
   public void close() {
     cell.requireOutside(); // throws before any actor stops
     if (ActorThreadLookup.currentCell() instanceof ActorRuntime<?> self) {
-      self.endUnitOfWork(); // sends the caller's messages to the actors of the scope
+      try {
+        DurableAskCheck.requireNothingToStore(self, "the close of a scope");
+        self.endUnitOfWork(); // sends the caller's messages to the actors of the scope
+      } catch (Throwable failed) {
+        cell.stopAtOnce(ExitReason.shutdown()); // nobody else closes the scope
+        throw failed;
+      }
       boolean _ = CommitWaits.awaitSettled(self, null);
     }
     cell.closeChildren();

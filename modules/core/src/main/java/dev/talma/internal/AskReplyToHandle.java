@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.talma.ReplyTo;
 import dev.talma.internal.observe.SystemCounters;
 import dev.talma.internal.work.DurableWork;
@@ -69,18 +70,26 @@ final class AskReplyToHandle<R> implements ReplyTo<R> {
   /// A `ReplyTo` for a request that was sent without an ask. No asker waits, so each reply is only
   /// counted.
   ///
-  /// @param onFailure gets the cause of a failure
-  record Unasked<R>(SystemCounters systemCounters, Consumer<Throwable> onFailure)
+  /// @param onFailure gets the cause of a failure, if that is the first outcome
+  record Unasked<R>(SystemCounters systemCounters, Consumer<Throwable> onFailure, AtomicBoolean hasOutcome)
       implements ReplyTo<R> {
+    Unasked(SystemCounters systemCounters, Consumer<Throwable> onFailure) {
+      this(systemCounters, onFailure, new AtomicBoolean());
+    }
+
     @Override
     public void reply(R value) {
       Objects.requireNonNull(value, "the reply");
+      hasOutcome.set(true);
       systemCounters.lateReply();
     }
 
     @Override
     public void fail(Throwable cause) {
-      onFailure.accept(Objects.requireNonNull(cause, "cause"));
+      Objects.requireNonNull(cause, "cause");
+      if (!hasOutcome.getAndSet(true)) {
+        onFailure.accept(cause);
+      }
       systemCounters.lateReply();
     }
 

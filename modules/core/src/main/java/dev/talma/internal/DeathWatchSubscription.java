@@ -56,7 +56,7 @@ final class DeathWatchSubscription implements Cancellable {
   }
 
   void tell(ExitReason reason) {
-    watcher.deliver(new SignalEnvelope.WatchDown(this, reason));
+    DurableDownOrder.deliver(new SignalEnvelope.WatchDown(this, reason));
   }
 
   @Override

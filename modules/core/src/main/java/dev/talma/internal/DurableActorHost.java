@@ -55,6 +55,11 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
   }
 
   @Override
+  public boolean takesNoMoreMessages() {
+    return cell.runEndReason != null || cell.isEnding();
+  }
+
+  @Override
   public List<DurableWork> inProgress() {
     return cell.currentWork();
   }

@@ -17,6 +17,9 @@ import java.util.Optional;
 /// saves the debit, and then asks another wallet to take the credit, no choice is safe: the other
 /// wallet may take the credit after the timeout, or never. Such an ask is rejected.
 ///
+/// Other waits, such as a selective receive, may depend on any message of the handler, so they have to
+/// commit. They are rejected if that commit would store a part of the handler.
+///
 /// *Threading*: only the actor.
 final class DurableAskCheck {
   private DurableAskCheck() {}
@@ -38,15 +41,46 @@ final class DurableAskCheck {
     ask.holdsOutputs = durable.outputs().hasOutputs();
   }
 
+  /// Called before a wait that commits the current unit of work.
+  ///
+  /// @param wait names the call
+  /// @throws IllegalStateException if the commit would store a part of a handler. The message of the
+  ///   handler then fails, even if the handler catches the exception
+  static void requireNothingToStore(ActorRuntime<?> self, String wait) {
+    DurableActor durable = DurableEffectGate.of(self);
+    Optional<String> part =
+        durable != null && durable.isInHandler() ? storedPart(durable) : Optional.empty();
+    if (part.isPresent()) {
+      throw failMessage(
+          self,
+          "%s cannot wait in %s, because its handler has already %s. The wait would commit that part, and a later failure would drop the rest. The handler's changes are not stored. Wait first; or, to keep that part even if the rest fails, call ctx.stored() before the wait"
+              .formatted(self, wait, part.get()));
+    }
+  }
+
+  private static Optional<String> storedPart(DurableActor durable) {
+    if (durable.outputs().hasStoredMessages()) {
+      return Optional.of("sent a stored message");
+    } else if (durable.data().hasEvents()) {
+      return Optional.of("emitted an event");
+    }
+    return change(durable);
+  }
+
   /// {@return what the handler has done that a failure after the ask would lose}
   ///
   /// @param receiver the identity of the asked actor
   static Optional<String> obstacle(DurableActor durable, Object receiver) {
     List<OutputAwaitingCommit> earlier = durable.outputs().outputsTo(receiver);
+    return earlier.stream().allMatch(OutputAwaitingCommit::maySkipCommit)
+        ? change(durable)
+        : change(durable).or(() -> Optional.of("sent a stored message or a reply to that actor"));
+  }
+
+  /// {@return how the handler has changed the data of its actor}
+  private static Optional<String> change(DurableActor durable) {
     if (durable.data().hasWrites()) {
       return Optional.of("saved its state or rows");
-    } else if (!earlier.stream().allMatch(OutputAwaitingCommit::maySkipCommit)) {
-      return Optional.of("sent a stored message or a reply to that actor");
     } else if ((durable.outputs().hasOutputs() || durable.data().hasEventsOrReminders())
         && durable.data().state.hasChangedInPlace()) {
       return Optional.of(
@@ -57,11 +91,13 @@ final class DurableAskCheck {
 
   private static IllegalStateException reject(ActorRuntime<?> self, PendingAsk ask, String done) {
     boolean _ = ask.finish(new AskFailure.Cancelled());
-    var rejection =
-        new IllegalStateException(
+    return failMessage(self,
             "%s cannot ask %s with a %s, because its handler has already %s. A later failure would drop that part, while the effect of the ask would stay. The request was not sent, and the handler's changes are not stored. Ask first; or, to keep that part even if the rest fails, call ctx.stored() before the ask"
-                .formatted(self, ask.asked, ask.request.getClass().getName(), done)
-                .transform(PlainText::of));
+                .formatted(self, ask.asked, ask.request.getClass().getName(), done));
+  }
+
+  private static IllegalStateException failMessage(ActorRuntime<?> self, String why) {
+    var rejection = new IllegalStateException(PlainText.of(why));
     CrashResumption.requireRestart(self, rejection); // a fallback for timeouts must not hide it
     return rejection;
   }

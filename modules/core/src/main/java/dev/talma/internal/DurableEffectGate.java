@@ -94,7 +94,7 @@ public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate
     if (self instanceof ActorRuntime<?> runtime) {
       CrashResumption.requireNoRestart(runtime);
     }
-    if (ask != null && self instanceof ActorRuntime<?> runtime && isInHandler(runtime, durable)) {
+    if (ask != null && self instanceof ActorRuntime<?> runtime && durable.isInHandler()) {
       DurableAskCheck.holdOutputs(runtime, durable, ask);
     } else {
       durable.endUnitOfWork();
@@ -112,19 +112,13 @@ public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate
 
   @Override
   public boolean holdsOutputs(ActorRuntime<?> self, AbstractActorRef<?> awaited) {
-    if (!isInHandler(self, durable)
+    if (!durable.isInHandler()
         || DurableAskCheck.obstacle(durable, awaited.identity()).isPresent()) {
       return false;
     }
     CrashResumption.requireNoRestart(self);
     durable.sendAhead(awaited.identity());
     return true;
-  }
-
-  /// The code after the last message of a run is its clean-up, whose changes a rejection would lose.
-  private static boolean isInHandler(ActorRuntime<?> self, DurableActor durable) {
-    return durable.commitsOnlyWholeHandlers()
-        && (self.latest() != null || (self.runEndReason == null && !self.isEnding()));
   }
 
   @Override

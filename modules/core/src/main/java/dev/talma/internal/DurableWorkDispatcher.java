@@ -228,11 +228,19 @@ public final class DurableWorkDispatcher {
     }
   }
 
-  /// Records that the actor has failed a stored message, which nobody has asked. A failure after the
-  /// end of the handler comes too late. Any thread may call this.
+  /// Records that the actor has failed a stored message, which nobody has asked. After the end of the
+  /// handler, the sender has its confirmation, so a durable receiver parks the message itself. Any
+  /// thread may call this.
   static void onFailed(ActorRuntime<?> cell, DurableMessageEnvelope stored, Throwable cause) {
-    if (ActorThreadLookup.currentCell() == cell) {
+    DurableActor durable = DurableEffectGate.of(cell);
+    if (ActorThreadLookup.currentCell() != cell) {
+      if (durable != null) {
+        cell.deliver(new SignalEnvelope.LateRejection(stored, cause));
+      }
+    } else if (cell.currentWork().contains(stored.work)) {
       stored.work.rejection = cause;
+    } else if (durable != null) {
+      durable.parkHandled(stored.work, stored.message, cause);
     }
   }
 

@@ -270,6 +270,17 @@ public abstract sealed class SignalEnvelope extends Envelope {
     }
   }
 
+  /// Tells a durable actor that another thread has failed the deferred reply to a stored message.
+  static final class LateRejection extends SignalEnvelope {
+    final DurableMessageEnvelope stored;
+    final Throwable cause;
+
+    LateRejection(DurableMessageEnvelope stored, Throwable cause) {
+      this.stored = stored;
+      this.cause = cause;
+    }
+  }
+
   /// Tells a durable actor the outcome of a request with an id that it has forwarded.
   static final class Relayed extends SignalEnvelope {
     final DurableWork.Request request;

@@ -64,6 +64,11 @@ final class SignalProcessor {
         cell.endUnitOfWork();
         yield null;
       }
+      case SignalEnvelope.LateRejection late -> {
+        DurableWorkDispatcher.onFailed(cell, late.stored, late.cause);
+        cell.endUnitOfWork();
+        yield null;
+      }
       case SignalEnvelope.Relayed relayed -> {
         DurableWorkDispatcher.onRelayed(cell, relayed);
         yield null;

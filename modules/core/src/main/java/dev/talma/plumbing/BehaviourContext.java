@@ -212,6 +212,9 @@ public interface BehaviourContext<M> extends Context<M> {
   /// @param detail the facts, as one sentence
   default void givesUp(String detail) {}
 
+  /// Cancels each reminder of this durable actor whose message is a [StoredTimeout].
+  void cancelStoredTimeouts();
+
   /// {@return whether this actor has a [durable][dev.talma.ActorType#durable()] type}
   default boolean isDurable() {
     return false;

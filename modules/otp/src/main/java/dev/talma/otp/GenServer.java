@@ -1,5 +1,7 @@
 package dev.talma.otp;
 
+import java.util.Optional;
+import dev.talma.plumbing.StoredTimeout;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Request;
@@ -327,6 +329,11 @@ public abstract non-sealed class GenServer<M, S> extends Server<M> {
   /// {@return the event for a timeout that has expired}
   Event<M> timeoutEvent(TimeoutKey key) {
     throw new IllegalStateException(self() + " is not a state machine, but got " + key);
+  }
+
+  /// {@return the event for a stored timeout that is due; empty if it belongs to another state}
+  Optional<Event<M>> timeoutEvent(StoredTimeout timeout, S state) {
+    throw new IllegalStateException(self() + " is not a state machine, but has a stored timeout");
   }
 
   /// Handles an event that is not a message.

@@ -324,7 +324,10 @@ public abstract non-sealed class GenStateMachine<M, S, D> extends Server<M> {
   /// after this time} Events and changes of the state do not cancel this timeout. A new timeout
   /// with the same name replaces the previous one.
   ///
-  /// @param name the name, any value; compared with `equals`
+  /// A durable machine stores this timeout and its state timeout. Their names and contents then have to
+  /// be simple values, such as strings or enum constants; a content may also be a message.
+  ///
+  /// @param name the name; compared with `equals`
   /// @param time the time; with zero, the event comes before the messages of the mailbox
   /// @throws IllegalArgumentException if the time is negative
   protected static Action timeout(Object name, Duration time) {

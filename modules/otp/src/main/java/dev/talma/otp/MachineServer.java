@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.StoredTimeout;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.ReplyTo;
@@ -24,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
   private final GenStateMachine<M, S, D> machine;
   private boolean stateEnter;
+
+  /// Whether `init`, or the first enter event, runs for a saved state. They leave stored timeouts as they
+  /// are, because each start would otherwise postpone those timeouts.
+  private boolean isResuming;
+
   private @Nullable PendingEvents<M> pending;
   private @Nullable MachineTimeouts<M> timeouts;
   private @Nullable Consumer<Object> onReply;
@@ -41,7 +47,7 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
   @Override
   void attach(PendingEvents<M> queue, Consumer<Object> takesReplies) {
     pending = queue;
-    timeouts = new MachineTimeouts<>(ctx(), queue);
+    timeouts = new MachineTimeouts<>(BehaviourContext.of(ctx()), queue);
     onReply = takesReplies;
   }
 
@@ -57,11 +63,15 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
     stateEnter = machine.stateEnter();
     return switch (Objects.requireNonNull(machine.init(), () -> returnedNull("init"))) {
       case MachineInit.Ok<S, D>(S state, D data, List<Action> actions) -> {
-        apply(actions, null, /* changesState= */ false);
-        S present = savedState().orElse(state);
-        if (!present.equals(state)) {
-          timeouts().cancel(TimeoutKey.STATE); // the machine has left its first state
-        }
+        Optional<S> saved = savedState();
+        S present = saved.orElse(state);
+        isResuming = saved.isPresent();
+        apply(
+            present.equals(state) ? actions : withoutStateTimeout(actions),
+            null,
+            present,
+            /* changesState= */ false);
+        isResuming &= stateEnter && !BehaviourContext.of(ctx()).hasRestoreHook();
         if (stateEnter) {
           pending().addFirst(new Event.Enter<>(present));
           BehaviourContext<M> ctx = BehaviourContext.of(ctx());
@@ -74,6 +84,13 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
       case MachineInit.Ignore<S, D>() -> ignore();
       case MachineInit.Stop<S, D>(ExitReason reason) -> stopInit(reason);
     };
+  }
+
+  /// The state timeout of `init` belongs to the first state, which the machine has left.
+  private static List<Action> withoutStateTimeout(List<Action> actions) {
+    return actions.stream()
+        .filter(it -> !(it instanceof TransitionAction.Timing timing && timing.key().equals(TimeoutKey.STATE)))
+        .toList();
   }
 
   /// {@return the state that the machine had before its move, or has in its store}
@@ -128,6 +145,14 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
   }
 
   @Override
+  Optional<Event<M>> timeoutEvent(StoredTimeout timeout, StateAndData<S, D> now) {
+    if (!StoredTimeouts.belongsTo(timeout, now.state())) {
+      return Optional.empty();
+    }
+    return Optional.of(StoredTimeouts.keyOf(timeout).event(timeout.content()));
+  }
+
+  @Override
   CastResult<StateAndData<S, D>> handleMachineEvent(Event<M> event, StateAndData<S, D> now)
       throws Exception {
     return handle(event, now);
@@ -148,6 +173,7 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
           goTo(with(now, now.state(), data.orElse(now.data())), now, event, true, actions);
       case Transition.Stop<S, D>(ExitReason reason, var data, var replies) -> {
         replies.forEach(this::send);
+        timeouts().onStop();
         yield stop(reason, with(now, now.state(), data.orElse(now.data())));
       }
     };
@@ -170,7 +196,8 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
     if (event instanceof Event.Enter<M> && changesState) {
       throw refused("changed its state to " + next.state(), "while it entered a state");
     }
-    apply(actions, event, changesState);
+    apply(actions, event, next.state(), changesState);
+    isResuming = false;
     if (stateEnter && (changesState || repeatsState)) {
       pending().addFirst(new Event.Enter<>(now.state()));
     }
@@ -180,7 +207,8 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
   // --- actions
 
   /// @param event the event that the actions belong to; null in `init`
-  private void apply(List<Action> actions, @Nullable Event<M> event, boolean changesState) {
+  /// @param state the state after the transition
+  private void apply(List<Action> actions, @Nullable Event<M> event, S state, boolean changesState) {
     boolean postpones = false;
     List<Event<M>> inserted = new ArrayList<>(0);
     List<TransitionAction.Timing> timings = new ArrayList<>(0);
@@ -205,18 +233,13 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
       pending().retryPostponed();
     }
     pending().addFirst(inserted);
-    timings.forEach(timeouts()::apply);
-    boolean comesAgainAtLoad = event == null || event instanceof Event.Enter<M>;
-    if (!timings.isEmpty()
-        && !comesAgainAtLoad
-        && BehaviourContext.of(ctx()).isDurable()
-        && timings.stream()
-            .anyMatch(
-                it ->
-                    it instanceof TransitionAction.SetTimeout(var _, var time, var _)
-                        && time.isPositive())) {
-      ServerLog.timeoutNotStored(self(), behaviour());
+    if (isResuming) {
+      timings.removeIf(
+          it ->
+              it instanceof TransitionAction.SetTimeout
+                  && timeouts().storedTimeLeft(it.key(), state).isPresent());
     }
+    timings.forEach(timing -> timeouts().apply(timing, state));
   }
 
   private void postpone(@Nullable Event<M> event) {

@@ -1,5 +1,7 @@
 package dev.talma.otp;
 
+import java.util.Optional;
+import dev.talma.plumbing.StoredTimeout;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
@@ -234,6 +236,11 @@ final class ServerHandler<M, S> implements Handler<M> {
         case ServerMessage.TimeoutTick(TimeoutKey key) -> callBack(server.timeoutEvent(key));
         case ServerMessage.PendingTick _, ServerMessage.IdleTick _ ->
             throw new IllegalStateException("a message without a callback: " + toSelf);
+      }
+    } else if (message instanceof StoredTimeout timeout) {
+      Optional<Event<M>> event = server.timeoutEvent(timeout, state());
+      if (event.isPresent()) {
+        callBack(event.get());
       }
     } else if (message instanceof Request<?, ?> && ctx().isReplyWanted()) {
       call(asRequest(message));

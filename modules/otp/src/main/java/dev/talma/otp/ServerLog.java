@@ -36,13 +36,6 @@ final class ServerLog {
         "{} ({}) has started with a saved state, and the first event of its init has replaced that state. If the event is only for the first start, call ctx().onRestore in init, which then runs in its place");
   }
 
-  static void timeoutNotStored(ActorRef<?> server, Class<?> machine) {
-    once(
-        server,
-        machine,
-        "{} ({}) is durable, but its timeout is not stored, and a restart or a move ends it. Use ctx().remind for a timeout that has to last");
-  }
-
   private static void once(ActorRef<?> server, Class<?> machine, String format) {
     if (WARNED.get(machine).add(format)) {
       LOG.warn(format, server, machine.getName());

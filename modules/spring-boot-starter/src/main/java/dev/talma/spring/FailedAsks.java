@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import dev.talma.durable.RepeatedFailure;
 import dev.talma.AskException;
 import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
@@ -22,7 +23,7 @@ import org.springframework.web.server.ResponseStatusException;
 final class FailedAsks {
   private FailedAsks() {}
 
-  /// {@return an exception with the status 422, 503 or 504; the same exception if the request
+  /// {@return an exception with the status 422, 503 or 504, or with that of a repeated failure; the same exception if the request
   /// should fail like after any other exception} If an actor has crashed or has refused the
   /// request, the cause of the exception decides about the response.
   static Throwable withStatus(Throwable failure) {
@@ -38,6 +39,8 @@ final class FailedAsks {
       case RequestFailedException _, IllegalStateException _
           when failure.getCause() instanceof ReusedIdException ->
           Optional.of(HttpStatusCode.valueOf(422));
+      case RequestFailedException _ when failure.getCause() instanceof RepeatedFailure first ->
+          StoredStatus.of(first);
       case AskTimeoutException _ -> Optional.of(HttpStatus.GATEWAY_TIMEOUT);
       case TargetStoppedException _ when failure.getCause() != null -> Optional.empty(); // a crash
       case TargetStoppedException _,

@@ -1,5 +1,8 @@
 package dev.talma.spring;
 
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.http.HttpStatus;
+import org.junit.jupiter.api.function.Executable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -71,15 +74,49 @@ class ReusedIdTest {
     assertThat(FailedAsks.withStatus(other)).isSameAs(other);
   }
 
+  @ResponseStatus(HttpStatus.CONFLICT)
+  static final class NoFunds extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  @Test
+  void repeatedFailureKeepsItsStatus() {
+    assertStatus(409, repeated(new NoFunds()));
+    assertStatus(409, repeated(new IllegalStateException("404 cents", new NoFunds())));
+    assertStatus(402, repeated(new ResponseStatusException(HttpStatus.PAYMENT_REQUIRED, "no")));
+    RuntimeException plain = repeated(new IllegalStateException("404 cents"));
+    assertThat(FailedAsks.withStatus(plain)).isSameAs(plain);
+  }
+
+  private static RuntimeException repeated(RuntimeException cause) {
+    Actor.Step<Pay, Integer> step =
+        (sum, pay, ctx) -> {
+          ctx.fail(pay, cause);
+          return sum;
+        };
+    var type = ActorType.statefulFrom("till", Pay.class, Integer.class, 0, step).durable();
+    try (var system =
+        ActorSystem.create(
+            "test", s -> s.withStore(new MemoryStore()).withAskTimeout(Duration.ofSeconds(30)))) {
+      Executable pay = () -> system.actor(type, "1").askOnce("id", new Pay(5));
+      assertThat(assertThrows(RequestFailedException.class, pay)).cause().isSameAs(cause);
+      return assertThrows(RequestFailedException.class, pay);
+    }
+  }
+
   private static void assertStatusIs422(Exception failure) {
+    assertStatus(422, failure);
+  }
+
+  private static void assertStatus(int status, Exception failure) {
     var response = new MockHttpServletResponse();
     new AskExceptionResolver()
         .resolveException(new MockHttpServletRequest(), response, null, failure);
-    assertEquals(422, response.getStatus());
+    assertEquals(status, response.getStatus());
     var reactive =
         new TalmaWebFluxAutoConfiguration().talmaExceptionHandler().handle(null, failure);
     assertEquals(
-        422, assertThrows(ResponseStatusException.class, reactive::block).getStatusCode().value());
+        status, assertThrows(ResponseStatusException.class, reactive::block).getStatusCode().value());
   }
 
   @Test

@@ -246,16 +246,15 @@ class ObviousCodeTest {
 
   @Test
   @Tag("DU-31")
-  void durableMachineIsWarnedOnceOfWhatItDoesNotStore() {
+  void durableMachineIsWarnedOnceOfItsEnterEvents() {
     var reservation =
         type(GenStateMachine.actor(Reservation::new))
             .withGenericState(StateAndData.class, Phase.class, Integer.class);
     try (var log = new LoggedErrors(Level.WARN)) {
       ask(reservation, Voucher.WORK);
       ask(reservation, Voucher.WORK);
-      for (String text : List.of("an enter event at each load", "its timeout is not stored")) {
-        assertEquals(1, log.messages().stream().filter(line -> line.contains(text)).count(), text);
-      }
+      String text = "an enter event at each load";
+      assertEquals(1, log.messages().stream().filter(line -> line.contains(text)).count());
     }
   }
 }

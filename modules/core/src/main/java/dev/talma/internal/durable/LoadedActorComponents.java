@@ -53,7 +53,7 @@ final class LoadedActorComponents implements Committer.Owner {
     this.committer = new Committer(actor, type, id, system.writer, system.host, this);
     this.outbox = system.outboxes.claim(id, committer);
     this.reader = new BlockingStoreReader(id, actor, committer, system.writer);
-    this.outputs = new OutputBuffer(id, actor, committer, outbox, reader, time, system.log);
+    this.outputs = new OutputBuffer(id, actor, committer, outbox, reader, time);
     committer.load();
   }
 

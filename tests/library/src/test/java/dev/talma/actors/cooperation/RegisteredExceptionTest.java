@@ -18,7 +18,6 @@ import dev.talma.Request;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.codec.Converters;
 import dev.talma.codec.RemoteCause;
-import dev.talma.durable.RepeatedFailure;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
@@ -333,13 +332,12 @@ class RegisteredExceptionTest {
   }
 
   @Test
-  void repeatedAskOnceGivesTheStoredText() {
+  void repeatedAskOnceGivesTheRegisteredClass() {
     for (int node = 0; node < 2; node++) {
       ActorRef<Account> account = accountOn(node, TYPES.getLast());
       assertInstanceOf(NoFunds.class, causeOf(() -> account.askOnce("1", new Pay("fail"))));
       Throwable again = causeOf(() -> account.askOnce("1", new Pay("fail")));
-      assertEquals(node == 0 ? RepeatedFailure.class : RemoteCause.class, again.getClass());
-      assertEquals(NoFunds.class.getName() + ": planned", again.getMessage());
+      assertEquals("planned", assertInstanceOf(NoFunds.class, again).getMessage());
     }
   }
 }

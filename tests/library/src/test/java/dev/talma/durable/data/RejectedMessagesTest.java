@@ -1,5 +1,8 @@
 package dev.talma.durable.data;
 
+import java.util.function.BiConsumer;
+import java.util.concurrent.CompletableFuture;
+import dev.talma.ReplyTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -140,6 +143,70 @@ class RejectedMessagesTest extends DataTestBase {
                             }))
             .withConstantInitialState());
     assertEquals(sends, awaitParked().isPartlyDone());
+  }
+
+  /// Bob defers the credit, and deals with it at a second message.
+  private void payAndDefer(Style style, BiConsumer<ReplyTo<Integer>, Context<Add>> later) {
+    purses = new Purses(style);
+    var deferred = new CompletableFuture<ReplyTo<Integer>>();
+    purses.scripts.put(
+        "bob",
+        (balance, add, ctx) -> {
+          if (add.coins() == 30) {
+            deferred.complete(ctx.deferReply(add));
+          } else {
+            later.accept(deferred.join(), ctx);
+            ctx.reply(add, balance);
+          }
+          return balance;
+        });
+    pay(purses.type);
+    Await.until("the credit is deferred", PATIENCE, deferred::isDone);
+    int _ = system().actor(purses.type, "bob").ask(new Add(1));
+  }
+
+  private void fail(ReplyTo<Integer> credit) {
+    rejections.incrementAndGet();
+    credit.fail(new IllegalStateException("over the limit"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FUNCTION, false", "LOOP, true", "SERVER, false"})
+  @Tag("DU-53")
+  void laterFailureOfADeferredReplyParksTheCredit(Style style, boolean isInOtherThread) {
+    payAndDefer(
+        style,
+        (credit, _) -> {
+          if (isInOtherThread) {
+            Thread.startVirtualThread(() -> fail(credit));
+          } else {
+            fail(credit);
+          }
+        });
+    ParkedWork.Item item = awaitParked();
+    assertEquals(true, item.isPartlyDone());
+
+    crash();
+    purses.scripts.remove("bob");
+    system().parkedWork().retry(item.id());
+    awaitBalance("bob", 130);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  @Tag("DU-53")
+  void laterFailureParksNothingAfterAReplyOrWithARefund(boolean refunds) {
+    payAndDefer(
+        Style.FUNCTION,
+        (credit, ctx) -> {
+          if (refunds) {
+            purses.of(ctx, "refunds").send(new Add(30));
+          } else {
+            credit.reply(0);
+          }
+          fail(credit);
+        });
+    assertEquals(0, system().parkedWork().count());
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.ActorType;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.support.CalendarReminderFormat;
@@ -29,9 +30,16 @@ public final class CalendarReminderCodec {
   }
 
   /// {@return the message of any reminder} Also reads its schedule, before that is needed.
-  public static Object decode(String stored, Translator translator) {
+  public static Object decode(String stored, ActorType<?> type, Translator translator) {
     Optional<Schedule> _ = schedule(stored);
-    return translator.readMessage(CalendarReminderFormat.message(stored));
+    return message(stored, type, translator);
+  }
+
+  /// {@return the message of any reminder}
+  static Object message(String stored, ActorType<?> type, Translator translator) {
+    return StoredTimeoutFormat.read(stored, type, translator)
+        .map(Object.class::cast)
+        .orElseGet(() -> translator.readMessage(CalendarReminderFormat.message(stored)));
   }
 
   /// @throws UnreadableStateException if no module knows the schedule

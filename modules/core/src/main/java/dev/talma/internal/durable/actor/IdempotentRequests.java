@@ -146,7 +146,7 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
     if (note.isPresent() && hasOtherClass(again, note.get())) {
       return refusal(again, "it was a " + note.get().kind(), null, null);
     }
-    Throwable failure = note.flatMap(RequestNote::failure).map(RepeatedFailure::new).orElse(null);
+    Throwable failure = note.flatMap(RequestNote::failure).map(this::readFailure).orElse(null);
     Object reply = null;
     if (failure == null && !first.reply().reply().isEmpty()) {
       try {
@@ -164,6 +164,10 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
       return new AskFailure.Failed(failure);
     }
     return reply == null ? new AskFailure.HandledBefore(actor.host()) : reply;
+  }
+
+  private Throwable readFailure(String text) {
+    return actor.translator().readFailure(text).orElseGet(() -> new RepeatedFailure(text));
   }
 
   private boolean hasOtherClass(DurableWork.Request again, RequestNote first) {

@@ -1,5 +1,8 @@
 package dev.talma.internal.durable.actor;
 
+import java.util.function.Consumer;
+import dev.talma.internal.durable.delivery.StoredFailureFactory;
+import dev.talma.durable.StoredFailure;
 import dev.talma.ActorStoppingException;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.internal.durable.commit.UnitOfWork;
@@ -25,6 +28,11 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
 
   /// The work that the current unit of work has handled completely.
   private List<DurableWork> finished = Collections.emptyList();
+
+  /// The handled messages whose deferred replies the current unit of work has failed.
+  private List<LateRejection> rejected = Collections.emptyList();
+
+  private record LateRejection(StoredFailure item, Consumer<StoredFailure> onParked) {}
 
   IncomingWorkFilter(
       DurableActorDependencies actor,
@@ -80,6 +88,19 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
     }
   }
 
+  /// Parks a message that an earlier unit of work has handled, as a message of this actor to itself. As
+  /// with `ctx.fail`, nothing is parked if the actor reacts with a stored message, such as a refund.
+  public void rejectHandled(
+      DurableWork.Message work, Object message, Throwable cause, Consumer<StoredFailure> onParked) {
+    if (work.isComplete) {
+      StoredFailure item =
+          StoredFailureFactory.rejectedLater(
+              actor.id(), actor.translator().writeMessage(message), cause, actor.time().now());
+      rejected = LazyCollections.writable(rejected);
+      rejected.add(new LateRejection(item, onParked));
+    }
+  }
+
   List<DurableWork> finished() {
     return finished;
   }
@@ -89,11 +110,18 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
     for (DurableWork work : end.own()) {
       record(work, finished.contains(work), end.hasEffects(), end.unit());
     }
-    finished.clear();
+    if (end.unit().sent.isEmpty()) {
+      for (LateRejection each : rejected) {
+        end.unit().put(each.item);
+        end.unit().outputs.add(() -> each.onParked.accept(each.item));
+      }
+    }
+    discardUnitOfWork();
   }
 
   @Override
   public void discardUnitOfWork() {
+    rejected.clear();
     finished.clear();
   }
 
@@ -113,6 +141,7 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
         }
         unit.outputs.add(deduplicator.rejected(message));
       } else if (isFinished) {
+        message.isComplete = true;
         deduplicator.complete(message, unit, now);
       } else {
         deduplicator.begin(message, unit, now);

@@ -5,7 +5,6 @@ import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.io.StoreWriter;
-import dev.talma.internal.support.CalendarReminderFormat;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.Schedule;
 import java.util.ArrayList;
@@ -57,7 +56,7 @@ record ReminderDeserializer(DurableActorDependencies actor, ReminderRetries retr
 
   private Object message(String key, String stored) {
     try {
-      return actor.translator().readMessage(CalendarReminderFormat.message(stored));
+      return CalendarReminderCodec.message(stored, actor.type(), actor.translator());
     } catch (RuntimeException unreadable) {
       return new UnreadableReminder(explained(key, unreadable), false);
     }

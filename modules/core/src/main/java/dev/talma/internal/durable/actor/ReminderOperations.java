@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.plumbing.StoredTimeout;
 import dev.talma.Context;
 import dev.talma.durable.StoredTimer;
 import dev.talma.spi.Schedule;
@@ -32,8 +33,10 @@ public final class ReminderOperations {
 
   /// Sets a reminder, or replaces the reminder with the same key.
   public void remind(String key, long delayNanos, @Nullable Duration period, Object message) {
-    String text = actor.translator().writeMessage(message);
-
+    String text =
+        message instanceof StoredTimeout timeout
+            ? StoredTimeoutFormat.write(timeout, actor)
+            : actor.translator().writeMessage(message);
     var timer = new StoredTimer(key, reminders.due(delayNanos), Optional.ofNullable(period), text);
     reminders.set(new ReminderEntry(timer, detached(message)), isStarting);
   }
@@ -74,6 +77,11 @@ public final class ReminderOperations {
   /// {@return a message that later units of work cannot change, even if it contains a list of the
   /// state}
   private Object detached(Object message) {
+    if (message instanceof StoredTimeout(boolean isOfState, Object name, Object content)) {
+      return actor.type().protocol().isInstance(content)
+          ? new StoredTimeout(isOfState, name, detached(content))
+          : message;
+    }
     return state.canChangeInPlace() ? actor.translator().copyMessage(message) : message;
   }
 }

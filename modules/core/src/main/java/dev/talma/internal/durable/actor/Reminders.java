@@ -8,7 +8,6 @@ import dev.talma.internal.durable.delivery.StoredFailureFactory;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.StoredExceptionFormat;
 import dev.talma.internal.durable.io.WakeUpIntervals;
-import dev.talma.internal.support.CalendarReminderFormat;
 import dev.talma.internal.support.LazyCollections;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.FinalRefusal;
@@ -274,7 +273,7 @@ public final class Reminders implements UnitOfWorkChangeSource {
   /// Lets a parked reminder come again.
   public void release(StoredFailure failure) {
     Object message =
-        actor.translator().readMessage(CalendarReminderFormat.message(failure.message()));
+        CalendarReminderCodec.message(failure.message(), actor.type(), actor.translator());
     ReminderEntry entry = ReminderEntry.released(failure, message);
     replace(entry.slot(), entry);
     arm(entry, false);

@@ -11,7 +11,6 @@ import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.BlockingStoreReader;
 import dev.talma.internal.durable.io.Committer;
-import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.MessageIdGenerator;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.OutputAwaitingCommit;
@@ -48,7 +47,6 @@ public final class OutputBuffer {
   private final Outbox outbox;
   private final BlockingStoreReader reader;
   private final TimeSource time;
-  private final DurabilityLogging log;
 
   /// Null between two units of work, because an idle actor needs none.
   private @Nullable UnitOfWork unit;
@@ -65,15 +63,13 @@ public final class OutputBuffer {
       Committer committer,
       Outbox outbox,
       BlockingStoreReader reader,
-      TimeSource time,
-      DurabilityLogging log) {
+      TimeSource time) {
     this.id = id;
     this.actor = actor;
     this.committer = committer;
     this.outbox = outbox;
     this.reader = reader;
     this.time = time;
-    this.log = log;
   }
 
   /// {@return the current unit of work}
@@ -122,6 +118,11 @@ public final class OutputBuffer {
   /// Whether the current unit of work has an output.
   public boolean hasOutputs() {
     return unit != null && !unit.outputs.isEmpty();
+  }
+
+  /// Whether the current unit of work has a message that the store will keep.
+  public boolean hasStoredMessages() {
+    return unit != null && !unit.sent.isEmpty();
   }
 
   /// {@return the outputs of the current unit of work to a [receiver][OutputAwaitingCommit#receiver()]}
@@ -194,8 +195,8 @@ public final class OutputBuffer {
   /// @param needsCopy whether a later unit can change a part of the message in place
   /// @param check gets the receiver before the message is stored, and may reject it
   /// @return false if the message belongs to this process, and so is not stored: it contains a
-  ///   reference to an actor without a name, or the receiver's protocol has no text
-  /// @throws IllegalArgumentException if a value in the message cannot be stored
+  ///   reference to an actor without a name
+  /// @throws IllegalArgumentException if the message, or the receiver's protocol, cannot be stored
   public boolean send(
       ActorId to,
       ActorType<?> receiver,
@@ -227,8 +228,11 @@ public final class OutputBuffer {
     } catch (CompletionException failed) {
       Throwable cause = Objects.requireNonNull(failed.getCause());
       if (cause instanceof IllegalArgumentException && !receiver.isDurable()) {
-        log.notTranslated(receiver, cause);
-        return Optional.empty();
+        throw new IllegalArgumentException(
+            "%s cannot send %s to %s, because no store can keep the messages of that type, so a crash would lose this one. Nothing was sent. Give the receiver messages that can be stored; or, if the message may be lost, send it with ctx.ask, or through an actor from ctx.spawn. %s"
+                .formatted(actor, message.getClass().getName(), to, cause.getMessage())
+                .transform(PlainText::of),
+            cause);
       }
       actor.inProgress().forEach(DurableWork::markDisturbed); // the receiver cannot start
       throw cause instanceof RuntimeException known ? known : failed;

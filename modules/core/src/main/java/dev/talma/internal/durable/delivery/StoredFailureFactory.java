@@ -1,5 +1,7 @@
 package dev.talma.internal.durable.delivery;
 
+import dev.talma.internal.durable.io.StoredExceptionFormat;
+import dev.talma.internal.durable.io.MessageIdGenerator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
@@ -26,6 +28,18 @@ public final class StoredFailureFactory {
         message.number(),
         message.sent(),
         message.message());
+  }
+
+  /// {@return the parked entry of a handled message whose deferred reply has failed} Its sender has
+  /// deleted the message, so the entry belongs to the receiver.
+  public static StoredFailure rejectedLater(
+      ActorId receiver, String message, Throwable cause, Instant now) {
+    var why = new IllegalStateException("The receiver has failed its deferred reply", cause);
+    return after(
+        of(receiver, new StoredMessage(MessageIdGenerator.next(false), receiver, now, message)),
+        new RetryDecision.Parked(StoredFailure.Status.PARTLY_DONE, 1),
+        now,
+        StoredExceptionFormat.withTrace(why));
   }
 
   public static StoredFailure first(

@@ -30,6 +30,9 @@ public interface ActorHost {
   /// Whether the actor is handling a message of any kind.
   boolean isHandling();
 
+  /// Whether the run ends before the next message.
+  boolean takesNoMoreMessages();
+
   /// {@return the work that the actor is handling}
   List<DurableWork> inProgress();
 

@@ -1,0 +1,78 @@
+package dev.talma.otp;
+
+import dev.talma.Context;
+import dev.talma.plumbing.StoredTimeout;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Keeps the state timeout and the named timeouts of a durable machine as reminders.
+///
+/// A state timeout names its state, and never comes in another one. For example, a restore hook may
+/// replace the state without a transition.
+final class StoredTimeouts<M> {
+  private final Context<M> ctx;
+
+  StoredTimeouts(Context<M> ctx) {
+    this.ctx = ctx;
+  }
+
+  /// @param state the state in which the machine is after the current transition
+  @SuppressWarnings("unchecked") // only the server itself sees the message
+  void set(TimeoutKey key, Duration time, Object content, Object state) {
+    boolean isOfState = key.kind() == TimeoutKey.Kind.STATE;
+    var timeout = new StoredTimeout(isOfState, isOfState ? nameOf(state) : key.name(), content);
+    ctx.remind(reminderKey(key), time, (M) timeout);
+  }
+
+  void cancel(TimeoutKey key) {
+    ctx.cancelReminder(reminderKey(key));
+  }
+
+  /// {@return when a timeout is due; empty if it is not set}
+  Optional<Instant> due(TimeoutKey key, Object state) {
+    Optional<? extends Context.Reminder<?>> reminder = ctx.reminder(reminderKey(key));
+    return reminder
+        .filter(it -> it.message() instanceof StoredTimeout timeout && belongsTo(timeout, state))
+        .map(Context.Reminder::due);
+  }
+
+  static TimeoutKey keyOf(StoredTimeout timeout) {
+    return timeout.isOfState() ? TimeoutKey.STATE : TimeoutKey.named(timeout.name());
+  }
+
+  /// Whether a timeout may come in a state. If the state has no constant or class with the stored name
+  /// any more, that name was changed, and the timeout comes.
+  static boolean belongsTo(StoredTimeout timeout, Object state) {
+    return !timeout.isOfState()
+        || timeout.name().equals(nameOf(state))
+        || !namesBeside(state).contains(timeout.name());
+  }
+
+  private static String nameOf(Object state) {
+    return state instanceof Enum<?> constant ? constant.name() : state.getClass().getSimpleName();
+  }
+
+  /// {@return the names of the constants of a state's enum, or of the classes of its sealed interfaces}
+  private static List<String> namesBeside(Object state) {
+    return state instanceof Enum<?> constant
+        ? Stream.of(constant.getDeclaringClass().getEnumConstants()).map(StoredTimeouts::nameOf).toList()
+        : Stream.of(state.getClass().getInterfaces())
+            .filter(Class::isSealed)
+            .flatMap(it -> Stream.of(it.getPermittedSubclasses()))
+            .map(Class::getSimpleName)
+            .toList();
+  }
+
+  /// Equal texts of different classes, as of `7` and `"7"`, are different names.
+  private static String reminderKey(TimeoutKey key) {
+    if (key.kind() == TimeoutKey.Kind.STATE) {
+      return "talma:state timeout";
+    }
+    return key.name() instanceof Enum<?> constant
+        ? "talma:timeout " + constant.getDeclaringClass().getSimpleName() + "." + constant.name()
+        : "talma:timeout " + key.name().getClass().getSimpleName() + " " + key.name();
+  }
+}
