@@ -1,5 +1,7 @@
 package dev.talma.durable;
 
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.decide.FailureClassification;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -240,9 +242,10 @@ class ErasingConstructorTest {
     assertEquals(2, findings.size(), findings::toString);
     assertTrue(findings.stream().allMatch(it -> it.contains("@FromFields")), findings::toString);
     try (var system = third.deploy(file)) {
-      assertThrows(
+      var unreadable = assertThrows(
           RequestFailedException.class,
           () -> system.actor(third.shops, "main").askOnce("1", new Stage3.Buy()));
+      assertEquals(FailureClassification.STUCK, FailureClassification.of(Call.Kind.ASK, unreadable));
       var payout = third.payouts.on(system, "1");
       payout.deliver("approval", new Approved());
       Await.until("the payout is stuck", () -> payout.status().phase() == Phase.STUCK);

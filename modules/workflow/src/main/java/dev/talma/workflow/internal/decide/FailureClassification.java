@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.AskException;
 import dev.talma.ExitReason;
 import dev.talma.NotAnsweredException;
@@ -32,8 +33,16 @@ public enum FailureClassification {
     };
   }
 
+  /// Whether the actor has rejected a request. It has not if it has booked the payment, and cannot read
+  /// its stored reply. From another node, that cause has only the name of its class.
+  public static boolean isRejection(RequestFailedException failed) {
+    Throwable cause = failed.getCause() == null ? null : failed.getCause().getCause();
+    return cause == null || !cause.toString().startsWith(UnreadableStateException.class.getName());
+  }
+
   private static FailureClassification ofRequest(Throwable thrown) {
     return switch (thrown) {
+      case RequestFailedException failed when !isRejection(failed) -> STUCK;
       case RequestFailedException _, WorkflowFailedException _ -> LAST;
       case NotAnsweredException _ -> FAILED;
       case TargetStoppedException stopped when stopped.reason() instanceof ExitReason.Crashed ->

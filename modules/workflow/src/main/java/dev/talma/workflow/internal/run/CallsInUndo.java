@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.workflow.internal.decide.FailureClassification;
 import dev.talma.RequestFailedException;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.Workflow;
@@ -51,7 +52,7 @@ final class CallsInUndo {
     try {
       return code.run(Call.key(undo.key(), call, undo.refusals().getOrDefault(call.name(), 0)));
     } catch (RequestFailedException refused) {
-      if (call.kind() == Kind.ASK) {
+      if (call.kind() == Kind.ASK && FailureClassification.isRejection(refused)) {
         calls.countRejectedAsk(call.name());
       }
       throw ApiAccess.get().failed(call, AttemptExecutor.failureOf(refused));
