@@ -150,6 +150,10 @@ public final class ClusterSettings {
   /// environment a name of its own: clusters with seeds that have the same name merge when they
   /// meet. To rename a running cluster, stop all its nodes first.
   ///
+  /// The database remembers which cluster runs each durable type. A node with another name does not
+  /// start on these data until an operator adopts them, so staging does not repeat the stored work of
+  /// production. The default name is neither stored nor compared.
+  ///
   /// @param value any string
   public ClusterSettings withClusterName(String value) {
     return with(copy -> copy.clusterName = value);

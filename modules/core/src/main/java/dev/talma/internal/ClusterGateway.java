@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import java.util.stream.Collectors;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -81,6 +82,20 @@ public final class ClusterGateway implements Gateway {
   @Override
   public void runNoNamedActors() {
     system.registry().runNone();
+  }
+
+  @Override
+  public void claimStoredData(String cluster) {
+    SystemStorage storage = system.storageIfAny();
+    if (storage != null) {
+      Extension node = system.extension().orElseThrow();
+      storage.durable.claim(
+          cluster,
+          system.registry().knownTypes().stream()
+              .filter(it -> it.isDurable() && node.runs(it))
+              .map(ActorType::name)
+              .collect(Collectors.toSet()));
+    }
   }
 
   @Override

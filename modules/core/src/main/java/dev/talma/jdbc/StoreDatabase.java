@@ -1,5 +1,6 @@
 package dev.talma.jdbc;
 
+import java.util.Set;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -16,6 +17,19 @@ public interface StoreDatabase {
   /// @return completes when the tables are ready, or when the store has failed for another reason
   ///   than a lock
   CompletionStage<?> migration();
+
+  /// Says which cluster runs some types. From now on, the store rejects each use of these types if
+  /// the database has the name of another cluster for one of them. Never waits.
+  ///
+  /// @param cluster the name of the cluster
+  /// @param types the names of the durable types that this node runs
+  void claim(String cluster, Set<String> types);
+
+  /// Compares the [claims][#claim] with the database, and stores the new ones. The first use of a
+  /// claimed type does that, too.
+  ///
+  /// @return why this node must not run its types; empty if it may, or if there are no tables yet
+  Optional<String> confirmClaims();
 
   /// Sets the listener for confirmed commits that are lost, as when a standby that lags is promoted.
   ///

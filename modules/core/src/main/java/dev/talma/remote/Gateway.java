@@ -71,6 +71,13 @@ public interface Gateway {
   /// does not look for actors that have to run. Call this method before [#learn].
   void runNoNamedActors();
 
+  /// Marks the durable types that this node runs as those of a cluster, in the database. Call it
+  /// before the node joins.
+  ///
+  /// @param cluster the name of the cluster
+  /// @throws IllegalStateException if the stored data of such a type belong to another cluster
+  void claimStoredData(String cluster);
+
   /// Called when a node uses its registered type instead of the copy that a call has passed. Warns
   /// once if only the copy is durable or strict.
   ///

@@ -25,6 +25,8 @@ public enum MarkKind {
   /// A system has had the type in `withTypes`, so only such systems change its SQL calls, and other
   /// systems may store work for it.
   CALLS,
+  /// The cluster that runs a type. The column `name` has the name of the cluster.
+  CLUSTER,
   /// See [dev.talma.durable.CrashMarks].
   CRASH;
 

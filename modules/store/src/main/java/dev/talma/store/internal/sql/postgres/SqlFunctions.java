@@ -55,7 +55,12 @@ public final class SqlFunctions {
 
   /// See [dev.talma.jdbc.SqlCatalog#register]. Only the first start of a type writes.
   public static boolean register(JdbcSession session, String type) throws SQLException {
-    return session.finds(MAY_MARK) && MarkKind.CALLS.writeIfAbsent(session, type);
+    return mayMark(session) && MarkKind.CALLS.writeIfAbsent(session, type);
+  }
+
+  /// Whether a session may write to `talma_mark`.
+  public static boolean mayMark(JdbcSession session) throws SQLException {
+    return session.finds(MAY_MARK);
   }
 
   /// See [dev.talma.jdbc.SqlCatalog#publish] and [dev.talma.jdbc.SqlCatalog#offer].

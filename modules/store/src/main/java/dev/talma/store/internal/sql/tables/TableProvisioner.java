@@ -1,5 +1,7 @@
 package dev.talma.store.internal.sql.tables;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
@@ -28,6 +30,9 @@ public final class TableProvisioner {
 
   private volatile boolean isReady;
 
+  /// The claims that the database has not accepted yet.
+  private volatile @Nullable ClusterClaims claims;
+
   public TableProvisioner(Sessions sessions, SqlDialect dialect) {
     this.sessions = sessions;
     this.dialect = dialect;
@@ -49,13 +54,39 @@ public final class TableProvisioner {
 
   /// As [#require()], for a type that the system runs.
   ///
-  /// @throws UnreadableStateException if other tables hold the type
+  /// @throws UnreadableStateException if other tables hold the type, or another cluster runs it
   public void require(String type) {
     if (!checked.contains(type)) {
       add(type);
       require();
+      ClusterClaims pending = claims;
+      if (pending != null && pending.covers(type)) {
+        Optional<String> rejection = confirmClaims();
+        if (rejection.isPresent()) {
+          throw new UnreadableStateException(rejection.get());
+        }
+      }
       check(type);
     }
+  }
+
+  /// See [dev.talma.jdbc.StoreDatabase#claim].
+  public void claim(String cluster, Set<String> run) {
+    claims = new ClusterClaims(sessions, dialect, cluster, run);
+    checked.removeAll(run);
+  }
+
+  /// See [dev.talma.jdbc.StoreDatabase#confirmClaims].
+  public synchronized Optional<String> confirmClaims() {
+    ClusterClaims pending = claims;
+    if (pending == null || !exist(Set.of())) {
+      return Optional.empty();
+    }
+    Optional<String> rejection = pending.claim();
+    if (rejection.isEmpty()) {
+      claims = null;
+    }
+    return rejection;
   }
 
   /// Makes the tables ready, unless only tables of other systems are in sight.
