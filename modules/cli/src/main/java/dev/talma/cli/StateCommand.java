@@ -142,6 +142,10 @@ final class StateCommand {
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
       @Mixin StoreOptions database,
+      @Option(
+              names = "--drop-messages",
+              description = "Also deletes the actor's messages that have not reached their receivers.")
+          boolean dropsMessages,
       @Mixin InterventionClient requests,
       @Mixin ResultPrinter output)
       throws InterruptedException {
@@ -150,8 +154,8 @@ final class StateCommand {
       if (!store.hasData(actor)) {
         throw CommandFailure.notFound("The store has no data of " + actor);
       }
-      var change =
-          new InterventionClient.Change(Intervention.erase(actor, InterventionClient.BY), name);
+      Intervention erasure = Intervention.erase(actor, InterventionClient.BY);
+      var change = new InterventionClient.Change(dropsMessages ? erasure.withOverride() : erasure, name);
       return requests.make(List.of(change), store, output);
     }
   }

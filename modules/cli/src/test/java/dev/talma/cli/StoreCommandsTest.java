@@ -43,6 +43,8 @@ class StoreCommandsTest {
     record Place(long cents) implements Payment {}
 
     record Charge(long cents) implements Payment {}
+
+    record Pass(long cents) implements Payment {}
   }
 
   private final AtomicBoolean isBankDown = new AtomicBoolean(true);
@@ -85,6 +87,10 @@ class StoreCommandsTest {
               case Payment.Place(long cents) -> {
                 ctx.remind("charge", Duration.ZERO, new Payment.Charge(cents));
                 yield paid;
+              }
+              case Payment.Pass(long cents) -> {
+                ctx.system().actor(payments, "bank").send(new Payment.Charge(cents));
+                yield paid - cents;
               }
               case Payment.Charge _ when isBankDown.get() ->
                   throw new IllegalStateException("declined " + NAME);
@@ -167,6 +173,23 @@ class StoreCommandsTest {
           1);
       assertEquals(0, shop.parkedWork().count());
       Run.of("state", "erase", "payment", NAME, store).fails(3, "no data of payment:47");
+    }
+  }
+
+  @Test
+  void operatorErasesSenderOfParkedMessageOnlyWithTheOption() {
+    Path file = folder.resolve("shop.db");
+    String store = "--sqlite=" + file;
+    try (TestSystem shop = shop(Stores.sqlite(file))) {
+      shop.actor(payments, "ada").send(new Payment.Pass(30));
+      shop.await("the charge is parked", () -> shop.parkedWork().count() == 1);
+      Run.servedBy(shop, time, "state", "erase", "payment", "ada", store)
+          .fails(1, "its stored message to payment:bank would be lost");
+      assertEquals(1, shop.parkedWork().count());
+      Run.servedBy(shop, time, "state", "erase", "payment", "ada", "--drop-messages", store)
+          .prints("Done: erase the actor payment:ada, and drop");
+      assertEquals(0, shop.parkedWork().count());
+      Run.of("actions", "list", store).prints("erase-with-messages");
     }
   }
 

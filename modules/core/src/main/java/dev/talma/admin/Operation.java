@@ -25,6 +25,7 @@ public record Operation(Verb verb, List<String> arguments) {
   /// The names of the constants are stored.
   public enum Verb {
     ERASE(1, "erase the actor %s:%s"),
+    ERASE_WITH_MESSAGES(1, "erase the actor %s:%s, and drop its undelivered messages"),
     CANCEL(1, "cancel the workflow %s:%s"),
     ABANDON(1, "abandon the workflow %s:%s"),
     RETRY(1, "retry the workflow %s:%s"),
@@ -93,6 +94,11 @@ public record Operation(Verb verb, List<String> arguments) {
   public boolean isPreview() {
     return verb == Verb.LIST_SIGNALS
         || ((verb == Verb.RERUN || verb == Verb.OVERRIDE) && Rerun.of(this).isPreview());
+  }
+
+  /// Whether this operation erases an actor.
+  public boolean isErasure() {
+    return verb == Verb.ERASE || verb == Verb.ERASE_WITH_MESSAGES;
   }
 
   /// Whether this operation sends a signal, or lists the allowed signals.

@@ -52,7 +52,8 @@ public record Intervention(Action action, String type, String name, String by) {
     return Operation.Verb.SKIP_UNDO.of(type, by, workflow, undo);
   }
 
-  /// {@return a change that [erases][ActorSystem#erase] an actor}
+  /// {@return a change that [erases][ActorSystem#erase] an actor} The change is rejected while a
+  /// stored message from the actor has not arrived, unless you add [#withOverride()].
   ///
   /// @param actor the actor
   /// @param by the operator and the tool, for the log
@@ -188,10 +189,16 @@ public record Intervention(Action action, String type, String name, String by) {
     return Rerun.of(this).withSteps(undone, standing).toIntervention(type, by);
   }
 
-  /// {@return this restart or fork, also for a strict workflow} The laws of workflows do not cover it.
+  /// {@return this change, without the check that would reject it} An erasure then also deletes the
+  /// undelivered messages from its actor. A restart or a fork then also applies to a strict workflow;
+  /// the laws of workflows do not cover that.
   ///
-  /// @throws IllegalStateException if this is no restart and no fork
+  /// @throws IllegalStateException if this is no erasure, no restart and no fork
   public Intervention withOverride() {
+    Operation erasure = Operation.of(this).filter(Operation::isErasure).orElse(null);
+    if (erasure != null) {
+      return Operation.Verb.ERASE_WITH_MESSAGES.of(type, by, erasure.arguments().getFirst());
+    }
     return Rerun.of(this).withOverride().toIntervention(type, by);
   }
 

@@ -148,7 +148,7 @@ final class EachCall implements References {
     events(actors);
     rows(actors, named("account", -round, size));
     operate(actors.getFirst(), flows.getFirst());
-    boolean _ = store.erase(actors.getFirst(), NOW);
+    boolean _ = store.erase(actors.getFirst(), NOW, _ -> true);
     store.keep(actors, NOW);
     boolean _ = store.deleteEmpty(NOW);
     boolean _ = store.clean(OLD.plusSeconds(1), OLD.plusSeconds(1), NOW);

@@ -1,5 +1,6 @@
 package dev.talma.internal.stored;
 
+import dev.talma.admin.UndeliveredMessageException;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -115,12 +116,12 @@ public final class Interventions {
 
   private Optional<String> perform(Operation operation) {
     ActorId actor = actor(operation);
-    if (operation.verb() == Verb.ERASE) {
+    if (operation.isErasure()) {
       ActorId erased = ActionLog.erased(actor);
       return runRecorded(
           List.of(entry(erased, operation.word(), "", new Operable.Before("", "", ""))),
           erased,
-          () -> rejectionUnless(Erasure.erase(system, actor), "The store has no data of " + actor));
+          () -> erase(actor, operation.verb() == Verb.ERASE_WITH_MESSAGES));
     }
     if (operation.verb() == Verb.RELEASE_RETRIES) {
       var before = new Operable.Before("", "", "");
@@ -137,6 +138,15 @@ public final class Interventions {
     operable.before(system, actor.name()).ifPresent(it -> add.accept(actor, it));
     operable.others(system, operation).forEach(add);
     return runRecorded(entries, actor, change);
+  }
+
+  private Optional<String> erase(ActorId actor, boolean dropsMessages) {
+    try {
+      return rejectionUnless(
+          Erasure.erase(system, actor, dropsMessages), "The store has no data of " + actor);
+    } catch (UndeliveredMessageException rejected) {
+      return Optional.of(String.valueOf(rejected.getMessage()));
+    }
   }
 
   private Optional<String> releaseRetries(ActorId all) {

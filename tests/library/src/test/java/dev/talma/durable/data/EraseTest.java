@@ -1,5 +1,6 @@
 package dev.talma.durable.data;
 
+import dev.talma.durable.Intervention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -90,6 +91,9 @@ class EraseTest extends DataTestBase {
         return state + add.text;
       }
       case Person.Letter(String text) when text.equals("block") -> gate.pass();
+      case Person.Letter(String text) when text.startsWith("erase ") -> {
+        letters.add("erased: " + ctx.system().erase(people, text.substring("erase ".length())));
+      }
       case Person.Letter(String text) -> {
         if (refusesLetters) {
           throw new IllegalStateException(text);
@@ -118,6 +122,15 @@ class EraseTest extends DataTestBase {
 
   private String read(String name) {
     return person(name).ask(new Person.Read());
+  }
+
+  private static Intervention erasure(String name) {
+    return Intervention.erase(new ActorId("person", name), "privacy");
+  }
+
+  private void parkLetter(String from, String to) {
+    person(from).ask(new Person.Tell(to, "credit"));
+    clock().jumpUntil(Duration.ofHours(1), () -> assertEquals(1, system().parkedWork().count()));
   }
 
   /// {@return the columns that have the secret}
@@ -158,7 +171,7 @@ class EraseTest extends DataTestBase {
       assertContains("reply.body", traces());
     }
 
-    assertTrue(system().erase(people, "a"));
+    assertTrue(erasure("a").withOverride().carryOut(system()));
     assertEquals(List.of(), traces());
     assertEquals(0, system().parkedWork().count());
     assertEquals(List.of(), system().find(people, start, SECRET, "", 9));
@@ -194,6 +207,77 @@ class EraseTest extends DataTestBase {
     assertEquals(List.of("later"), letters);
     assertEquals("later", read("a"));
     assertEquals(List.of(), traces());
+  }
+
+  @Test
+  @Tag("DA-23")
+  void parkedMessageFromTheActorRejectsTheErasureUntilItIsRetried() {
+    person("a").ask(new Person.Add("kept"));
+    parkLetter("a", "b");
+    String id = system().parkedWork().list(1).getFirst().id();
+
+    var rejection = assertThrows(IllegalStateException.class, () -> system().erase(people, "a"));
+    assertContains("person:a was not erased, because its stored message to person:b", rejection);
+    assertContains(id, rejection);
+    assertContains(id, erasure("a").attempt(system()));
+    assertEquals("kept", read("a"));
+
+    refusesLetters = false;
+    assertTrue(system().parkedWork().retry(id));
+    assertTrue(system().erase(people, "a"));
+    assertEquals("credit", read("b"));
+  }
+
+  @Test
+  @Tag("DA-23")
+  void waitingMessageFromTheActorRejectsTheErasureAndStillArrives() {
+    person("loop").ask(new Person.Tell("b", "credit"));
+    Store store = system().settings().store().orElseThrow();
+    var sender = new ActorId("person", "loop");
+    Await.untilPasses(PATIENCE, () -> assertEquals(1, store.failures(List.of(sender)).size()));
+
+    assertThrows(IllegalStateException.class, () -> store.erase(sender, time.now(), _ -> false));
+    assertContains(
+        "Wait until the receiver has handled it",
+        assertThrows(IllegalStateException.class, () -> system().erase(people, "loop")));
+    refusesLetters = false;
+    clock().jumpUntil(Duration.ofHours(1), () -> assertEquals(List.of("credit"), letters));
+    assertEquals("credit", read("b"));
+  }
+
+  @Test
+  @Tag("DA-23")
+  void erasureWaitsForMessagesThatAreOnTheirWay() {
+    refusesLetters = false;
+    for (String name : List.of("a", "c", "d", "loop")) {
+      person(name).ask(new Person.Add(SECRET));
+      person(name).ask(new Person.Tell("b", "+"));
+      assertTrue(system().erase(people, name));
+    }
+    assertEquals("++++", read("b"));
+  }
+
+  @Test
+  @Tag("DA-23")
+  void receiverErasesTheSenderOfTheMessageThatItHandles() {
+    for (String janitor : List.of("b", "loop")) {
+      letters.clear();
+      person("a").ask(new Person.Add(SECRET));
+      person("a").send(new Person.Tell(janitor, "erase a"));
+      Await.untilPasses(PATIENCE, () -> assertEquals(List.of("erased: true"), letters));
+      assertEquals("", read("a"));
+    }
+    assertEquals(List.of(), traces());
+  }
+
+  @Test
+  @Tag("DA-23")
+  void parkedMessagesToTheActorAreErasedAlsoIfItHasSentThem() {
+    parkLetter("a", "a");
+    assertTrue(system().erase(people, "a"));
+    parkLetter("b", "a");
+    assertTrue(system().erase(people, "a"));
+    assertEquals(0, system().parkedWork().count());
   }
 
   @Test

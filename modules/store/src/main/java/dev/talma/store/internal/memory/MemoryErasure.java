@@ -1,5 +1,8 @@
 package dev.talma.store.internal.memory;
 
+import java.util.function.LongPredicate;
+import dev.talma.durable.StoredMessage;
+import dev.talma.admin.UndeliveredMessageException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.RequestNote;
@@ -43,7 +46,8 @@ public record MemoryErasure(
         || failuresOf(actor).findAny().isPresent();
   }
 
-  public boolean erase(ActorId actor, long epoch, Instant now) {
+  public boolean erase(ActorId actor, long epoch, Instant now, LongPredicate mayDrop) {
+    requireDelivered(actor, mayDrop);
     boolean hadData = hasData(actor);
     var empty = new MemoryActorData();
     empty.epoch = epoch;
@@ -69,6 +73,19 @@ public record MemoryErasure(
     actions.erase(actor);
     entries.put(actor, empty);
     return hadData;
+  }
+
+  private void requireDelivered(ActorId actor, LongPredicate mayDrop) {
+    for (StoredFailure each : failuresOf(actor).toList()) {
+      if (each.status().isParked() && !each.receiver().equals(actor) && !mayDrop.test(each.number())) {
+        throw new UndeliveredMessageException(actor, each.receiver(), Optional.of(each.id()));
+      }
+    }
+    for (StoredMessage each : rowsOf(actor).outbox.values()) {
+      if (!each.target().equals(actor) && !mayDrop.test(each.number())) {
+        throw new UndeliveredMessageException(actor, each.target(), Optional.empty());
+      }
+    }
   }
 
   /// See `EndedActors.deleteUntil`. {@return false: nothing more is left}

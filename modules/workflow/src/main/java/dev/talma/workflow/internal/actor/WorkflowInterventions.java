@@ -244,6 +244,7 @@ public record WorkflowInterventions(
               rerun.isPreview(),
               rerun.isOverride());
       case ERASE,
+          ERASE_WITH_MESSAGES,
           CHANGE_LIMIT,
           SKIP_EVENT,
           RELEASE_RETRIES,

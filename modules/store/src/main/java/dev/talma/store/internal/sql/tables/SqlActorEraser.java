@@ -1,5 +1,8 @@
 package dev.talma.store.internal.sql.tables;
 
+import java.util.function.LongPredicate;
+import java.util.Optional;
+import dev.talma.admin.UndeliveredMessageException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
@@ -27,6 +30,15 @@ public final class SqlActorEraser {
 
   private static final String OWN = " where type = ? and name = ?";
   private static final String TO = " where target_type = ? and target_name = ?";
+
+  private static final String TO_OTHERS = " and (target_type <> type or target_name <> name)";
+  private static final String PARKED_TO_OTHERS =
+      "select target_type, target_name, number, id from talma_failure"
+          + OWN
+          + TO_OTHERS
+          + " and status in ('PARKED', 'PARTLY_DONE')";
+  private static final String WAITING_TO_OTHERS =
+      "select target_type, target_name, number, null from talma_message" + OWN + TO_OTHERS;
 
   private static final List<String> DELETED =
       List.of(
@@ -80,11 +92,12 @@ public final class SqlActorEraser {
     return ActionRows.hasTexts(session, actor);
   }
 
-  public static boolean erase(JdbcSession session, ActorId actor, Instant now) throws SQLException {
+  public static boolean erase(JdbcSession session, ActorId actor, Instant now, LongPredicate mayDrop) throws SQLException {
     String type = actor.type();
     String name = ColumnText.write(actor.name());
     boolean hadRows = StoredMapMarkerColumns.erase(session, actor);
     LoadRows.fence(session, actor, now);
+    requireDelivered(session, actor, mayDrop); // the fenced actor commits no further message
     boolean hadData = hadRows || hasData(session, actor);
     int _ = session.write(EMPTY_STATE, now.plus(Store.LEASE), type, name);
     int _ = session.write(EMPTY_REPLIES, KIND, type, name);
@@ -97,6 +110,26 @@ public final class SqlActorEraser {
     EventWrites.erase(session, actor);
     ActionRows.erase(session, actor);
     return hadData;
+  }
+
+  private static void requireDelivered(JdbcSession session, ActorId actor, LongPredicate mayDrop)
+      throws SQLException {
+    for (String query : List.of(PARKED_TO_OTHERS, WAITING_TO_OTHERS)) {
+      List<UndeliveredMessageException> found = new ArrayList<>();
+      session.read(
+          query,
+          row -> {
+            if (found.isEmpty() && !mayDrop.test(row.getLong(3))) {
+              Optional<String> id = Optional.ofNullable(row.getString(4)).map(ColumnText::read);
+              found.add(new UndeliveredMessageException(actor, ActorReadQueries.actor(row), id));
+            }
+          },
+          actor.type(),
+          ColumnText.write(actor.name()));
+      if (!found.isEmpty()) {
+        throw found.getFirst();
+      }
+    }
   }
 
   private static void eraseMessagesTo(JdbcSession session, ActorId actor, Instant now)
