@@ -79,9 +79,10 @@ public interface Gateway {
   void claimStoredData(String cluster);
 
   /// Called when a node uses its registered type instead of the copy that a call has passed. Warns
-  /// once if only the copy is durable or strict.
+  /// once if only the copy is strict.
   ///
   /// @param copy the type of the call
+  /// @throws IllegalStateException if only the copy is durable
   void onTypeCopyIgnored(ActorType<?> copy);
 
   /// {@return whether the calls of this system's store fail now; false if it has no store}

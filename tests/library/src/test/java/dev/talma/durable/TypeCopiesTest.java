@@ -1,6 +1,9 @@
 package dev.talma.durable;
 
+import org.junit.jupiter.api.function.Executable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
@@ -84,15 +87,49 @@ class TypeCopiesTest {
 
   @Test
   @Tag("N-14")
-  void stubStaysAndIsReportedOnce() {
+  void stubOfADurableTypeHasToBeDurable() {
     run(
         false,
         WALLET.durable(),
         system -> {
-          assertEquals(7, system.actor(wallets(7), "ada").ask(new Add(0)));
-          assertEquals(7, system.actor(wallets(7), "bob").ask(new Add(0)));
+          var ada = system.actor(WALLET, "ada");
+          assertRejected(() -> system.actor(wallets(7), "ada"));
+          assertEquals(0, ada.ask(new Add(0)));
+          assertEquals(7, system.actor(wallets(7).durable(), "bob").ask(new Add(0)));
         });
-    assertEquals(1, log.all("wallet runs without durable()").size());
+  }
+
+  @Test
+  @Tag("N-14")
+  void stubOfATypeInMemoryRunsAsItIs() {
+    run(
+        false,
+        WALLET,
+        system -> assertEquals(7, system.actor(wallets(7), "ada").ask(new Add(0))));
+  }
+
+  @Test
+  @Tag("N-14")
+  void clusterRunsItsDurableTypeForEachCopy() {
+    run(
+        true,
+        WALLET.durable(),
+        system -> assertEquals(0, system.actor(wallets(7), "ada").ask(new Add(0))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("N-14")
+  void secondFormOfAnUnregisteredTypeIsRejected(boolean beginsDurable) {
+    try (var system = ActorSystem.create("bank", s -> s.withStore(store))) {
+      var _ = system.actor(beginsDurable ? WALLET.durable() : WALLET, "ada");
+      assertRejected(() -> system.actor(beginsDurable ? WALLET : WALLET.durable(), "bob"));
+    }
+  }
+
+  private static void assertRejected(Executable call) {
+    String message = String.valueOf(assertThrows(IllegalStateException.class, call).getMessage());
+    assertTrue(message.contains("Two actor types have the name \"wallet\", and only"), message);
   }
 
   @Test
@@ -116,17 +153,10 @@ class TypeCopiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 0", "true, 1"})
+  @ValueSource(booleans = {false, true})
   @Tag("N-14")
-  void durableCopyIsLostOnlyInACluster(boolean inCluster, int warnings) {
-    run(
-        inCluster,
-        WALLET,
-        system -> {
-          system.actor(WALLET.durable(), "ada").ask(new Add(1));
-          system.actor(WALLET.durable(), "bob").ask(new Add(1));
-        });
-    assertEquals(warnings, log.all("runs without durable()").size());
+  void durableCopyOfARegisteredTypeInMemoryIsRejected(boolean inCluster) {
+    run(inCluster, WALLET, system -> assertRejected(() -> system.actor(WALLET.durable(), "ada")));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.talma.internal.named;
 
+import dev.talma.spi.PlainText;
 import dev.talma.ActorType;
 import dev.talma.admin.Operable;
 import dev.talma.internal.observe.RuntimeLog;
@@ -8,42 +9,56 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Decides between two [ActorType] objects of one name: the type that the system knows, and the copy
-/// that a call passes. Warns once for each name if the choice loses a guarantee.
+/// that a call passes. Rejects a copy if actors could run in memory although one of the two is
+/// durable. Warns once for each name if a workflow loses its strictness.
 ///
 /// *Threading*: any thread.
 final class DuplicateTypeResolver {
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-  /// {@return the type with which a system without a cluster starts an actor}
+  /// Checks a copy before it is used. After `withTypes(WALLET.durable())`, a call with `WALLET` is
+  /// accepted, because the registered type runs. After `withTypes(WALLET)`, a call with
+  /// `WALLET.durable()` is rejected, because the same wallet may already run in memory.
   ///
-  /// After `withTypes(WALLET.durable())`, a call with `WALLET` must store the balance, as it does in a
-  /// cluster. A copy with another factory can be the stub of a test, so that copy runs as it is.
+  /// @param isNode whether the system is a cluster node, which always runs the known type
+  /// @throws IllegalStateException if the copy must not be used
+  void check(
+      ActorType<?> known, ActorType<?> copy, List<ActorType<?>> registered, boolean isNode) {
+    if (known.isDurable() != copy.isDurable()
+        && !(isNode ? known.isDurable() : standsFor(known, copy, registered))) {
+      throw new IllegalStateException(
+          "Two actor types have the name \"%s\", and only the %s is durable, so actors would lose their states. Put durable() into the declaration of the type, and use that object in withTypes and in all calls. A stub in a test needs durable(), too"
+              .formatted(
+                  PlainText.of(known.name()),
+                  known.isDurable() ? "one that the system knows" : "one of this call"));
+    }
+  }
+
+  /// {@return the type with which a system without a cluster starts an actor} A copy with another
+  /// factory can be the stub of a test, so that copy runs as it is.
   <M> ActorType<M> choose(ActorType<M> known, ActorType<M> copy, List<ActorType<?>> registered) {
-    if (known.isDurable()
-        && !copy.isDurable()
-        && known.factory().equals(copy.factory())
-        && registered.contains(known)) {
+    if (standsFor(known, copy, registered)) {
       return copy.hasTrialMoves() ? known.withTrialMoves() : known;
     }
     warnOfLoss(copy, known);
     return copy;
   }
 
+  private static boolean standsFor(
+      ActorType<?> known, ActorType<?> copy, List<ActorType<?>> registered) {
+    return known.isDurable()
+        && !copy.isDurable()
+        && known.factory().equals(copy.factory())
+        && registered.contains(known);
+  }
+
   void warnOfLoss(ActorType<?> running, ActorType<?> ignored) {
-    if (ignored.isDurable() && !running.isDurable()) {
-      warn(running, "durable()");
-    } else if (isStrict(ignored) && !isStrict(running)) {
-      warn(running, "strict()");
+    if (isStrict(ignored) && !isStrict(running) && warned.add(running.name())) {
+      RuntimeLog.logLostTypeOption(running.name(), "strict()");
     }
   }
 
   private static boolean isStrict(ActorType<?> type) {
     return Operable.of(type).filter(Operable::isStrict).isPresent();
-  }
-
-  private void warn(ActorType<?> type, String option) {
-    if (warned.add(type.name())) {
-      RuntimeLog.logLostTypeOption(type.name(), option);
-    }
   }
 }

@@ -132,6 +132,15 @@ public final class NamedActorRegistry {
               + ", the other one "
               + type.protocol().getName()
               + "; rename one of them");
+    } else if (known != type) {
+      checkCopy(known, type);
+    }
+  }
+
+  /// A client runs no actors, so it does not matter which form of a type the client knows.
+  private void checkCopy(ActorType<?> known, ActorType<?> copy) {
+    if (!runsNone) {
+      duplicateTypes.check(known, copy, system.settings().types(), system.extension().isPresent());
     }
   }
 
@@ -222,10 +231,11 @@ public final class NamedActorRegistry {
     return known == given ? given : duplicateTypes.choose(known, given, system.settings().types());
   }
 
-  /// Warns if a call has passed a copy of a registered type, and only the copy is durable or
-  /// strict. See [dev.talma.remote.Gateway#onTypeCopyIgnored].
+  /// See [dev.talma.remote.Gateway#onTypeCopyIgnored].
   public void onTypeCopyIgnored(ActorType<?> copy) {
-    duplicateTypes.warnOfLoss(types.getOrDefault(copy.name(), copy), copy);
+    ActorType<?> known = types.getOrDefault(copy.name(), copy);
+    checkCopy(known, copy);
+    duplicateTypes.warnOfLoss(known, copy);
   }
 
   private static <M> Actor<M> createActor(ActorType<M> type, String name) {
