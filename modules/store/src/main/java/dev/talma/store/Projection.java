@@ -48,7 +48,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// *Failure*: a failing event stops only this projection, which tries again after growing pauses of
 /// up to 30 s. Only [#skip] passes the event. If the store lacks events that the projection has
-/// applied, as after a restore, the projection stops: see [#resumeAfter].
+/// applied, as after a restore, the projection stops: see [#resumeAfter]. It also stops if the
+/// retention has deleted events that it has not applied: see [#acceptGap].
 ///
 /// *Threading*: any thread. A projection polls in real time, also in a system on virtual time.
 public final class Projection {
@@ -56,6 +57,7 @@ public final class Projection {
 
   private final EventFeed<?> feed;
   private final ProjectionTarget target;
+  private final boolean beginsNow;
   private final ActorType<ProjectionCommand> actors;
 
   /// Applies events with SQL.
@@ -100,6 +102,7 @@ public final class Projection {
   private Projection(EventFeed<?> feed, ProjectionTarget target, boolean beginsNow) {
     this.feed = feed;
     this.target = target;
+    this.beginsNow = beginsNow;
     ActorType<ProjectionCommand> type =
         ActorType.of(
                 feed.actorType(),
@@ -290,14 +293,23 @@ public final class Projection {
     return true;
   }
 
-  /// Ends the problem `incomplete_projection`: the projection can do without the events that the
-  /// [retention][ActorType#withEventRetention] has taken from it.
+  /// Lets a projection continue without the events that the [retention][ActorType#withEventRetention]
+  /// has deleted before the projection could apply them. For example, a new report needs this call
+  /// once if the oldest sales are deleted. The call may come right after the start of the system.
   ///
   /// @param system the system, or a node of a cluster
-  /// @return false if the projection lacks no events
-  /// @throws StoreException if the store cannot be reached
+  /// @return false if the projection's next events are not deleted; nothing has changed then
+  /// @throws StoreException if a database cannot be reached
   public boolean acceptGap(ActorSystem system) {
-    return feed.history(system).acceptGap();
+    ProjectionPosition at = projectionPosition(system);
+    OptionalLong end = feed.history(system).endOfGap(at, beginsNow);
+    if (end.isEmpty() || !move(system, at.position(), end.getAsLong())) {
+      return false;
+    }
+    LoggerFactory.getLogger("dev.talma")
+        .info("The {} continues without the deleted events up to position {}", this, end.getAsLong());
+    driver(system).send(new ProjectionCommand.Hurry(true));
+    return true;
   }
 
   /// Lets the [retention][ActorType#withEventRetention] pass a projection that no node runs any

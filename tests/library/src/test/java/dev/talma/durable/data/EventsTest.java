@@ -237,18 +237,55 @@ class EventsTest extends DataTestBase {
     crash();
     Projection late = lines("late");
     types = List.of(limited, late.actors());
-    late.awaitCurrent(system(), PATIENCE);
     change("a", "again");
+    for (int run = 0; run < 2; run++) {
+      crash();
+      Await.untilPasses(
+          PATIENCE,
+          () -> assertContains("up to position 3", problems(Problem.Kind.LAGGING_PROJECTION)));
+      assertContains("acceptGap", late.status(system()).failure());
+      assertEquals(List.of("a1 open"), seen());
+    }
+    assertTrue(late.acceptGap(system()));
     late.awaitCurrent(system(), PATIENCE);
     assertEquals(List.of("a1 open", "a4 again"), seen());
-    crash();
     Await.untilPasses(
-        PATIENCE,
-        () -> assertContains("up to position 3", problems(Problem.Kind.INCOMPLETE_PROJECTION)));
-    assertTrue(late.acceptGap(system()));
-    Await.untilPasses(
-        PATIENCE, () -> assertEquals(List.of(), problems(Problem.Kind.INCOMPLETE_PROJECTION)));
+        PATIENCE, () -> assertEquals(List.of(), problems(Problem.Kind.LAGGING_PROJECTION)));
     assertFalse(late.acceptGap(system()));
+  }
+
+  @Test
+  @Tag("DA-12")
+  @Tag("long")
+  void onlyAProjectionThatNeedsTheDeletedEventsWaitsForAcceptGap() {
+    ActorType<Order> limited = Order.TYPE.withEventRetention(Duration.ofDays(1));
+    Projection old = lines("old");
+    types = List.of(limited, old.actors());
+    change("a", "open");
+    old.awaitCurrent(system(), PATIENCE);
+    time.advance(Duration.ofDays(1));
+    clock().jumpUntil(Duration.ofMinutes(2), () -> assertEquals(List.of(), events("a")));
+    crash();
+    Projection fresh = lines("fresh").fromNow();
+    Projection notes =
+        Projection.sending(
+            "notes",
+            limited,
+            Order.Changed.class,
+            (event, ctx) -> ctx.system().actor(type(), "log").send(new Order.Note(line(event))));
+    types = List.of(limited, old.actors(), fresh.actors(), notes.actors());
+    assertFalse(fresh.acceptGap(system()));
+    assertFalse(old.acceptGap(system()));
+    change("a", "paid");
+    old.awaitCurrent(system(), PATIENCE);
+    fresh.awaitCurrent(system(), PATIENCE);
+    assertEquals(List.of("a1 open", "a2 paid", "a2 paid"), seen());
+
+    Await.untilPasses(
+        PATIENCE, () -> assertContains("acceptGap", notes.status(system()).failure()));
+    assertEquals(0, notes.status(system()).position());
+    assertTrue(notes.acceptGap(system()));
+    awaitNotes("log", "a2 paid");
   }
 
   @Test

@@ -66,7 +66,7 @@ public record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
     return new ProjectionPositionValidator(this, system);
   }
 
-  /// {@return the next events; empty if the store has got another history}
+  /// {@return the next events; empty if the store has another history, or has deleted them}
   ///
   /// @param head an earlier result of [#head]; the page ends there if all events are deleted
   Optional<Page<E>> page(ActorSystem system, ProjectionPosition from, long head, int limit) {
@@ -75,10 +75,9 @@ public record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
     EventStore.Page page = store(system).read(type.name(), after, limit);
     long end = page.end() == after ? Math.max(after, head) : page.end();
     EventStore.History history = history(system).read(after, end);
-    if (from.contradicts(history) || end > history.head()) {
+    if (from.contradicts(history) || end > history.head() || history.deleted() > after) {
       return Optional.empty();
     }
-    history(system).noteGap(after, history);
     NavigableMap<Long, Event<E>> read = new TreeMap<>();
     page.events().forEach((position, event) -> read.put(position, event.map(codec::read)));
     return Optional.of(new Page<>(read, end, history));

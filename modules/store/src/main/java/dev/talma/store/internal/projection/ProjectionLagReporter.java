@@ -37,7 +37,6 @@ final class ProjectionLagReporter {
       feed.register(system, position);
       registered = position;
     }
-    feed.history(system).reportGap();
     if (position >= goal) {
       goal = head;
       goalSeen = System.nanoTime();
@@ -64,7 +63,6 @@ final class ProjectionLagReporter {
   /// Called when this node does not run the projection any more.
   void end() {
     system.problems().clear(Problem.Kind.LAGGING_PROJECTION, feed.name());
-    system.problems().clear(Problem.Kind.INCOMPLETE_PROJECTION, feed.name());
     publish(0);
   }
 

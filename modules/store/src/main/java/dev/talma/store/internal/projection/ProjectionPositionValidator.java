@@ -3,7 +3,6 @@ package dev.talma.store.internal.projection;
 import dev.talma.ActorSystem;
 import dev.talma.durable.EventStore.History;
 import dev.talma.durable.Storage;
-import dev.talma.observation.Problem;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,10 +20,7 @@ public record ProjectionPositionValidator(EventFeed<?> feed, ActorSystem system)
 
   private static final String HEAD_AT_STOP = "head at stop";
 
-  /// The last position that the retention has taken from the projection.
-  private static final String MISSED = "missed";
-
-  /// The store lacks events that the projection has applied.
+  /// The store lacks events that the projection has applied, or still has to apply.
   ///
   /// @param common the last position that the store knows to be applied
   public record Conflict(long common, String text) {}
@@ -83,29 +79,31 @@ public record ProjectionPositionValidator(EventFeed<?> feed, ActorSystem system)
     }
   }
 
-  /// Called before the projection goes on from a position.
-  void noteGap(long position, History history) {
-    if (history.deleted() > position) {
-      note(MISSED, OptionalLong.of(history.deleted()));
+  /// {@return why the projection must not continue, if the retention has deleted its next events}
+  Optional<Conflict> gap(long position, History history) {
+    if (history.deleted() <= position) {
+      return Optional.empty();
     }
+    String text =
+        """
+        The projection %s has stopped at position %d, because the retention has deleted the events of the type %s up to position %d. \
+        Its data would lack them. Complete its data from the states if necessary, and call Projection.acceptGap. \
+        A new projection that needs no past events can use fromNow()\
+        """
+            .formatted(feed.name(), position, feed.type().name(), history.deleted());
+    return Optional.of(new Conflict(position, text));
   }
 
-  void reportGap() {
-    Long missed = notes().get(MISSED);
-    if (missed == null) {
-      system.problems().clear(Problem.Kind.INCOMPLETE_PROJECTION, feed.name());
-    } else {
-      String detail =
-          "The projection %s lacks events of the type %s: the retention had deleted them, up to position %d. It goes on with the later events. If its data are right nevertheless, call Projection.acceptGap"
-              .formatted(feed.name(), feed.type().name(), missed);
-      system.problems().report(Problem.Kind.INCOMPLETE_PROJECTION, feed.name(), detail);
-    }
-  }
-
-  public boolean acceptGap() {
-    boolean hasGap = notes().containsKey(MISSED);
-    note(MISSED, OptionalLong.empty());
-    return hasGap;
+  /// {@return the last position that the retention has deleted; empty if the projection is not
+  /// stopped before it}
+  ///
+  /// @param beginsNow see [Projection#fromNow]
+  public OptionalLong endOfGap(ProjectionPosition at, boolean beginsNow) {
+    long position = beginsNow && at.position() == 0 ? start() : at.position();
+    long deleted = read(position, position).deleted();
+    return deleted > position && conflict(at).isEmpty()
+        ? OptionalLong.of(deleted)
+        : OptionalLong.empty();
   }
 
   History read(long from, long to) {

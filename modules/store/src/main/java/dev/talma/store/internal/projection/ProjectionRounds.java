@@ -126,10 +126,9 @@ final class ProjectionRounds {
       if (lacksStamp && target.move(system, position, stamped)) {
         at = stamped;
       }
-      history.noteGap(position, known);
-      history.reportGap();
+      conflict = history.gap(position, known);
       head = known.head();
-      isChecked = true;
+      isChecked = conflict.isEmpty();
       checkedAt = System.nanoTime();
     }
     return conflict;
