@@ -1,5 +1,6 @@
 package dev.talma.durable.sql;
 
+import dev.talma.durable.Intervention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -167,7 +168,8 @@ class RestrictedRoleTest extends OnPostgres {
     Await.untilPasses(
         PATIENCE, () -> assertEquals(List.of("other"), system.find(TILL, COUNT, "2", "", 10)));
     assertEquals(0, Rehearsal.of(app, types).run().exitCode());
-    assertTrue(system.erase(TILL, "other"));
+    var erasure = Intervention.erase(new ActorId(TILL.name(), "other"), "privacy");
+    assertTrue(erasure.withOverride().carryOut(system));
   }
 
   @ParameterizedTest
