@@ -1,5 +1,6 @@
 package dev.talma.jdbc;
 
+import java.io.Serial;
 import dev.talma.ActorType;
 import dev.talma.durable.StoreException;
 import java.sql.Connection;
@@ -8,6 +9,17 @@ import java.sql.Connection;
 /// functions. With them, other programs fill the inbox without a word to this process. The functions
 /// check each call against what its type accepts.
 public interface SqlCatalog {
+  /// Says that each role of the database may call the functions, and that the program may not revoke
+  /// that right.
+  final class OpenFunctionsException extends IllegalStateException {
+    @Serial private static final long serialVersionUID = 1L;
+
+    /// @param message has the statement that closes the functions
+    public OpenFunctionsException(String message) {
+      super(message);
+    }
+  }
+
   /// {@return whether the database has the functions}
   boolean hasFunctions();
 
@@ -19,6 +31,7 @@ public interface SqlCatalog {
   /// Replaces the calls that the functions accept for a type.
   ///
   /// @param type the type, whose classes the store has accepted
+  /// @throws OpenFunctionsException if the type has calls, and each role could make them
   void publish(ActorType<?> type);
 
   /// Notes that a system has a type in `withTypes`, as [#publish] does, but changes no calls.

@@ -1,5 +1,7 @@
 package dev.talma.internal.durable;
 
+import org.jspecify.annotations.Nullable;
+import dev.talma.jdbc.SqlCatalog.OpenFunctionsException;
 import dev.talma.ActorType;
 import dev.talma.durable.Companion;
 import dev.talma.durable.ValueType;
@@ -35,6 +37,7 @@ public final class SqlCatalogPublisher {
   private final DurabilityLogging log;
   private final TypeRegistrationCheck registration;
   private final Queue<CountDownLatch> awaited = new ConcurrentLinkedQueue<>();
+  private volatile @Nullable OpenFunctionsException openFunctions;
 
   SqlCatalogPublisher(
       StoreWriter writer,
@@ -59,6 +62,9 @@ public final class SqlCatalogPublisher {
             try {
               publish(catalog, type, companion);
             } catch (CompletionException refused) {
+              if (refused.getCause() instanceof OpenFunctionsException open) {
+                openFunctions = open;
+              }
               if (!host.isClosing()) {
                 log.callsNotPublished(type, refused.getCause());
               }
@@ -110,7 +116,17 @@ public final class SqlCatalogPublisher {
   }
 
   /// Waits until the types so far are published or refused, unless the store is down.
+  ///
+  /// @throws IllegalStateException if each role of the database could call a type
   public void await() {
+    awaitAnswers();
+    OpenFunctionsException open = openFunctions;
+    if (open != null) {
+      throw new IllegalStateException(open.getMessage(), open);
+    }
+  }
+
+  private void awaitAnswers() {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_WAIT_SECONDS);
     try {
       for (CountDownLatch done : awaited) {

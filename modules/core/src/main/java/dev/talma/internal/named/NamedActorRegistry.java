@@ -96,11 +96,18 @@ public final class NamedActorRegistry {
     if (!runsNone) {
       SystemSerializabilityCheck.run(system);
     }
-    begun = true;
-    types.values().forEach(this::startThoseWithWork);
+    types.values().forEach(this::publishSqlCalls);
     SystemStorage storage = system.storageIfAny();
     if (storage != null && types.values().stream().anyMatch(it -> !it.sqlCalls().isEmpty())) {
-      storage.awaitSqlCalls();
+      storage.awaitSqlCalls(); // can reject the start, so no stored call runs before it
+    }
+    begun = true;
+    types.values().forEach(this::startThoseWithWork);
+  }
+
+  private void publishSqlCalls(ActorType<?> type) {
+    if (type.isDurable() && !runsNone) {
+      system.storage(type).publishSqlCalls(type);
     }
   }
 
@@ -121,6 +128,7 @@ public final class NamedActorRegistry {
     ActorType<?> known = types.putIfAbsent(type.name(), type);
     if (known == null) {
       if (begun) {
+        publishSqlCalls(type);
         startThoseWithWork(type);
       }
     } else if (known.protocol() != type.protocol()) {

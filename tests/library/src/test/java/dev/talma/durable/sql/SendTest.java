@@ -216,23 +216,70 @@ class SendTest extends OnPostgres {
     assertClosedTo(stranger);
   }
 
-  @Test
-  void startWarnsOfRightsThatItMayNotRevoke() throws SQLException {
+  /// {@return a role that may use the tables, but does not own the functions}
+  private PGSimpleDataSource programThatOwnsNothing() throws SQLException {
     sql(Stores.postgresSql());
     var program = stranger();
-    grantByDefault(program);
     sql(
         """
         grant all on all tables in schema %1$s to %2$s;
-        grant all on all sequences in schema %1$s to %2$s;
-        grant execute on function talma_send to public, %2$s"""
+        grant all on all sequences in schema %1$s to %2$s"""
             .formatted(source.getCurrentSchema(), program.getUser()));
+    return program;
+  }
+
+  private static ActorSystem startAs(PGSimpleDataSource role, ActorType<?> type) {
+    return ActorSystem.create(
+        "shop", s -> s.withStore(Stores.postgres(role)).withTypes(type).withAskTimeout(PATIENCE));
+  }
+
+  @Test
+  @Tag("SQ-5")
+  void startFailsUntilTheOwnerClosesFunctionsThatAreOpenToAll() throws SQLException {
+    var program = programThatOwnsNothing();
+    startAs(program, ACCOUNT).close();
+    sql("grant execute on function talma_send to public");
+    sql(deposit("account", "ada", 1));
+
+    List<Runnable> starts =
+        List.of(
+            () -> startAs(program, ACCOUNT).close(),
+            () ->
+                DevelopmentCluster.start(
+                        1,
+                        c -> c.withTypes(ACCOUNT).withSystem(s -> s.withStore(Stores.postgres(program))))
+                    .close());
+    String revoke = "revoke all on function talma_send, talma_start, talma_deliver from public";
+    for (Runnable start : starts) {
+      String message = assertThrows(IllegalStateException.class, start::run).getMessage();
+      assertTrue(message.contains(revoke), message);
+    }
+    assertEquals(List.of("ada"), sql("select name from talma_inbox"));
+
+    sql(revoke);
+    try (var shop = startAs(program, ACCOUNT)) {
+      awaitHistory(shop, ACCOUNT, "ada", "+1");
+    }
+  }
+
+  @Test
+  void programWithoutSqlCallsStartsAlthoughTheFunctionsAreOpen() throws SQLException {
+    var program = programThatOwnsNothing();
+    sql("grant execute on function talma_send to public");
+    try (var shop = startAs(program, ACCOUNT.withSqlMessages())) {
+      assertEquals(1, shop.actor(ACCOUNT, "ada").ask(new Shop.Deposit(1)));
+    }
+  }
+
+  @Test
+  void startWarnsOfANamedRoleThatHasItsRightByDefault() throws SQLException {
+    var program = programThatOwnsNothing();
+    grantByDefault(program);
+    sql("grant execute on function talma_send to " + program.getUser());
     try (var log = new LoggedErrors(Level.WARN);
-        var _ =
-            ActorSystem.create(
-                "shop", s -> s.withStore(Stores.postgres(program)).withTypes(ACCOUNT))) {
+        var _ = startAs(program, ACCOUNT)) {
       awaitKnown(ACCOUNT);
-      String warning = "of the type account are open to public, " + program.getUser();
+      String warning = "of the type account are open to " + program.getUser();
       Await.until(
           warning, PATIENCE, () -> log.messages().stream().anyMatch(it -> it.contains(warning)));
     }

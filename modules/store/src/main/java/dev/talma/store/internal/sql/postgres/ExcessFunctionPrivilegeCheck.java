@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql.postgres;
 
+import dev.talma.jdbc.SqlCatalog.OpenFunctionsException;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -60,10 +61,11 @@ final class ExcessFunctionPrivilegeCheck {
 
   private ExcessFunctionPrivilegeCheck() {}
 
-  /// Closes the functions to `public`, or else warns. The right of a named role may be meant, so it
-  /// stays. The caller has the lock of the migrations, because two revokes at once would fail.
+  /// Closes the functions to `public`. The right of a named role may be meant, so it only gets a
+  /// warning. The caller has the lock of the migrations, because two revokes at once would fail.
   ///
   /// @param type the name of a type that accepts calls from SQL
+  /// @throws OpenFunctionsException if this role may not close the functions
   static void check(JdbcSession session, String type) throws SQLException {
     List<String> open = new ArrayList<>();
     Set<String> holders = new TreeSet<>();
@@ -76,6 +78,11 @@ final class ExcessFunctionPrivilegeCheck {
             holders.add(row.getString(2));
           }
         });
+    if (holders.contains("public")) {
+      throw new OpenFunctionsException(
+          "The type \"%s\" accepts calls from SQL, and each role of the database could make them, as after a restore without grants. As the owner of the functions, run: revoke all on function talma_send, talma_start, talma_deliver from public. Then grant execute to the roles that need it"
+              .formatted(type));
+    }
     if (!open.isEmpty()) {
       String revoke = "revoke all on function " + String.join(", ", open) + " from public";
       int _ = session.run(revoke, new Object[0], null);
