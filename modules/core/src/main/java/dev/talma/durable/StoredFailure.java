@@ -10,8 +10,7 @@ import java.util.Optional;
 ///   of the reminder
 /// @param receiver the actor that has to handle the work
 /// @param reminder the key of the reminder; empty for a message
-/// @param number the [number][StoredMessage#number()] of the message. For a reminder, how many
-///   periods in a row have failed before this one
+/// @param number the [number][StoredMessage#number()] of the message; without meaning for a reminder
 /// @param origin when the message was sent, or when the reminder was due
 /// @param message the message, as text
 /// @param status what happens to the work next

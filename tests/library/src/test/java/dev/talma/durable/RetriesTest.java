@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -230,7 +231,7 @@ class RetriesTest extends AtDesk {
   @ParameterizedTest
   @Tag("DU-23")
   @ValueSource(booleans = {false, true})
-  void periodicReminderThatKeepsFailingParksThreePeriods(boolean isPartlyDone) {
+  void periodicReminderThatKeepsFailingParksEachPeriod(boolean isPartlyDone) {
     desk.changeType(type -> type.withRetries(new Retries(1, Retries.standard().backoff())));
     desk.on(
         "tick",
@@ -245,7 +246,13 @@ class RetriesTest extends AtDesk {
         });
     desk.run("a", ctx -> ctx.remindEvery("clock", Duration.ofSeconds(1), new Job.Do("tick")));
     desk.eventually(() -> assertTrue(desk.stored("a").contains("tick")));
-    assertEquals(3, desk.system().parkedWork().count());
+    assertEquals(7, desk.system().parkedWork().count());
     assertEquals(List.of(), desk.store.failures(List.of(new ActorId("desk", "a"))));
+
+    desk.run("a", ctx -> ctx.cancelReminder("clock"));
+    int ticks = Collections.frequency(desk.stored("a"), "tick");
+    var parked = desk.system().parkedWork();
+    parked.list(9).forEach(it -> assertTrue(parked.retry(it.id())));
+    desk.eventually(() -> assertEquals(ticks + 7, Collections.frequency(desk.stored("a"), "tick")));
   }
 }

@@ -23,9 +23,6 @@ import java.util.Optional;
 ///
 /// *Threading*: any thread.
 public final class ReminderRetries {
-  /// How many failed periods in a row are parked. Further ones count as missed, as in an outage.
-  private static final int MOST_PARKED = 3;
-
   /// How often a due reminder looks for a node that knows its schedule.
   private static final int WITHOUT_SCHEDULE_SECONDS = 60;
 
@@ -82,7 +79,8 @@ public final class ReminderRetries {
     if (decision instanceof RetryDecision.Again) {
       return Optional.of(entry.with(failure, inARow));
     }
-    return giveUp(failure, entry, next(entry, now, unit), unit);
+    park(failure, unit);
+    return next(entry, now, unit);
   }
 
   /// {@return the entry that follows an entry whose attempts are over} Logs the runs of a cron job that
@@ -103,25 +101,6 @@ public final class ReminderRetries {
     return next;
   }
 
-  /// Parks a reminder, unless too many of its periods before were parked. {@return the next entry,
-  /// which carries that count through restarts}
-  Optional<ReminderEntry> giveUp(
-      StoredFailure failure, ReminderEntry entry, Optional<ReminderEntry> next, UnitOfWork unit) {
-    boolean goesOn = next.filter(entry::hasPeriodOf).isPresent();
-    if (goesOn && failure.number() >= MOST_PARKED) {
-      unit.end(failure);
-      unit.outputs.add(() -> log.periodMissed(failure, MOST_PARKED));
-    } else {
-      park(failure, unit);
-    }
-    if (!goesOn) {
-      return next;
-    }
-    StoredFailure count = following(failure, next.orElseThrow());
-    unit.put(count);
-    return next.map(it -> it.with(count, 0));
-  }
-
   StoredFailure failureOf(ReminderEntry entry) {
     return entry.failure().orElseGet(() -> of(entry));
   }
@@ -139,16 +118,6 @@ public final class ReminderRetries {
 
   /// {@return the entry of a reminder that has not failed yet}
   StoredFailure of(ReminderEntry reminder) {
-    return of(reminder, 0);
-  }
-
-  /// {@return the entry of the period after one that has failed for good}
-  private StoredFailure following(StoredFailure failed, ReminderEntry next) {
-    StoredFailure fresh = of(next, failed.number() + 1);
-    return StoredFailureFactory.changed(fresh, fresh.status(), 0, 0, fresh.time(), failed.error());
-  }
-
-  private StoredFailure of(ReminderEntry reminder, long failedPeriods) {
     String occurrence = reminder.occurrence();
     StoredTimer timer = reminder.timer();
     return StoredFailureFactory.first(
@@ -156,7 +125,7 @@ public final class ReminderRetries {
         actor,
         actor,
         Optional.of(timer.key()),
-        failedPeriods,
+        0,
         timer.due(),
         timer.message());
   }

@@ -196,10 +196,7 @@ public final class Reminders implements UnitOfWorkChangeSource {
           retries.partlyDone(
               marker,
               StoredFailureFactory.INTERRUPTED + ": " + StoredExceptionFormat.withTrace(thrown));
-      String slot = work.entry.slot();
-      retries
-          .giveUp(parked, work.entry, Optional.ofNullable(entries.get(slot)), unit)
-          .ifPresent(next -> change(slot, next));
+      retries.park(parked, unit);
     } else if (entry != null) {
       RetryDecision.Cause cause =
           isInterrupted || work.isDisturbed()
