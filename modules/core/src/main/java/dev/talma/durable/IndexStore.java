@@ -43,7 +43,7 @@ public interface IndexStore {
   /// may also give the keys to a changed actor that has never had any; they are not current then.
   ///
   /// @param index the name of the index
-  /// @param keys the keys of each state
+  /// @param keys the keys of each state; a key has up to 256 characters
   /// @return false if an actor may still lack its keys
   boolean repair(String index, Map<Stale, Set<String>> keys);
 

@@ -121,6 +121,61 @@ class FindTest extends DataTestBase {
     }
   }
 
+  /// Stores a state that the function of the new index fails for, beside a good state.
+  private void addIndexOverBadState() {
+    types = List.of(Order.PLAIN);
+    change("good", "open");
+    change("bad", "open+" + "x".repeat(256));
+    crash();
+    types = List.of(Order.TYPE);
+    var failure = assertThrows(IllegalStateException.class, () -> find("open"));
+    assertContains("index \"status\" has no keys for the state of order:bad", failure);
+    assertContains("more than 255", failure.getCause());
+  }
+
+  @Test
+  @Tag("DA-2")
+  void findThrowsUntilTheFunctionWorksForEachStoredState() {
+    addIndexOverBadState();
+    crash();
+    assertThrows(IllegalStateException.class, () -> find("open"));
+    assertEquals(List.of("bad", "good"), system().names(type(), "", 9));
+    crash();
+    Index<Order.State> fixed =
+        Index.of("status", Order.State.class, state -> Set.of(state.status().substring(0, 4)));
+    types = List.of(Order.PLAIN.withIndex(fixed));
+    assertEquals(List.of("bad", "good"), find("open"));
+  }
+
+  @Test
+  @Tag("DA-2")
+  void findWorksWhenTheBadStateHasChanged() {
+    addIndexOverBadState();
+    change("bad", "open");
+    assertEquals(List.of("bad", "good"), find("open"));
+  }
+
+  @Test
+  @Tag("DA-2")
+  void findWorksWhenTheBadStateIsErased() {
+    addIndexOverBadState();
+    system().erase(type(), "bad");
+    assertEquals(List.of("good"), find("open"));
+  }
+
+  @Test
+  @Tag("DA-2")
+  void failingIndexAndStatesWithoutKeysDoNotStopAnotherIndex() {
+    change("a", "open");
+    change("b", "none");
+    crash();
+    Index<Order.State> failing =
+        Index.of("failing", Order.State.class, state -> Set.of(state.notes().getFirst()));
+    types = List.of(Order.TYPE.withIndex(failing));
+    assertThrows(IllegalStateException.class, () -> system().find(type(), failing, "x", "", 9));
+    assertEquals(List.of("a"), find("open"));
+  }
+
   @Test
   @Tag("DA-3")
   void badCallsAndKeysAreRefused() {

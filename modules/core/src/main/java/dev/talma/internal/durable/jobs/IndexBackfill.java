@@ -26,7 +26,11 @@ import java.util.function.Function;
 /// For a workflow type, the inputs take the place of the states.
 ///
 /// *Threading*: one background thread at a time, because the keys come from code of the program.
-final class IndexBackfill {
+public final class IndexBackfill {
+  /// The key of a state that cannot be read, or for which the function fails. `find` throws while an
+  /// index has this key. It is longer than any key that a function may return.
+  public static final String FAILED = "failed" + "!".repeat(250);
+
   /// Another process may share the store, and be no member of this system's cluster.
   private static final Duration BETWEEN_PASSES = Duration.ofHours(1);
 
@@ -187,6 +191,9 @@ final class IndexBackfill {
     } catch (StoreException outage) {
       throw outage; // the codec of an input needs the store, and the next pass tries again
     } catch (RuntimeException failure) {
+      if (!isOverInputs) {
+        return Set.of(FAILED);
+      }
       log.notIndexed(stale.actor(), index, failure);
       return Set.of();
     }
