@@ -144,7 +144,8 @@ final class StateCommand {
       @Mixin StoreOptions database,
       @Option(
               names = "--drop-messages",
-              description = "Also deletes the actor's messages that have not reached their receivers.")
+              description =
+                  "Also deletes the actor's messages that have not reached their receivers.")
           boolean dropsMessages,
       @Mixin InterventionClient requests,
       @Mixin ResultPrinter output)
@@ -155,7 +156,8 @@ final class StateCommand {
         throw CommandFailure.notFound("The store has no data of " + actor);
       }
       Intervention erasure = Intervention.erase(actor, InterventionClient.BY);
-      var change = new InterventionClient.Change(dropsMessages ? erasure.withOverride() : erasure, name);
+      var change =
+          new InterventionClient.Change(dropsMessages ? erasure.withOverride() : erasure, name);
       return requests.make(List.of(change), store, output);
     }
   }

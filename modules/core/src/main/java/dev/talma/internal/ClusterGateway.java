@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import java.util.stream.Collectors;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Implements the [Gateway], through which the cluster module uses a [LocalSystem]. Calls in the

@@ -1,8 +1,8 @@
 package dev.talma.jdbc;
 
-import java.io.Serial;
 import dev.talma.ActorType;
 import dev.talma.durable.StoreException;
+import java.io.Serial;
 import java.sql.Connection;
 
 /// The [feature][dev.talma.durable.Store#feature] of a store with `talma_send` and the other SQL

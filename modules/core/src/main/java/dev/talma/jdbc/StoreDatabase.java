@@ -1,8 +1,8 @@
 package dev.talma.jdbc;
 
-import java.util.Set;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import javax.sql.DataSource;

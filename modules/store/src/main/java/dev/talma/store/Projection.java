@@ -307,7 +307,8 @@ public final class Projection {
       return false;
     }
     LoggerFactory.getLogger("dev.talma")
-        .info("The {} continues without the deleted events up to position {}", this, end.getAsLong());
+        .info(
+            "The {} continues without the deleted events up to position {}", this, end.getAsLong());
     driver(system).send(new ProjectionCommand.Hurry(true));
     return true;
   }

@@ -1,6 +1,5 @@
 package dev.talma.durable;
 
-import org.junit.jupiter.api.function.Executable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +23,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,10 +102,7 @@ class TypeCopiesTest {
   @Test
   @Tag("N-14")
   void stubOfATypeInMemoryRunsAsItIs() {
-    run(
-        false,
-        WALLET,
-        system -> assertEquals(7, system.actor(wallets(7), "ada").ask(new Add(0))));
+    run(false, WALLET, system -> assertEquals(7, system.actor(wallets(7), "ada").ask(new Add(0))));
   }
 
   @Test

@@ -1,7 +1,5 @@
 package dev.talma.internal.durable;
 
-import org.jspecify.annotations.Nullable;
-import dev.talma.jdbc.SqlCatalog.OpenFunctionsException;
 import dev.talma.ActorType;
 import dev.talma.durable.Companion;
 import dev.talma.durable.ValueType;
@@ -9,6 +7,7 @@ import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.jdbc.SqlCatalog;
+import dev.talma.jdbc.SqlCatalog.OpenFunctionsException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -17,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Tells the SQL functions what the types of this system accept. A type with a refused class changes
 /// nothing there. A type that is not in `withTypes` may be the outdated copy of a job that only sends,

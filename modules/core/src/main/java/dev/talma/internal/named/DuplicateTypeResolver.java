@@ -1,9 +1,9 @@
 package dev.talma.internal.named;
 
-import dev.talma.spi.PlainText;
 import dev.talma.ActorType;
 import dev.talma.admin.Operable;
 import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.spi.PlainText;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +22,7 @@ final class DuplicateTypeResolver {
   ///
   /// @param isNode whether the system is a cluster node, which always runs the known type
   /// @throws IllegalStateException if the copy must not be used
-  void check(
-      ActorType<?> known, ActorType<?> copy, List<ActorType<?>> registered, boolean isNode) {
+  void check(ActorType<?> known, ActorType<?> copy, List<ActorType<?>> registered, boolean isNode) {
     if (known.isDurable() != copy.isDurable()
         && !(isNode ? known.isDurable() : standsFor(known, copy, registered))) {
       throw new IllegalStateException(

@@ -1,6 +1,5 @@
 package dev.talma.internal.stored;
 
-import dev.talma.admin.UndeliveredMessageException;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -8,6 +7,7 @@ import dev.talma.admin.Operable;
 import dev.talma.admin.Operation;
 import dev.talma.admin.Operation.Verb;
 import dev.talma.admin.Operator;
+import dev.talma.admin.UndeliveredMessageException;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;

@@ -1,6 +1,5 @@
 package dev.talma.durable.data;
 
-import dev.talma.testkit.Await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import dev.talma.durable.Transactions;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.jdbc.StoreDatabase;
 import dev.talma.jdbc.StoreFeatures;
+import dev.talma.testkit.Await;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

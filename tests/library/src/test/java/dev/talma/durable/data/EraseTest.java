@@ -1,6 +1,5 @@
 package dev.talma.durable.data;
 
-import dev.talma.durable.Intervention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +16,7 @@ import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.Index;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.Retries;
 import dev.talma.durable.Store;
 import dev.talma.testkit.Await;

@@ -1,6 +1,5 @@
 package dev.talma.durable.sql;
 
-import dev.talma.durable.Intervention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +11,7 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Index;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.Retries;
 import dev.talma.durable.Rows;
 import dev.talma.durable.Store;

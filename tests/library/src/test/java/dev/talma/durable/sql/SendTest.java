@@ -247,7 +247,9 @@ class SendTest extends OnPostgres {
             () ->
                 DevelopmentCluster.start(
                         1,
-                        c -> c.withTypes(ACCOUNT).withSystem(s -> s.withStore(Stores.postgres(program))))
+                        c ->
+                            c.withTypes(ACCOUNT)
+                                .withSystem(s -> s.withStore(Stores.postgres(program))))
                     .close());
     String revoke = "revoke all on function talma_send, talma_start, talma_deliver from public";
     for (Runnable start : starts) {

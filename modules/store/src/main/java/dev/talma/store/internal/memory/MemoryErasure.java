@@ -1,12 +1,11 @@
 package dev.talma.store.internal.memory;
 
-import java.util.function.LongPredicate;
-import dev.talma.durable.StoredMessage;
 import dev.talma.admin.UndeliveredMessageException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.store.internal.sql.tables.SqlActorEraser;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,7 +77,9 @@ public record MemoryErasure(
 
   private void requireDelivered(ActorId actor, LongPredicate mayDrop) {
     for (StoredFailure each : failuresOf(actor).toList()) {
-      if (each.status().isParked() && !each.receiver().equals(actor) && !mayDrop.test(each.number())) {
+      if (each.status().isParked()
+          && !each.receiver().equals(actor)
+          && !mayDrop.test(each.number())) {
         throw new UndeliveredMessageException(actor, each.receiver(), Optional.of(each.id()));
       }
     }

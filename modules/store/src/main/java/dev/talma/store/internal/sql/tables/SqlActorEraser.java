@@ -1,7 +1,5 @@
 package dev.talma.store.internal.sql.tables;
 
-import java.util.function.LongPredicate;
-import java.util.Optional;
 import dev.talma.admin.UndeliveredMessageException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
@@ -18,7 +16,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /// Erases an actor from all tables: see [Store#erase].
 public final class SqlActorEraser {
@@ -92,7 +92,8 @@ public final class SqlActorEraser {
     return ActionRows.hasTexts(session, actor);
   }
 
-  public static boolean erase(JdbcSession session, ActorId actor, Instant now, LongPredicate mayDrop) throws SQLException {
+  public static boolean erase(
+      JdbcSession session, ActorId actor, Instant now, LongPredicate mayDrop) throws SQLException {
     String type = actor.type();
     String name = ColumnText.write(actor.name());
     boolean hadRows = StoredMapMarkerColumns.erase(session, actor);

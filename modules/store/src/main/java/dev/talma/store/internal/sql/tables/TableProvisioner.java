@@ -1,16 +1,16 @@
 package dev.talma.store.internal.sql.tables;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// Knows which types a system runs, and finds or creates their tables before the first use.
 ///
