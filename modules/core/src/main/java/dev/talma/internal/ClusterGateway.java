@@ -89,7 +89,7 @@ public final class ClusterGateway implements Gateway {
     SystemStorage storage = system.storageIfAny();
     if (storage != null) {
       Extension node = system.extension().orElseThrow();
-      storage.durable.claim(
+      storage.claim(
           cluster,
           system.registry().knownTypes().stream()
               .filter(it -> it.isDurable() && node.runs(it))

@@ -1,6 +1,7 @@
 package dev.talma.internal.stored;
 
 import dev.talma.ActorType;
+import dev.talma.admin.ReservedNames;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Index;
 import dev.talma.durable.IndexStore;
@@ -9,7 +10,6 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.Translator;
 import dev.talma.internal.LocalSystem;
-import dev.talma.internal.durable.jobs.IndexBackfill;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps `find` from leaving out a state for which the function of a new index has failed. Such a
-/// state has the key [IndexBackfill#FAILED]. A change or an erasure of the actor removes that key,
+/// state has the key [ReservedNames#FAILED_INDEX_KEY]. A change or an erasure of the actor removes that key,
 /// and so does this class when the function has been fixed.
 ///
 /// *Threading*: any thread.
@@ -57,7 +57,12 @@ final class IndexGapCheck {
     IndexStore indexes = store.indexes();
     List<String> names =
         indexes.find(
-            type.name(), index.name(), IndexBackfill.FAILED, "", PAGE, system.time().now());
+            type.name(),
+            index.name(),
+            ReservedNames.FAILED_INDEX_KEY,
+            "",
+            PAGE,
+            system.time().now());
     if (names.isEmpty()) {
       completeAt.put(id, now);
       return true;

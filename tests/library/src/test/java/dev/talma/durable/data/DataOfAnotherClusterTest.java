@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(
     value = DataTestBase.Setup.class,
     names = {"SQLITE_IN_CLUSTER", "POSTGRES"})
-@Tag("DA-30")
 class DataOfAnotherClusterTest extends DataTestBase {
   private static final ActorType<Order> MAILS =
       ActorType.of("mail", Order.class, Order::loop).withState(Order.State.class).durable();
@@ -64,6 +63,7 @@ class DataOfAnotherClusterTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DA-30")
   void stagingDoesNotStartOnTheWorkOfProductionUntilItIsAdopted() throws SQLException {
     run("production");
     sendFromJob();
@@ -85,6 +85,7 @@ class DataOfAnotherClusterTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DA-30")
   void storeRejectsTheTypeAtItsFirstUseIfTheStartHasNotReachedTheDatabase() {
     run("production");
     try (Store store = stores.get()) {
@@ -99,6 +100,7 @@ class DataOfAnotherClusterTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DA-30")
   void singleSystemBecomesAClusterAndGetsANameAndBecomesSingleAgain() {
     try (var single = ActorSystem.create("shop", s -> s.withStore(stores.get()))) {
       single.actor(Order.PLAIN, "1").ask(new Order.Change("new"));
@@ -113,6 +115,7 @@ class DataOfAnotherClusterTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DA-30")
   void serviceWithOtherTypesSharesTheTables() {
     run("shop");
     try (Cluster post = join("post", MAILS, Order.PLAIN.withRole("shop"))) {
@@ -122,6 +125,7 @@ class DataOfAnotherClusterTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DA-30")
   void clientClaimsNothing() {
     try (Cluster shop = join("shop", MAILS)) {
       String seed = shop.address().toString();

@@ -2,6 +2,7 @@ package dev.talma.internal.durable.jobs;
 
 import dev.talma.ActorType;
 import dev.talma.admin.InputIndexes;
+import dev.talma.admin.ReservedNames;
 import dev.talma.durable.Index;
 import dev.talma.durable.IndexStore;
 import dev.talma.durable.Store;
@@ -26,11 +27,7 @@ import java.util.function.Function;
 /// For a workflow type, the inputs take the place of the states.
 ///
 /// *Threading*: one background thread at a time, because the keys come from code of the program.
-public final class IndexBackfill {
-  /// The key of a state that cannot be read, or for which the function fails. `find` throws while an
-  /// index has this key. It is longer than any key that a function may return.
-  public static final String FAILED = "failed" + "!".repeat(250);
-
+final class IndexBackfill {
   /// Another process may share the store, and be no member of this system's cluster.
   private static final Duration BETWEEN_PASSES = Duration.ofHours(1);
 
@@ -192,7 +189,7 @@ public final class IndexBackfill {
       throw outage; // the codec of an input needs the store, and the next pass tries again
     } catch (RuntimeException failure) {
       if (!isOverInputs) {
-        return Set.of(FAILED);
+        return Set.of(ReservedNames.FAILED_INDEX_KEY);
       }
       log.notIndexed(stale.actor(), index, failure);
       return Set.of();
