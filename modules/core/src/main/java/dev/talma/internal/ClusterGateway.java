@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Implements the [Gateway], through which the cluster module uses a [LocalSystem]. Calls in the
@@ -81,6 +82,20 @@ public final class ClusterGateway implements Gateway {
   @Override
   public void runNoNamedActors() {
     system.registry().runNone();
+  }
+
+  @Override
+  public void claimStoredData(String cluster) {
+    SystemStorage storage = system.storageIfAny();
+    if (storage != null) {
+      Extension node = system.extension().orElseThrow();
+      storage.claim(
+          cluster,
+          system.registry().knownTypes().stream()
+              .filter(it -> it.isDurable() && node.runs(it))
+              .map(ActorType::name)
+              .collect(Collectors.toSet()));
+    }
   }
 
   @Override

@@ -71,10 +71,18 @@ public interface Gateway {
   /// does not look for actors that have to run. Call this method before [#learn].
   void runNoNamedActors();
 
+  /// Marks the durable types that this node runs as those of a cluster, in the database. Call it
+  /// before the node joins.
+  ///
+  /// @param cluster the name of the cluster
+  /// @throws IllegalStateException if the stored data of such a type belong to another cluster
+  void claimStoredData(String cluster);
+
   /// Called when a node uses its registered type instead of the copy that a call has passed. Warns
-  /// once if only the copy is durable or strict.
+  /// once if only the copy is strict.
   ///
   /// @param copy the type of the call
+  /// @throws IllegalStateException if only the copy is durable
   void onTypeCopyIgnored(ActorType<?> copy);
 
   /// {@return whether the calls of this system's store fail now; false if it has no store}

@@ -7,6 +7,7 @@ import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.jdbc.SqlCatalog;
+import dev.talma.jdbc.SqlCatalog.OpenFunctionsException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Tells the SQL functions what the types of this system accept. A type with a refused class changes
 /// nothing there. A type that is not in `withTypes` may be the outdated copy of a job that only sends,
@@ -35,6 +37,7 @@ public final class SqlCatalogPublisher {
   private final DurabilityLogging log;
   private final TypeRegistrationCheck registration;
   private final Queue<CountDownLatch> awaited = new ConcurrentLinkedQueue<>();
+  private volatile @Nullable OpenFunctionsException openFunctions;
 
   SqlCatalogPublisher(
       StoreWriter writer,
@@ -59,6 +62,9 @@ public final class SqlCatalogPublisher {
             try {
               publish(catalog, type, companion);
             } catch (CompletionException refused) {
+              if (refused.getCause() instanceof OpenFunctionsException open) {
+                openFunctions = open;
+              }
               if (!host.isClosing()) {
                 log.callsNotPublished(type, refused.getCause());
               }
@@ -110,7 +116,17 @@ public final class SqlCatalogPublisher {
   }
 
   /// Waits until the types so far are published or refused, unless the store is down.
+  ///
+  /// @throws IllegalStateException if each role of the database could call a type
   public void await() {
+    awaitAnswers();
+    OpenFunctionsException open = openFunctions;
+    if (open != null) {
+      throw new IllegalStateException(open.getMessage(), open);
+    }
+  }
+
+  private void awaitAnswers() {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_WAIT_SECONDS);
     try {
       for (CountDownLatch done : awaited) {

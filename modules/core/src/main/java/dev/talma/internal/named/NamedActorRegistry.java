@@ -96,11 +96,18 @@ public final class NamedActorRegistry {
     if (!runsNone) {
       SystemSerializabilityCheck.run(system);
     }
-    begun = true;
-    types.values().forEach(this::startThoseWithWork);
+    types.values().forEach(this::publishSqlCalls);
     SystemStorage storage = system.storageIfAny();
     if (storage != null && types.values().stream().anyMatch(it -> !it.sqlCalls().isEmpty())) {
-      storage.awaitSqlCalls();
+      storage.awaitSqlCalls(); // can reject the start, so no stored call runs before it
+    }
+    begun = true;
+    types.values().forEach(this::startThoseWithWork);
+  }
+
+  private void publishSqlCalls(ActorType<?> type) {
+    if (type.isDurable() && !runsNone) {
+      system.storage(type).publishSqlCalls(type);
     }
   }
 
@@ -121,6 +128,7 @@ public final class NamedActorRegistry {
     ActorType<?> known = types.putIfAbsent(type.name(), type);
     if (known == null) {
       if (begun) {
+        publishSqlCalls(type);
         startThoseWithWork(type);
       }
     } else if (known.protocol() != type.protocol()) {
@@ -132,6 +140,15 @@ public final class NamedActorRegistry {
               + ", the other one "
               + type.protocol().getName()
               + "; rename one of them");
+    } else if (known != type) {
+      checkCopy(known, type);
+    }
+  }
+
+  /// A client runs no actors, so it does not matter which form of a type the client knows.
+  private void checkCopy(ActorType<?> known, ActorType<?> copy) {
+    if (!runsNone) {
+      duplicateTypes.check(known, copy, system.settings().types(), system.extension().isPresent());
     }
   }
 
@@ -222,10 +239,11 @@ public final class NamedActorRegistry {
     return known == given ? given : duplicateTypes.choose(known, given, system.settings().types());
   }
 
-  /// Warns if a call has passed a copy of a registered type, and only the copy is durable or
-  /// strict. See [dev.talma.remote.Gateway#onTypeCopyIgnored].
+  /// See [dev.talma.remote.Gateway#onTypeCopyIgnored].
   public void onTypeCopyIgnored(ActorType<?> copy) {
-    duplicateTypes.warnOfLoss(types.getOrDefault(copy.name(), copy), copy);
+    ActorType<?> known = types.getOrDefault(copy.name(), copy);
+    checkCopy(known, copy);
+    duplicateTypes.warnOfLoss(known, copy);
   }
 
   private static <M> Actor<M> createActor(ActorType<M> type, String name) {

@@ -11,6 +11,7 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Index;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.Retries;
 import dev.talma.durable.Rows;
 import dev.talma.durable.Store;
@@ -167,7 +168,8 @@ class RestrictedRoleTest extends OnPostgres {
     Await.untilPasses(
         PATIENCE, () -> assertEquals(List.of("other"), system.find(TILL, COUNT, "2", "", 10)));
     assertEquals(0, Rehearsal.of(app, types).run().exitCode());
-    assertTrue(system.erase(TILL, "other"));
+    var erasure = Intervention.erase(new ActorId(TILL.name(), "other"), "privacy");
+    assertTrue(erasure.withOverride().carryOut(system));
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.talma.internal.durable.jobs;
 
 import dev.talma.ActorType;
 import dev.talma.admin.InputIndexes;
+import dev.talma.admin.ReservedNames;
 import dev.talma.durable.Index;
 import dev.talma.durable.IndexStore;
 import dev.talma.durable.Store;
@@ -187,6 +188,9 @@ final class IndexBackfill {
     } catch (StoreException outage) {
       throw outage; // the codec of an input needs the store, and the next pass tries again
     } catch (RuntimeException failure) {
+      if (!isOverInputs) {
+        return Set.of(ReservedNames.FAILED_INDEX_KEY);
+      }
       log.notIndexed(stale.actor(), index, failure);
       return Set.of();
     }

@@ -5,10 +5,12 @@ import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// Knows which types a system runs, and finds or creates their tables before the first use.
 ///
@@ -27,6 +29,9 @@ public final class TableProvisioner {
   private boolean isChosen;
 
   private volatile boolean isReady;
+
+  /// The claims that the database has not accepted yet.
+  private volatile @Nullable ClusterClaims claims;
 
   public TableProvisioner(Sessions sessions, SqlDialect dialect) {
     this.sessions = sessions;
@@ -49,13 +54,39 @@ public final class TableProvisioner {
 
   /// As [#require()], for a type that the system runs.
   ///
-  /// @throws UnreadableStateException if other tables hold the type
+  /// @throws UnreadableStateException if other tables hold the type, or another cluster runs it
   public void require(String type) {
     if (!checked.contains(type)) {
       add(type);
       require();
+      ClusterClaims pending = claims;
+      if (pending != null && pending.covers(type)) {
+        Optional<String> rejection = confirmClaims();
+        if (rejection.isPresent()) {
+          throw new UnreadableStateException(rejection.get());
+        }
+      }
       check(type);
     }
+  }
+
+  /// See [dev.talma.jdbc.StoreDatabase#claim].
+  public void claim(String cluster, Set<String> run) {
+    claims = new ClusterClaims(sessions, dialect, cluster, run);
+    checked.removeAll(run);
+  }
+
+  /// See [dev.talma.jdbc.StoreDatabase#confirmClaims].
+  public synchronized Optional<String> confirmClaims() {
+    ClusterClaims pending = claims;
+    if (pending == null || !exist(Set.of())) {
+      return Optional.empty();
+    }
+    Optional<String> rejection = pending.claim();
+    if (rejection.isEmpty()) {
+      claims = null;
+    }
+    return rejection;
   }
 
   /// Makes the tables ready, unless only tables of other systems are in sight.
