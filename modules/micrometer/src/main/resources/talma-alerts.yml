@@ -89,13 +89,6 @@ groups:
         annotations:
           summary: "The projection {{ $labels.projection }} is {{ $value }} s behind"
           runbook: docs/reference/problems.md#lagging_projection
-      - alert: ProjectionIsIncomplete
-        expr: talma_problems{kind="incomplete_projection"} > 0
-        for: 5m
-        labels: {severity: ticket}
-        annotations:
-          summary: "A projection on {{ $labels.system }} lacks events that the retention has deleted"
-          runbook: docs/reference/problems.md#incomplete_projection
       - alert: RetentionIsBlocked
         expr: talma_problems{kind="blocked_retention"} > 0
         for: 5m

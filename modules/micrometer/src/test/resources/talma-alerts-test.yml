@@ -174,21 +174,6 @@ tests:
               summary: "The projection sales is 90 s behind"
               runbook: docs/reference/problems.md#lagging_projection
       - {alertname: ProjectionLags, eval_time: 28m}
-  - name: "ProjectionIsIncomplete: a blip, then a lasting problem"
-    interval: 1m
-    input_series:
-      - series: 'talma_problems{kind="incomplete_projection",system="a"}'
-        values: '0 1 0 1x10 0x20'
-    alert_rule_test:
-      - {alertname: ProjectionIsIncomplete, eval_time: 1m}
-      - alertname: ProjectionIsIncomplete
-        eval_time: 12m
-        exp_alerts:
-          - exp_labels: {kind: incomplete_projection, system: a, severity: ticket}
-            exp_annotations:
-              summary: "A projection on a lacks events that the retention has deleted"
-              runbook: docs/reference/problems.md#incomplete_projection
-      - {alertname: ProjectionIsIncomplete, eval_time: 28m}
   - name: "RetentionIsBlocked: a blip, then a lasting problem"
     interval: 1m
     input_series:
