@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.talma.ReplyTo;
 import dev.talma.internal.observe.SystemCounters;
 import dev.talma.internal.work.DurableWork;
@@ -8,6 +7,7 @@ import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,8 @@ final class AskReplyToHandle<R> implements ReplyTo<R> {
   /// counted.
   ///
   /// @param onFailure gets the cause of a failure, if that is the first outcome
-  record Unasked<R>(SystemCounters systemCounters, Consumer<Throwable> onFailure, AtomicBoolean hasOutcome)
+  record Unasked<R>(
+      SystemCounters systemCounters, Consumer<Throwable> onFailure, AtomicBoolean hasOutcome)
       implements ReplyTo<R> {
     Unasked(SystemCounters systemCounters, Consumer<Throwable> onFailure) {
       this(systemCounters, onFailure, new AtomicBoolean());

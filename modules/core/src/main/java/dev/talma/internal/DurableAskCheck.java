@@ -91,9 +91,10 @@ final class DurableAskCheck {
 
   private static IllegalStateException reject(ActorRuntime<?> self, PendingAsk ask, String done) {
     boolean _ = ask.finish(new AskFailure.Cancelled());
-    return failMessage(self,
-            "%s cannot ask %s with a %s, because its handler has already %s. A later failure would drop that part, while the effect of the ask would stay. The request was not sent, and the handler's changes are not stored. Ask first; or, to keep that part even if the rest fails, call ctx.stored() before the ask"
-                .formatted(self, ask.asked, ask.request.getClass().getName(), done));
+    return failMessage(
+        self,
+        "%s cannot ask %s with a %s, because its handler has already %s. A later failure would drop that part, while the effect of the ask would stay. The request was not sent, and the handler's changes are not stored. Ask first; or, to keep that part even if the rest fails, call ctx.stored() before the ask"
+            .formatted(self, ask.asked, ask.request.getClass().getName(), done));
   }
 
   private static IllegalStateException failMessage(ActorRuntime<?> self, String why) {

@@ -1,14 +1,14 @@
 package dev.talma.otp;
 
-import java.util.Optional;
-import dev.talma.plumbing.StoredTimeout;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.Signal;
 import dev.talma.TaskResult;
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.StoredTimeout;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A server with a state: the behaviour `gen_server` of Erlang/OTP. You write callbacks. Each

@@ -1,6 +1,5 @@
 package dev.talma.otp;
 
-import dev.talma.plumbing.StoredTimeout;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.ReplyTo;
@@ -8,6 +7,7 @@ import dev.talma.Request;
 import dev.talma.Signal;
 import dev.talma.TaskResult;
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.StoredTimeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -89,7 +89,10 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
   /// The state timeout of `init` belongs to the first state, which the machine has left.
   private static List<Action> withoutStateTimeout(List<Action> actions) {
     return actions.stream()
-        .filter(it -> !(it instanceof TransitionAction.Timing timing && timing.key().equals(TimeoutKey.STATE)))
+        .filter(
+            it ->
+                !(it instanceof TransitionAction.Timing timing
+                    && timing.key().equals(TimeoutKey.STATE)))
         .toList();
   }
 
@@ -208,7 +211,8 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
 
   /// @param event the event that the actions belong to; null in `init`
   /// @param state the state after the transition
-  private void apply(List<Action> actions, @Nullable Event<M> event, S state, boolean changesState) {
+  private void apply(
+      List<Action> actions, @Nullable Event<M> event, S state, boolean changesState) {
     boolean postpones = false;
     List<Event<M>> inserted = new ArrayList<>(0);
     List<TransitionAction.Timing> timings = new ArrayList<>(0);

@@ -1,13 +1,13 @@
 package dev.talma.otp;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.time.Duration;
-import dev.talma.plumbing.BehaviourContext;
-import dev.talma.ReplyTo;
 import dev.talma.Cancellable;
+import dev.talma.ReplyTo;
+import dev.talma.plumbing.BehaviourContext;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The timeouts of one state machine.
 ///
@@ -51,7 +51,9 @@ final class MachineTimeouts<M> {
     cancel(key);
     if (time.isZero()) {
       pending.addZeroTimeout(key, key.event(content));
-    } else if (stored != null && !key.equals(TimeoutKey.EVENT) && !(content instanceof ReplyTo<?>)) {
+    } else if (stored != null
+        && !key.equals(TimeoutKey.EVENT)
+        && !(content instanceof ReplyTo<?>)) {
       stored.set(key, time, content, state);
     } else {
       M tick = new ServerMessage.TimeoutTick(key).asMessage();

@@ -1,7 +1,5 @@
 package dev.talma.otp;
 
-import java.util.Optional;
-import dev.talma.plumbing.StoredTimeout;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
@@ -10,8 +8,10 @@ import dev.talma.Request;
 import dev.talma.Signal;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.SneakyThrow;
+import dev.talma.plumbing.StoredTimeout;
 import dev.talma.plumbing.SystemMessage;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a [GenServer] as an actor: calls the callback for each message, and does what the callback

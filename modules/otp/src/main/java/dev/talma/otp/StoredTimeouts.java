@@ -58,7 +58,9 @@ final class StoredTimeouts<M> {
   /// {@return the names of the constants of a state's enum, or of the classes of its sealed interfaces}
   private static List<String> namesBeside(Object state) {
     return state instanceof Enum<?> constant
-        ? Stream.of(constant.getDeclaringClass().getEnumConstants()).map(StoredTimeouts::nameOf).toList()
+        ? Stream.of(constant.getDeclaringClass().getEnumConstants())
+            .map(StoredTimeouts::nameOf)
+            .toList()
         : Stream.of(state.getClass().getInterfaces())
             .filter(Class::isSealed)
             .flatMap(it -> Stream.of(it.getPermittedSubclasses()))

@@ -28,8 +28,8 @@ sealed interface TransitionAction extends Action {
 
   /// An action that sets, changes or cancels a timeout.
   sealed interface Timing extends TransitionAction {
- TimeoutKey key();
- }
+    TimeoutKey key();
+  }
 
   record SetTimeout(TimeoutKey key, Duration time, Object content) implements Timing {
     public SetTimeout {

@@ -1,6 +1,5 @@
 package dev.talma.spring;
 
-import dev.talma.durable.RepeatedFailure;
 import dev.talma.AskException;
 import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
@@ -10,6 +9,7 @@ import dev.talma.NodeLostException;
 import dev.talma.RequestFailedException;
 import dev.talma.SystemClosedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.RepeatedFailure;
 import dev.talma.durable.ReusedIdException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

@@ -1,8 +1,5 @@
 package dev.talma.spring;
 
-import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.http.HttpStatus;
-import org.junit.jupiter.api.function.Executable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,8 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.springframework.http.HttpStatus;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.server.ResponseStatusException;
 
 @SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
@@ -116,7 +116,8 @@ class ReusedIdTest {
     var reactive =
         new TalmaWebFluxAutoConfiguration().talmaExceptionHandler().handle(null, failure);
     assertEquals(
-        status, assertThrows(ResponseStatusException.class, reactive::block).getStatusCode().value());
+        status,
+        assertThrows(ResponseStatusException.class, reactive::block).getStatusCode().value());
   }
 
   @Test

@@ -1,7 +1,5 @@
 package dev.talma.durable;
 
-import dev.talma.workflow.internal.model.Call;
-import dev.talma.workflow.internal.decide.FailureClassification;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +18,8 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.internal.decide.FailureClassification;
+import dev.talma.workflow.internal.model.Call;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -242,10 +242,12 @@ class ErasingConstructorTest {
     assertEquals(2, findings.size(), findings::toString);
     assertTrue(findings.stream().allMatch(it -> it.contains("@FromFields")), findings::toString);
     try (var system = third.deploy(file)) {
-      var unreadable = assertThrows(
-          RequestFailedException.class,
-          () -> system.actor(third.shops, "main").askOnce("1", new Stage3.Buy()));
-      assertEquals(FailureClassification.STUCK, FailureClassification.of(Call.Kind.ASK, unreadable));
+      var unreadable =
+          assertThrows(
+              RequestFailedException.class,
+              () -> system.actor(third.shops, "main").askOnce("1", new Stage3.Buy()));
+      assertEquals(
+          FailureClassification.STUCK, FailureClassification.of(Call.Kind.ASK, unreadable));
       var payout = third.payouts.on(system, "1");
       payout.deliver("approval", new Approved());
       Await.until("the payout is stuck", () -> payout.status().phase() == Phase.STUCK);

@@ -7,8 +7,8 @@ import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.Supervision;
-import java.io.IOException;
 import dev.talma.durable.overload.ClockDriver;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,7 +89,8 @@ class DownOrderTest extends DataTestBase {
   })
   void downFollowsEachResultThatIsNotParked(
       boolean isDurable, int results, int failures, int expected) {
-    collectors = ActorType.of("collector", Collector.class, this::collector).withState(Integer.class);
+    collectors =
+        ActorType.of("collector", Collector.class, this::collector).withState(Integer.class);
     collectors = isDurable ? collectors.durable() : collectors;
     types = List.of(collectors, workers);
     List<String> names = List.of("a", "b", "c", "d"); // in a cluster, some pairs are on two nodes

@@ -1,21 +1,21 @@
 package dev.talma.durable.data;
 
-import java.util.function.BiConsumer;
-import java.util.concurrent.CompletableFuture;
-import dev.talma.ReplyTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.ReplyTo;
 import dev.talma.RequestFailedException;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.data.Purses.Add;
 import dev.talma.durable.data.Purses.Style;
 import dev.talma.testkit.Await;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,6 +8,7 @@ import dev.talma.AskException;
 import dev.talma.ExitReason;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
+import dev.talma.durable.overload.ClockDriver;
 import dev.talma.otp.Event;
 import dev.talma.otp.GenStateMachine;
 import dev.talma.otp.MachineInit;
@@ -15,7 +16,6 @@ import dev.talma.otp.StateAndData;
 import dev.talma.otp.Transition;
 import java.time.Duration;
 import java.time.Instant;
-import dev.talma.durable.overload.ClockDriver;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -74,7 +74,9 @@ class StoredTimeoutsTest extends DataTestBase {
     @Override
     protected MachineInit<Phase, Integer> init() {
       if (paysInHook) {
-        ctx().<StateAndData<Phase, Integer>>onRestore(StateAndData.class, _ -> new StateAndData<>(Phase.PAID, 0));
+        ctx()
+            .<StateAndData<Phase, Integer>>onRestore(
+                StateAndData.class, _ -> new StateAndData<>(Phase.PAID, 0));
       }
       return setsAtStart == Start.INIT ? ok(Phase.FREE, 0, stateTimeout(HOLD)) : ok(Phase.FREE, 0);
     }
@@ -121,7 +123,10 @@ class StoredTimeoutsTest extends DataTestBase {
     }
 
     private void note(String event) {
-      events.add(event + " at " + Duration.between(begin, ctx().dueTime().orElseThrow()).plusSeconds(30).toMinutes());
+      events.add(
+          event
+              + " at "
+              + Duration.between(begin, ctx().dueTime().orElseThrow()).plusSeconds(30).toMinutes());
     }
   }
 
@@ -149,7 +154,9 @@ class StoredTimeoutsTest extends DataTestBase {
   /// Moves the clock beyond all due times, and checks that no other timeout comes.
   private void assertEvents(String... expected) {
     time.advance(Duration.ofMinutes(11));
-    clock().jumpUntil(Duration.ofMinutes(1), () -> assertEquals(List.of(expected), List.copyOf(events)));
+    clock()
+        .jumpUntil(
+            Duration.ofMinutes(1), () -> assertEquals(List.of(expected), List.copyOf(events)));
     var _ = ask(Step.SHOW); // a due reminder comes before a message that starts its actor
     assertEquals(List.of(expected), List.copyOf(events));
   }

@@ -142,7 +142,8 @@ class WaitsInAHandlerTest extends DataTestBase {
     var type =
         loop(
             (balance, mailbox, ctx) -> {
-              ctx.spawn((Mailbox<ActorRef<Add>> parents, Context<ActorRef<Add>> _) -> {
+              ctx.spawn(
+                      (Mailbox<ActorRef<Add>> parents, Context<ActorRef<Add>> _) -> {
                         ActorRef<Add> parent = parents.take();
                         List.of(10, 10, 10).forEach(coins -> parent.send(new Add(coins)));
                       })

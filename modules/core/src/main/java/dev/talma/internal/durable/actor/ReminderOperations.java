@@ -1,8 +1,8 @@
 package dev.talma.internal.durable.actor;
 
-import dev.talma.plumbing.StoredTimeout;
 import dev.talma.Context;
 import dev.talma.durable.StoredTimer;
+import dev.talma.plumbing.StoredTimeout;
 import dev.talma.spi.Schedule;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.talma.internal.durable.delivery;
 
-import dev.talma.internal.durable.io.StoredExceptionFormat;
-import dev.talma.internal.durable.io.MessageIdGenerator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
+import dev.talma.internal.durable.io.MessageIdGenerator;
+import dev.talma.internal.durable.io.StoredExceptionFormat;
 import dev.talma.internal.work.DurableWork;
 import java.time.Duration;
 import java.time.Instant;

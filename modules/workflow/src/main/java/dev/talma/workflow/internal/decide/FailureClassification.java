@@ -1,12 +1,12 @@
 package dev.talma.workflow.internal.decide;
 
-import dev.talma.durable.UnreadableStateException;
 import dev.talma.AskException;
 import dev.talma.ExitReason;
 import dev.talma.NotAnsweredException;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
 import dev.talma.durable.StoreException;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Misuse;

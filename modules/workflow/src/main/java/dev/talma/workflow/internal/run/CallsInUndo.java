@@ -1,10 +1,10 @@
 package dev.talma.workflow.internal.run;
 
-import dev.talma.workflow.internal.decide.FailureClassification;
 import dev.talma.RequestFailedException;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.internal.decide.FailureClassification;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Pending;
