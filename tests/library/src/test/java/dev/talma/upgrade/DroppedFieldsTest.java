@@ -146,4 +146,73 @@ class DroppedFieldsTest {
     add(extended, 0, "a");
     assertEquals(Set.of(), warningsFor(OLD));
   }
+
+  interface First {
+    record Card(int limit) {}
+  }
+
+  interface Blocking {
+    record Card(int limit, boolean blocked) {}
+  }
+
+  interface Unblocking {
+    @Removed("blocked")
+    record Card(int limit, int level) {}
+  }
+
+  interface Deriving {
+    record Card(int limit, boolean blocked, int level) {
+      public Card {
+        blocked = level < 0;
+      }
+    }
+  }
+
+  interface Supplying {
+    record Card(int limit, boolean blocked) {
+      Card(int limit) {
+        this(limit, true);
+      }
+    }
+  }
+
+  private Set<String> rollBack(Class<?> version, Object... states) {
+    var deploys = new StateDeploys(() -> Stores.sqlite(folder.resolve("books.db")));
+    for (Object each : states) {
+      deploys.overwrite(each);
+    }
+    return warningsFor(StateDeploys.type(version));
+  }
+
+  @Test
+  @Tag("CC-12")
+  void rehearsalOfARollbackNamesTheFieldThatWouldBeFalse() {
+    assertEquals(
+        Set.of(
+            "1 states [ada]: Another version has erased the field Card.blocked, and these classes read it as zero, false or empty"),
+        rollBack(Blocking.Card.class, new Blocking.Card(5, true), new Unblocking.Card(5, 1)));
+  }
+
+  @Test
+  @Tag("CC-12")
+  void fieldThatIsNewerThanTheDataIsNotErased() {
+    assertEquals(Set.of(), rollBack(Blocking.Card.class, new First.Card(5)));
+  }
+
+  @Test
+  @Tag("CC-12")
+  void fieldThatTheOlderClassesDeriveIsNotNamed() {
+    assertEquals(
+        Set.of(),
+        rollBack(
+            Deriving.Card.class, new Deriving.Card(5, true, -1), new Unblocking.Card(5, -1)));
+  }
+
+  @Test
+  @Tag("CC-12")
+  void fieldThatAConstructorSuppliesIsNotNamed() {
+    assertEquals(
+        Set.of(),
+        rollBack(Supplying.Card.class, new Supplying.Card(5, true), new Unblocking.Card(5, 1)));
+  }
 }

@@ -9,7 +9,8 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /// Finds the fields whose stored values the current classes would drop, such as `Purse.coins`. A null
-/// or an empty collection is no value.
+/// or an empty collection is no value. Also finds the fields that newer classes have dropped, and
+/// that the current classes would read as zero after a rollback.
 ///
 /// *Threading*: immutable.
 public final class DroppedFields {
@@ -18,6 +19,12 @@ public final class DroppedFields {
 
   /// If the classes have never changed, no text needs to be read.
   private final boolean hasOtherVersions;
+
+  /// The fields of one stored value, each with the name of its class.
+  ///
+  /// @param dropped the fields whose values the current classes drop
+  /// @param zeroed the fields that other classes have erased, and that are read as zero or empty
+  public record Losses(Set<String> dropped, Set<String> zeroed) {}
 
   /// Compares the current classes with the schemas of a store.
   ///
@@ -29,26 +36,26 @@ public final class DroppedFields {
     this.hasOtherVersions = !Set.of(json.schema()).containsAll(storedSchemas);
   }
 
-  /// {@return the fields that the next write of a state erases} It keeps those of newer classes.
+  /// {@return the losses of a state} Its next write keeps the fields of newer classes.
   ///
   /// @param text a state that the classes can read
-  public Set<String> inState(String text) {
+  public Losses inState(String text) {
     return find(
         json.states().orElseThrow(),
         text,
         (record, field) -> history.removed(record).contains(field));
   }
 
-  /// {@return the fields of a message that its receiver never sees}
+  /// {@return the losses of a message} Its receiver never sees a field that the classes lack.
   ///
   /// @param text a message that the classes can read
-  public Set<String> inMessage(String text) {
+  public Losses inMessage(String text) {
     return find(json.messages(), text, (_, _) -> true);
   }
 
-  private Set<String> find(
+  private Losses find(
       ActorJsonCodec.Kind kind, String text, BiPredicate<LocalRecord, String> drops) {
-    Set<String> found = new TreeSet<>();
+    var found = new Losses(new TreeSet<>(), new TreeSet<>());
     if (hasOtherVersions) {
       var from = new ValueToJsonConverter.From(null);
       from.onLacking =
@@ -56,9 +63,15 @@ public final class DroppedFields {
               fields.forEach(
                   (field, value) -> {
                     if (isValue(value) && drops.test(record, field)) {
-                      found.add(TypeNormalizer.simple(record.name) + "." + field);
+                      found.dropped.add(TypeNormalizer.simple(record.name) + "." + field);
                     }
                   });
+      from.onZero =
+          (record, field, stored) -> {
+            if (history.hasErased(record, field, stored)) {
+              found.zeroed.add(TypeNormalizer.simple(record.name) + "." + field);
+            }
+          };
       Object _ = kind.read(text, from);
     }
     return found;

@@ -197,7 +197,21 @@ final class JsonRecordConverter implements ValueToJsonConverter {
     if (from.onLacking != null) {
       from.onLacking.accept(record, unknown(fields, inUnion, Set.of()));
     }
+    if (from.onZero != null) {
+      reportZeros(value, fields, inUnion, from.onZero);
+    }
     return value;
+  }
+
+  private void reportZeros(
+      Object value, Map<String, JsonNode> fields, boolean inUnion, ZeroListener listener) {
+    Set<String> stored = new HashSet<>(unknown(fields, inUnion, Set.of()).keySet());
+    parts.stream().filter(it -> it.isIn(fields, inUnion)).forEach(it -> stored.add(it.name));
+    for (LocalRecord.Component each : record.components()) {
+      if (!stored.contains(each.name()) && EmptyValues.isEmpty(each.type(), each.of(value))) {
+        listener.accept(record, each.name(), stored);
+      }
+    }
   }
 
   /// A constructor must not compute a stored field from the zeros of fields that the data lack. For

@@ -104,6 +104,14 @@ public final class SchemaHistory {
     return fields;
   }
 
+  /// {@return whether a version of a record that came after a field has removed it, and can have
+  /// written data with these fields} Data that are older than the field have not lost it.
+  boolean hasErased(LocalRecord record, String field, Set<String> stored) {
+    return versions.getOrDefault(record, List.of()).stream()
+        .dropWhile(it -> !it.fields.contains(field))
+        .anyMatch(it -> !it.fields.contains(field) && stored.containsAll(it.fields));
+  }
+
   /// {@return whether the store has accepted a constructor for its older data} Data of newer
   /// classes can lack fields, too, and no check at the start has seen which constructor they need.
   boolean accepts(LocalRecord record, List<Integer> constructor) {

@@ -1,5 +1,6 @@
 package dev.talma.codec.format.json;
 
+import java.util.Set;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.WriteContext;
 import java.util.Map;
@@ -45,6 +46,11 @@ interface ValueToJsonConverter {
     }
   }
 
+  /// Gets a field that has become zero or empty, with the names of the stored fields of its record.
+  interface ZeroListener {
+    void accept(LocalRecord record, String field, Set<String> stored);
+  }
+
   /// Contains the present depth of nested values while JSON is read.
   final class From {
     /// Gets the fields that the present classes lack; null if such fields are ignored.
@@ -52,6 +58,9 @@ interface ValueToJsonConverter {
 
     /// Gets each record that is read, with the stored fields that it lacks; null in most reads.
     @Nullable BiConsumer<LocalRecord, Map<String, JsonNode>> onLacking;
+
+    /// Gets each field that is zero or empty because the data lack it; null in most reads.
+    @Nullable ZeroListener onZero;
 
     private final Merges merges;
     private int depth;

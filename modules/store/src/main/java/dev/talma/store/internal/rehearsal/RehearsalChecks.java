@@ -1,5 +1,6 @@
 package dev.talma.store.internal.rehearsal;
 
+import dev.talma.codec.format.json.DroppedFields.Losses;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -228,7 +229,7 @@ public final class RehearsalChecks implements AutoCloseable {
         companion.rehearse(item.owner().name(), state, List.of());
       }
     } else {
-      Set<String> fields = schemas.dropped(type, storage.references()).inState(item.text());
+      Losses fields = schemas.dropped(type, storage.references()).inState(item.text());
       warnOfDropped(Table.STATE, item, fields);
     }
   }
@@ -246,8 +247,16 @@ public final class RehearsalChecks implements AutoCloseable {
     }
   }
 
-  private void warnOfDropped(Table table, Item item, Set<String> fields) {
-    for (String field : fields) {
+  private void warnOfDropped(Table table, Item item, Losses fields) {
+    for (String field : fields.zeroed()) {
+      findings.addExactly(
+          Sort.ERASED_FIELD,
+          table.kind,
+          item.receiver(),
+          "Another version has erased the field %s, and these classes read it as zero, false or empty"
+              .formatted(field));
+    }
+    for (String field : fields.dropped()) {
       findings.addExactly(
           Sort.DROPPED_FIELD,
           table.kind,
@@ -292,7 +301,7 @@ public final class RehearsalChecks implements AutoCloseable {
     }
     Translator translator = schemas.rows().translator(type, declared, storage.references());
     var _ = translator.snapshot(translator.loadState(item.text()).state(), true);
-    Set<String> fields = schemas.dropped(type, declared, storage.references()).inState(item.text());
+    Losses fields = schemas.dropped(type, declared, storage.references()).inState(item.text());
     warnOfDropped(Table.ROW, item, fields);
   }
 
