@@ -1,5 +1,8 @@
 package dev.talma.codec.format.json;
 
+import dev.talma.codec.format.types.SubstituteConversion;
+import java.util.function.Supplier;
+import java.util.ArrayList;
 import dev.talma.ActorType;
 import dev.talma.codec.format.copy.Copier;
 import dev.talma.codec.format.copy.Copiers;
@@ -166,6 +169,10 @@ public final class ActorJsonCodec {
     }
   }
 
+  boolean hasBeans() {
+    return schema().contains(SubstituteConversion.OF_JACKSON);
+  }
+
   /// See [SchemaCompatibility#removal].
   Optional<String> removal(JsonNode storedSchema) {
     return SchemaCompatibility.removal(storedSchema, messages);
@@ -327,14 +334,24 @@ public final class ActorJsonCodec {
     /// @throws MalformedException as for [#read(String)]
     public LoadedState load(String text, SchemaHistory history) {
       UnknownFields.Found found = new UnknownFields.Found(history);
-      Object value = read(text, new ValueToJsonConverter.From(found));
-      return new LoadedState(
-          value, new FirstWriter(UnknownFields.after(this, value, found), found.hasDefaults));
+      var from = new ValueToJsonConverter.From(found);
+      List<StoredBean> beans = new ArrayList<>(0);
+      from.onBean = beans::add;
+      JsonNode stored = reading(() -> JsonText.parse(text));
+      Object value = reading(() -> converter.read(stored, from));
+      StateWriter writer =
+          UnknownBeanProperties.after(
+              this, text, stored, value, beans, UnknownFields.after(this, value, found));
+      return new LoadedState(value, new FirstWriter(writer, found.hasDefaults));
     }
 
     Object read(String text, ValueToJsonConverter.From from) {
+      return reading(() -> converter.read(JsonText.parse(text), from));
+    }
+
+    private <T> T reading(Supplier<T> code) {
       try {
-        return converter.read(JsonText.parse(text), from);
+        return code.get();
       } catch (JsonMisfit e) {
         String place =
             e.place().isEmpty() ? "" : "in " + SchemaCompatibility.words(type) + e.place() + ", ";

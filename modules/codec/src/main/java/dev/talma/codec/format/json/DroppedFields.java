@@ -1,12 +1,11 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.types.LocalRecord;
+import java.util.HashMap;
 import dev.talma.codec.format.types.TypeNormalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 
 /// Finds the fields whose stored values the current classes would drop, such as `Purse.coins`. A null
 /// or an empty collection is no value. Also finds the fields that newer classes have dropped, and
@@ -17,14 +16,15 @@ public final class DroppedFields {
   private final ActorJsonCodec json;
   private final SchemaHistory history;
 
-  /// If the classes have never changed, no text needs to be read.
-  private final boolean hasOtherVersions;
+  /// If the classes have never changed, no text needs to be read. No schema shows a bean's changes.
+  private final boolean mayHaveChanged;
 
   /// The fields of one stored value, each with the name of its class.
   ///
   /// @param dropped the fields whose values the current classes drop
   /// @param zeroed the fields that other classes have erased, and that are read as zero or empty
-  public record Losses(Set<String> dropped, Set<String> zeroed) {}
+  /// @param renames a sentence for each property of a bean that may have been renamed
+  public record Losses(Set<String> dropped, Set<String> zeroed, Set<String> renames) {}
 
   /// Compares the current classes with the schemas of a store.
   ///
@@ -33,7 +33,7 @@ public final class DroppedFields {
   public DroppedFields(ActorJsonCodec json, List<String> storedSchemas) {
     this.json = json;
     this.history = json.history(storedSchemas);
-    this.hasOtherVersions = !Set.of(json.schema()).containsAll(storedSchemas);
+    this.mayHaveChanged = !Set.of(json.schema()).containsAll(storedSchemas) || json.hasBeans();
   }
 
   /// {@return the losses of a state} Its next write keeps the fields of newer classes.
@@ -43,26 +43,26 @@ public final class DroppedFields {
     return find(
         json.states().orElseThrow(),
         text,
-        (record, field) -> history.removed(record).contains(field));
+        true);
   }
 
   /// {@return the losses of a message} Its receiver never sees a field that the classes lack.
   ///
   /// @param text a message that the classes can read
   public Losses inMessage(String text) {
-    return find(json.messages(), text, (_, _) -> true);
+    return find(json.messages(), text, false);
   }
 
   private Losses find(
-      ActorJsonCodec.Kind kind, String text, BiPredicate<LocalRecord, String> drops) {
-    var found = new Losses(new TreeSet<>(), new TreeSet<>());
-    if (hasOtherVersions) {
+      ActorJsonCodec.Kind kind, String text, boolean keepsUnknown) {
+    var found = new Losses(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    if (mayHaveChanged) {
       var from = new ValueToJsonConverter.From(null);
       from.onLacking =
           (record, fields) ->
               fields.forEach(
                   (field, value) -> {
-                    if (isValue(value) && drops.test(record, field)) {
+                    if (isValue(value) && (!keepsUnknown || history.removed(record).contains(field))) {
                       found.dropped.add(TypeNormalizer.simple(record.name) + "." + field);
                     }
                   });
@@ -72,12 +72,23 @@ public final class DroppedFields {
               found.zeroed.add(TypeNormalizer.simple(record.name) + "." + field);
             }
           };
+      from.onBean = bean -> bean.differences().forEach(it -> add(it, keepsUnknown, found));
       Object _ = kind.read(text, from);
     }
     return found;
   }
 
-  private static boolean isValue(JsonNode node) {
+  private static void add(StoredBean.Difference difference, boolean keepsUnknown, Losses found) {
+    difference.possibleRename().ifPresent(found.renames::add);
+    Map<String, JsonNode> dropped = new HashMap<>(difference.erased());
+    if (!keepsUnknown) {
+      dropped.putAll(difference.unknown());
+    }
+    dropped.values().removeIf(it -> !isValue(it));
+    dropped.keySet().forEach(it -> found.dropped.add(difference.bean() + "." + it));
+  }
+
+  static boolean isValue(JsonNode node) {
     return switch (node) {
       case JsonNode.Null _ -> false;
       case JsonNode.Items(List<JsonNode> items) -> !items.isEmpty();

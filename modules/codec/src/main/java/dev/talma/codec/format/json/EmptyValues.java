@@ -28,6 +28,15 @@ final class EmptyValues {
     return isEmpty(type, after) && !isEmpty(type, before);
   }
 
+  static boolean isEmpty(JsonNode node) {
+    return switch (node) {
+      case JsonNode.Digits(String digits) -> Double.parseDouble(digits) == 0;
+      case JsonNode.Flag(boolean flag) -> !flag;
+      case JsonNode.Text(String text) -> text.isEmpty();
+      default -> !DroppedFields.isValue(node);
+    };
+  }
+
   static boolean isEmpty(JavaType type, @Nullable Object value) {
     return switch (value) {
       case null -> true;

@@ -24,6 +24,9 @@ record JacksonValueConverter(SubstituteConversion conversion) implements ValueTo
         JsonNode _ = reread(text, conversion::fromForeign);
       }
     }
+    if (from.onBean != null) {
+      from.onBean.accept(new StoredBean(conversion, node));
+    }
     return text;
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.codec.format.json;
 
+import java.util.function.Consumer;
 import java.util.Set;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.WriteContext;
@@ -61,6 +62,9 @@ interface ValueToJsonConverter {
 
     /// Gets each field that is zero or empty because the data lack it; null in most reads.
     @Nullable ZeroListener onZero;
+
+    /// Gets each value that Jackson reads; null in most reads.
+    @Nullable Consumer<StoredBean> onBean;
 
     private final Merges merges;
     private int depth;

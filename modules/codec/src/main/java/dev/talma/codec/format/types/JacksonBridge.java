@@ -1,5 +1,6 @@
 package dev.talma.codec.format.types;
 
+import java.util.stream.Stream;
 import dev.talma.ReplyTo;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
@@ -209,6 +210,9 @@ public final class JacksonBridge {
     UnaryOperator<Object> read = function(reader, "readValue", String.class);
     Object strict =
         set(reader, "with", READING, "FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES");
+    UnaryOperator<Object> readUnlessIgnored =
+        function(
+            set(reader, "with", READING, "FAIL_ON_IGNORED_PROPERTIES"), "readValue", String.class);
     return new SubstituteConversion(
         raw,
         String.class,
@@ -219,7 +223,20 @@ public final class JacksonBridge {
           return json;
         },
         read,
-        function(strict, "readValue", String.class));
+        function(strict, "readValue", String.class),
+        json -> firstIgnored(readUnlessIgnored, json));
+  }
+
+  private static Optional<String> firstIgnored(UnaryOperator<Object> reader, String json) {
+    try {
+      Object _ = reader.apply(json);
+      return Optional.empty();
+    } catch (RuntimeException e) {
+      return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+          .filter(it -> it.getClass().getSimpleName().equals("IgnoredPropertyException"))
+          .map(it -> (String) call(it, "getPropertyName"))
+          .findFirst();
+    }
   }
 
   /// {@return a reader or writer with or without features, as far as this version has them}

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts the values of one class to substitutes that the codec knows, and back.
 public final class SubstituteConversion {
+  /// The end of the [name][#name()] of a class that Jackson converts.
+  public static final String OF_JACKSON = " (Jackson)";
+
   private static final Map<Class<?>, SubstituteConversion> REGISTERED = new ConcurrentHashMap<>();
 
   public final Class<?> type;
@@ -26,6 +29,7 @@ public final class SubstituteConversion {
   private final Function<Object, ? extends @Nullable Object> write;
   private final Function<Object, ? extends @Nullable Object> read;
   private final Function<Object, ? extends @Nullable Object> readStrictly;
+  private final Function<String, Optional<String>> firstIgnored;
 
   @SuppressWarnings("unchecked") // Class.cast would refuse the box of a primitive substitute
   <T, S> SubstituteConversion(
@@ -47,7 +51,7 @@ public final class SubstituteConversion {
       boolean isJson,
       Function<Object, ? extends @Nullable Object> write,
       Function<Object, ? extends @Nullable Object> read) {
-    this(type, substitute, isJson, write, read, read);
+    this(type, substitute, isJson, write, read, read, _ -> Optional.empty());
   }
 
   SubstituteConversion(
@@ -56,7 +60,9 @@ public final class SubstituteConversion {
       boolean isJson,
       Function<Object, ? extends @Nullable Object> write,
       Function<Object, ? extends @Nullable Object> read,
-      Function<Object, ? extends @Nullable Object> readStrictly) {
+      Function<Object, ? extends @Nullable Object> readStrictly,
+      Function<String, Optional<String>> firstIgnored) {
+    this.firstIgnored = firstIgnored;
     this.readStrictly = readStrictly;
     this.type = type;
     this.substitute = substitute;
@@ -138,7 +144,7 @@ public final class SubstituteConversion {
 
   /// {@return the name of the class in schemas and tables of types}
   public String name() {
-    return TypeNormalizer.simple(TypeNormalizer.name(type)) + (isJson ? " (Jackson)" : "");
+    return TypeNormalizer.simple(TypeNormalizer.name(type)) + (isJson ? OF_JACKSON : "");
   }
 
   /// {@return what is written in place of a value}
@@ -178,6 +184,11 @@ public final class SubstituteConversion {
   /// {@return the value of a substitute that another program has written}
   public Object fromForeign(Object value) {
     return Objects.requireNonNull(readStrictly.apply(value), "it is null");
+  }
+
+  /// {@return the first property in a JSON text that its bean ignores by name}
+  public Optional<String> firstIgnoredProperty(String json) {
+    return firstIgnored.apply(json);
   }
 
   private String failure(String what) {

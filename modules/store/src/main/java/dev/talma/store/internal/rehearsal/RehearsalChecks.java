@@ -248,6 +248,9 @@ public final class RehearsalChecks implements AutoCloseable {
   }
 
   private void warnOfDropped(Table table, Item item, Losses fields) {
+    for (String cause : fields.renames()) {
+      findings.addExactly(Sort.RENAMED_PROPERTY, table.kind, item.receiver(), cause);
+    }
     for (String field : fields.zeroed()) {
       findings.addExactly(
           Sort.ERASED_FIELD,

@@ -41,6 +41,9 @@ public final class RehearsalFindings {
     DROPPED_FIELD(
         false,
         "If the values are still needed, keep the field until each stored state has been rewritten with them in their new place"),
+    RENAMED_PROPERTY(
+        true,
+        "Change the bean as the cause says. Until then, the new property lacks the stored value, and such a state or row cannot be changed"),
     ERASED_FIELD(
         false,
         "If that value is wrong for them, do not roll back, or give the record a constructor without the field that supplies the right value"),
