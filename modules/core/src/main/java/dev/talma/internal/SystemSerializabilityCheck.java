@@ -18,22 +18,26 @@ public final class SystemSerializabilityCheck {
 
   private final Set<String> warnings = new LinkedHashSet<>();
 
+  /// The fields that would be stored or lost against the apparent wish of their classes.
+  private final Set<String> unclearFields = new LinkedHashSet<>();
+
   private SystemSerializabilityCheck() {}
 
   /// Checks the registered types.
   ///
-  /// @throws IllegalArgumentException if the state of a durable type cannot be stored
+  /// @throws IllegalArgumentException if the state of a durable type cannot be stored, or if it is
+  ///   unclear whether a field is to be stored
   public static void run(LocalSystem system) {
     SystemSerializabilityCheck checks = new SystemSerializabilityCheck();
     system.settings().types().forEach(type -> checks.check(system, type));
-    checks.log();
+    checks.finish();
   }
 
   /// Implements [ClassCheck#report].
   public static void report(Type type, String place) {
     SystemSerializabilityCheck checks = new SystemSerializabilityCheck();
     checks.refusal(type, place, true).ifPresent(checks::unstorable);
-    checks.log();
+    checks.finish();
   }
 
   private void check(LocalSystem system, ActorType<?> type) {
@@ -79,7 +83,9 @@ public final class SystemSerializabilityCheck {
 
   private Optional<String> refusal(Type type, String place, boolean isStored) {
     try {
-      warnings.addAll(LossySerializationCheck.CODEC.check(type, place, isStored));
+      LossySerializationCheck.CODEC
+          .check(type, place, isStored)
+          .forEach(it -> unclearFields.add("It is unclear whether to store a field of " + place + ". " + it));
       return Optional.empty();
     } catch (IllegalArgumentException | TypeNotPresentException | LinkageError e) {
       return Optional.of(String.valueOf(e.getMessage()));
@@ -90,7 +96,10 @@ public final class SystemSerializabilityCheck {
     warnings.add("It cannot be stored, so its use will fail. " + why);
   }
 
-  private void log() {
+  private void finish() {
     warnings.forEach(it -> LOG.warn("A class needs attention. {}", it));
+    if (!unclearFields.isEmpty()) {
+      throw new IllegalArgumentException(String.join("\n", unclearFields));
+    }
   }
 }

@@ -8,7 +8,8 @@ import java.util.Optional;
 /// Tells a starting system whether values of a class can be stored or sent. The codec provides this
 /// service; programs do not implement it.
 public interface ClassCheck {
-  /// {@return a warning for each part of the type that works, but perhaps not as expected}
+  /// {@return a sentence for each field whose class has to say whether it is stored} An example is a
+  /// field of a record with `@JsonIgnore`.
   ///
   /// @param type the type of the values
   /// @param place where the program uses the type, such as `the state of the actor type "cart"`
@@ -42,6 +43,7 @@ public interface ClassCheck {
   ///
   /// @param type the type of the values
   /// @param place as for [#check]
+  /// @throws IllegalArgumentException if a class has to say whether one of its fields is stored
   static void report(Type type, String place) {
     SystemSerializabilityCheck.report(type, place);
   }

@@ -1,5 +1,8 @@
 package dev.talma.durable;
 
+import dev.talma.durable.Rows;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.talma.codec.Stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,5 +61,38 @@ class StartChecksTest {
               .sorted()
               .toList());
     }
+  }
+
+  record Login(String name, @JsonIgnore String password) {}
+
+  record User(String name, @JsonIgnore @Stored String passwordHash) {}
+
+  private static List<ActorType<?>> typesThatStore(Class<?> value) {
+    var plain = type("plain", String.class, Integer.class).durable();
+    return List.of(
+        type("state", String.class, value).durable(),
+        type("message", value, Integer.class).durable(),
+        plain.withEvents(value),
+        plain.withRows(Rows.of("users", value)),
+        WorkflowType.of("flow", value, String.class, (_, _) -> "").actors());
+  }
+
+  @Test
+  @Tag("CC-8")
+  void ignoredFieldOfAStoredRecordStopsTheStart() {
+    for (ActorType<?> each : typesThatStore(Login.class)) {
+      String text =
+          assertThrows(IllegalArgumentException.class, () -> start(each), each.name()).getMessage();
+      for (String part : List.of("password", "@Stored", '"' + each.name() + '"')) {
+        assertTrue(text.contains(part), text);
+      }
+    }
+  }
+
+  @Test
+  @Tag("CC-8")
+  void ignoredFieldMayBeConfirmedOrStayInMemory() {
+    typesThatStore(User.class).forEach(StartChecksTest::start);
+    start(type("session", Login.class, Login.class));
   }
 }

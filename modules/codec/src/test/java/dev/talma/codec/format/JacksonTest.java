@@ -1,5 +1,9 @@
 package dev.talma.codec.format;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import dev.talma.codec.Stored;
 import static dev.talma.codec.format.Versions.assertFails;
 import static dev.talma.codec.format.Versions.assertSays;
 import static dev.talma.codec.format.Versions.plain;
@@ -243,7 +247,7 @@ class JacksonTest {
   }
 
   @Test
-  void ignoredAndHiddenFieldsGetAWarning() {
+  void ignoredAndHiddenFieldsAreFound() {
     List<String> ignored = new CodecCheck().check(Login.class, "the state", true);
     assertEquals(1, ignored.size());
     assertSays("The field password of", ignored.getFirst());
@@ -251,6 +255,46 @@ class JacksonTest {
         "The field balance of",
         new CodecCheck().check(HalfClosed.class, "the state", true).getFirst());
     assertEquals(List.of(), new CodecCheck().check(Order.class, "the state", true));
+  }
+
+  record User(@JsonIgnore @Stored String passwordHash) {}
+
+  @JsonIgnoreProperties("cache")
+  @SuppressWarnings("UnusedVariable") // only their declarations matter
+  static class Cached {
+    public String text;
+    private transient int hash;
+    @JsonIgnore private int length;
+    private String cache;
+    @JsonProperty private int balance;
+  }
+
+  static class Prefixed {
+    private String mName;
+
+    public String getName() {
+      return mName;
+    }
+
+    public void setName(String name) {
+      mName = name;
+    }
+  }
+
+  @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @SuppressWarnings("UnusedVariable") // Jackson uses the fields
+  static class ByFields {
+    private int visits;
+    private String firstName;
+  }
+
+  @Test
+  void classesThatSayWhatIsStoredPass() {
+    for (Class<?> each : List.of(User.class, Cached.class, Prefixed.class, ByFields.class)) {
+      assertEquals(List.of(), new CodecCheck().check(each, "the state", true));
+    }
+    assertEquals(new User("x"), upgraded(new User("x"), User.class));
   }
 
   static class Notes {

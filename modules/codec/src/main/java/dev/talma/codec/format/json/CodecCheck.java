@@ -1,7 +1,7 @@
 package dev.talma.codec.format.json;
 
 import dev.talma.codec.format.types.JavaType;
-import dev.talma.codec.format.types.JsonIgnoreWarnings;
+import dev.talma.codec.format.types.IgnoredFields;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.TypeGraphWalker;
@@ -36,12 +36,12 @@ public final class CodecCheck implements ClassCheck {
     } catch (IllegalArgumentException e) {
       throw UnsupportedTypeErrors.in(place, e);
     }
-    List<String> warnings = new ArrayList<>(walker.warnings);
+    List<String> unclear = new ArrayList<>(walker.hiddenFields);
     for (LocalTypeDescriptor each : walker.descriptors().values()) {
       if (each instanceof LocalRecord record) {
-        JsonIgnoreWarnings.of(record).forEach(warnings::add);
+        IgnoredFields.unconfirmed(record).forEach(unclear::add);
       }
     }
-    return warnings;
+    return unclear;
   }
 }

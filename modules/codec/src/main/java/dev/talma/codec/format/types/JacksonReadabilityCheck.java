@@ -1,5 +1,9 @@
 package dev.talma.codec.format.types;
 
+import java.util.stream.Collectors;
+import java.util.Locale;
+import java.lang.reflect.Method;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -16,20 +20,20 @@ import java.util.stream.Stream;
 final class JacksonReadabilityCheck {
   private final SubstituteConversion conversion;
   private final String where;
-  private final Consumer<String> warnings;
+  private final Consumer<String> losses;
   private final Set<Class<?>> seen = new HashSet<>();
 
   private JacksonReadabilityCheck(
-      SubstituteConversion conversion, String where, Consumer<String> warnings) {
+      SubstituteConversion conversion, String where, Consumer<String> losses) {
     this.conversion = conversion;
     this.where = where;
-    this.warnings = warnings;
+    this.losses = losses;
   }
 
-  /// @param warnings gets a sentence for each class with fields that Jackson does not seem to see
+  /// @param losses gets a sentence for each class with fields that Jackson does not store
   /// @throws IllegalArgumentException if Jackson cannot read or write the class
-  static void check(SubstituteConversion conversion, String where, Consumer<String> warnings) {
-    new JacksonReadabilityCheck(conversion, where, warnings)
+  static void check(SubstituteConversion conversion, String where, Consumer<String> losses) {
+    new JacksonReadabilityCheck(conversion, where, losses)
         .visit(conversion.type, conversion.type.getSimpleName(), "", "");
   }
 
@@ -49,7 +53,7 @@ final class JacksonReadabilityCheck {
       if (JacksonBridge.isBean(raw)) {
         checkFields(raw, path, written);
         for (Field each : OptionalLibraryReflection.fields(raw)) {
-          if (!JsonIgnoreWarnings.isIgnored(each) && !isHidden(each)) {
+          if (!IgnoredFields.isIgnored(each) && !isHidden(each)) {
             visit(
                 TypeNormalizer.normal(each.getGenericType(), ReplyType.arguments(type)),
                 path + "." + each.getName(),
@@ -78,7 +82,9 @@ final class JacksonReadabilityCheck {
   private void checkFields(Class<?> type, String path, String written) {
     List<String> hidden =
         OptionalLibraryReflection.fields(type).stream()
-            .filter(it -> isHidden(it) && !written.contains('"' + it.getName() + '"'))
+            .filter(it -> isHidden(it) && !IgnoredFields.isIgnored(it))
+            .filter(it -> !it.getName().contains("$")) // such as Kotlin's field for `by lazy`
+            .filter(it -> !normal(written).contains('"' + normal(it.getName()) + '"'))
             .map(Field::getName)
             .toList();
     if (hidden.isEmpty() || written.isEmpty()) {
@@ -88,9 +94,46 @@ final class JacksonReadabilityCheck {
     if (written.equals("{}") && hidden.size() == OptionalLibraryReflection.fields(type).size()) {
       throw refusal(path, "it sees none of the fields " + names);
     }
-    warnings.accept(
-        "The field %s of %s has no getter, so Jackson may not store it. Write @JsonProperty before it, or make it transient"
-            .formatted(names, type.getName()));
+    if (!choosesItsProperties(type) && hidden.size() > propertiesWithoutField(type)) {
+      losses.accept(
+          "The field %s of %s has no getter, so Jackson would not store it. If it belongs in the store, write @JsonProperty before it. If not, make it transient. %s"
+              .formatted(names, type.getName(), UnsupportedTypeErrors.REGISTER));
+    }
+  }
+
+  /// A naming strategy may have turned `firstName` into `first_name`.
+  private static String normal(String text) {
+    return text.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
+  }
+
+  private static boolean choosesItsProperties(Class<?> type) {
+    return OptionalLibraryReflection.lineage(type)
+        .anyMatch(it -> hasAnnotation(it, "JsonAutoDetect", "JsonSerialize"));
+  }
+
+  /// {@return how many properties may stand for a field of another name} For example, `getName` and
+  /// `setName` may use the field `mName`. A getter alone may be computed, and restores nothing.
+  private static long propertiesWithoutField(Class<?> type) {
+    List<Field> fields = OptionalLibraryReflection.fields(type);
+    List<Method> methods =
+        OptionalLibraryReflection.lineage(type)
+            .flatMap(it -> Stream.of(it.getDeclaredMethods()))
+            .toList();
+    Set<String> names = methods.stream().map(Method::getName).collect(Collectors.toSet());
+    return methods.stream()
+        .filter(it -> it.getParameterCount() == 0)
+        .filter(it -> fields.stream().noneMatch(field -> OptionalLibraryReflection.isGetter(it, field)))
+        .filter(
+            it ->
+                hasAnnotation(it, "JsonProperty", "JsonGetter", "JsonAnyGetter", "JsonValue")
+                    || (it.getName().matches("(get|is).+")
+                        && names.contains(it.getName().replaceFirst("get|is", "set"))))
+        .count();
+  }
+
+  private static boolean hasAnnotation(AnnotatedElement element, String... names) {
+    return Stream.of(element.getAnnotations())
+        .anyMatch(it -> List.of(names).contains(it.annotationType().getSimpleName()));
   }
 
   static boolean isHidden(Field field) {

@@ -25,7 +25,7 @@ final class JacksonRoundTripCheck {
         protected List<Field> computeValue(Class<?> type) {
           return OptionalLibraryReflection.fields(type).stream()
               .filter(
-                  it -> !JsonIgnoreWarnings.isIgnored(it) && !JacksonReadabilityCheck.isHidden(it))
+                  it -> !IgnoredFields.isIgnored(it) && !JacksonReadabilityCheck.isHidden(it))
               .filter(Field::trySetAccessible)
               .toList();
         }

@@ -47,8 +47,8 @@ public final class TypeGraphWalker {
   private final UnaryOperator<String> wireNames;
   private final boolean followsReferences;
 
-  /// Sentences about classes that work, but perhaps not as the program expects.
-  public final Set<String> warnings = new LinkedHashSet<>();
+  /// A sentence for each bean with fields that Jackson does not store.
+  public final Set<String> hiddenFields = new LinkedHashSet<>();
 
   /// The outermost record and the fields that lead to the present type.
   private List<String> path = List.of();
@@ -195,7 +195,7 @@ public final class TypeGraphWalker {
     if (conversion == null) {
       throw UnsupportedTypeErrors.of(TypeNormalizer.raw(type), where);
     }
-    JacksonReadabilityCheck.check(conversion, where, warnings::add);
+    JacksonReadabilityCheck.check(conversion, where, hiddenFields::add);
     return new ConvertedType(conversion, resolve(conversion.substitute, where));
   }
 

@@ -1,26 +1,28 @@
 package dev.talma.codec.format.types;
 
+import dev.talma.codec.Stored;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Finds fields that Jackson's annotations exclude. The codec stores them nevertheless.
-public final class JsonIgnoreWarnings {
+/// Finds fields that Jackson's annotations exclude. In a record, the codec stores them nevertheless,
+/// so the program has to confirm that with [Stored].
+public final class IgnoredFields {
   private static final String IGNORE = "com.fasterxml.jackson.annotation.JsonIgnore";
   private static final ClassMemo<Field, Boolean> IGNORED = new ClassMemo<>();
 
-  private JsonIgnoreWarnings() {}
+  private IgnoredFields() {}
 
-  /// {@return a warning for each such field of a record}
-  public static Stream<String> of(LocalRecord record) {
+  /// {@return a sentence for each such field of a record that lacks the confirmation}
+  public static Stream<String> unconfirmed(LocalRecord record) {
     return record.components().stream()
         .flatMap(it -> Stream.ofNullable(it.field()))
-        .filter(JsonIgnoreWarnings::isIgnored)
+        .filter(it -> isIgnored(it) && !it.isAnnotationPresent(Stored.class))
         .map(
             it ->
-                "The field %s of %s has @JsonIgnore, but Talma stores it. If it must not be stored, %s"
+                "The field %s of %s has @JsonIgnore, but Talma would store it. If it belongs in the store, write @Stored before it. If not, %s"
                     .formatted(
                         it.getName(),
                         record.name,
