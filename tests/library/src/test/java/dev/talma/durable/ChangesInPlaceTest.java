@@ -29,7 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -77,7 +77,7 @@ class ChangesInPlaceTest {
   @SuppressWarnings("ArrayRecordComponent") // the habit under test
   record Cart(
       List<String> items,
-      Map<String, Set<Integer>> sizes,
+      Map<String, SortedSet<Integer>> sizes,
       long[] cents,
       Optional<List<Notes>> notes,
       Tally tally) {
@@ -104,7 +104,7 @@ class ChangesInPlaceTest {
       List.of(
           cart -> cart.items.add("tea"),
           cart -> {
-            Set<Integer> sizes = cart.sizes.computeIfAbsent("hat", _ -> new TreeSet<>());
+            SortedSet<Integer> sizes = cart.sizes.computeIfAbsent("hat", _ -> new TreeSet<>());
             sizes.add(sizes.size());
           },
           cart -> cart.cents[0]++,

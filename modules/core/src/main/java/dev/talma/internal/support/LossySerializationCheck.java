@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /// Warns once of `altered_state` for the states of one type, or for the values of one of its maps.
 /// The check reads a whole value, so it looks only at the first 100 saves, and at every 100th after
-/// that. It cannot know whether the program depends on the difference, so it only warns.
+/// that. The codec rejects most altered collections of a durable actor before this check. It only warns
+/// of the rest, such as a shared list, because correct programs have that, too.
 ///
 /// *Threading*: any thread. A lost update of the count only moves the next check.
 public final class LossySerializationCheck {

@@ -1,5 +1,9 @@
 package dev.talma.cluster.moves;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Collections;
+import java.util.PriorityQueue;
+import java.util.IdentityHashMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,7 +45,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A state that a load would alter is stored, and causes one warning and no problem.
+/// A state that a load would alter is rejected. If correct programs have such states, too, it is
+/// stored, and causes one warning and no problem.
 @Tag("C-65")
 class AlteredStateTest {
   record Save() implements Request<Save, Boolean> {}
@@ -105,11 +110,7 @@ class AlteredStateTest {
     int[] numbers = {1};
     return Stream.of(
         Arguments.of(new Twins(numbers, numbers), "Twins.second", "one place"),
-        Arguments.of(new Book(new Bounded()), "Book.prices", "a plain one"),
-        Arguments.of(new Book(new TreeMap<>()), "Book.prices", "a SortedMap"),
-        Arguments.of(new Ids(new HashSet<>()), "Ids.all", "a Set"),
         Arguments.of(new Ids(Set.of("a")), "Ids.all", "a Set"),
-        Arguments.of(new Days(new TreeSet<>(), Map.of()), "Days.open", "a SortedSet"),
         Arguments.of(
             new Days(EnumSet.noneOf(DayOfWeek.class), Map.of()), "Days.open", "a SortedSet"),
         Arguments.of(
@@ -126,6 +127,71 @@ class AlteredStateTest {
     assertTrue(
         warnings.getFirst().contains(field) && warnings.getFirst().contains(remedy),
         warnings::toString);
+  }
+
+  static Stream<Arguments> rejected() {
+    return Stream.of(
+        Arguments.of(new Book(new Bounded()), "Book.prices", "a plain one"),
+        Arguments.of(new Book(new TreeMap<>()), "Book.prices", "a SortedMap"),
+        Arguments.of(new Ids(new HashSet<>()), "Ids.all", "a Set"),
+        Arguments.of(new Book(new IdentityHashMap<>()), "Book.prices", "an id as its key"),
+        Arguments.of(new Ids(new PriorityQueue<>()), "Ids.all", "a SortedSet"),
+        Arguments.of(
+            new Bank(Map.of("ada", new Ids(new HashSet<>())), Optional.empty()), "Ids.all", "a Set"),
+        Arguments.of(new Days(new TreeSet<>(), Map.of()), "Days.open", "a SortedSet"));
+  }
+
+  private static String rejection(ActorType<Save> type, int savesBefore) {
+    try (var system =
+        TestSystem.create(
+            "shop", t -> t.toleratingCrashes().withSystem(s -> s.withStore(new MemoryStore())))) {
+      var actor = system.actor(type, "1");
+      for (int i = 0; i < savesBefore; i++) {
+        assertTrue(actor.ask(new Save()));
+      }
+      return assertThrows(AskException.class, () -> actor.ask(new Save())).getMessage();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("rejected")
+  @Tag("CC-14")
+  void rejectionNamesTheActorTheFieldAndTheRemedy(Object state, String field, String remedy) {
+    String why = rejection(type(state.getClass(), ctx -> ctx.save(state)).durable(), 0);
+    assertTrue(why.contains("shop:1") && why.contains(field) && why.contains(remedy), why);
+  }
+
+  @Test
+  @Tag("CC-14")
+  void eachSaveIsChecked() {
+    var saves = new AtomicInteger();
+    var type =
+        type(
+            Book.class,
+            ctx ->
+                ctx.save(
+                    new Book(saves.incrementAndGet() <= 150 ? new HashMap<>() : new TreeMap<>())));
+    assertTrue(rejection(type.durable(), 150).contains("a SortedMap"));
+  }
+
+  record SelfSorting(Map<Integer, String> prices) {
+    SelfSorting {
+      prices = new TreeMap<>(prices);
+    }
+  }
+
+  @Test
+  @Tag("CC-14")
+  void collectionThatALoadDoesNotAlterForTheProgramIsStored() {
+    var sorted = new TreeMap<>(Map.of(2, "b", 1, "a"));
+    for (Object state :
+        List.of(
+            new SelfSorting(sorted),
+            new Book(new LinkedHashMap<>(sorted)),
+            new Book(Collections.unmodifiableMap(sorted)))) {
+      List<String> _ =
+          warningsAfterOneSave(type(state.getClass(), ctx -> ctx.save(state)).durable());
+    }
   }
 
   @Test
@@ -147,10 +213,8 @@ class AlteredStateTest {
   void valueOfARowIsCheckedToo() {
     var books = Rows.of("books", Book.class);
     var type = type(Integer.class, ctx -> ctx.rows(books).put("a", new Book(new TreeMap<>())));
-    assertTrue(
-        warningsAfterOneSave(type.durable().withRows(books))
-            .getFirst()
-            .contains("shop, rows books"));
+    String why = rejection(type.durable().withRows(books), 0);
+    assertTrue(why.contains("rows \"books\"") && why.contains("a SortedMap"), why);
   }
 
   @Test

@@ -96,12 +96,11 @@ record Program(
       }
     }
     // A cluster sends no generic state, so a machine moves only through the store.
-    return new Program(
-        name,
-        style,
-        style == Style.MACHINE || random.nextBoolean(),
-        random.nextInt(4) > 0,
-        features);
+    boolean isDurable = style == Style.MACHINE || random.nextBoolean();
+    if (isDurable) { // a durable actor cannot store these collections at all
+      features.removeAll(Set.of(Feature.TREE_MAP_IN_MAP, Feature.SET_IN_COLLECTION));
+    }
+    return new Program(name, style, isDurable, random.nextInt(4) > 0, features);
   }
 
   /// Whether the manual says that a move loses a feature of this program.

@@ -111,7 +111,7 @@ class RowsManualTest {
     var items = new TreeMap<>(outOfRows(stock, ctx).items());
     items.merge(add.sku(), new Item(1), (item, _) -> item.plus(1));
     ctx.reply(add, items.toString());
-    return new Stock(items);
+    return new Stock(Map.copyOf(items));
   }
 
   private static Stock after(Stock stock, Add add, Context<Add> ctx) {
@@ -159,7 +159,7 @@ class RowsManualTest {
                     items.put(add.sku(), Item.NONE);
                   }
                   ctx.reply(add, items.keySet().toString());
-                  return new Stock(items);
+                  return new Stock(Map.copyOf(items));
                 }));
   }
 

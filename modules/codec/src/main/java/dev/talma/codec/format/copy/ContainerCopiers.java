@@ -1,5 +1,6 @@
 package dev.talma.codec.format.copy;
 
+import dev.talma.codec.format.types.JavaType.CollectionKind;
 import dev.talma.codec.format.types.ValueWriterFactory;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ final class ContainerCopiers {
     return pass.made(copy);
   }
 
-  record OfCollection(Copier element) implements Copier {
+  record OfCollection(String place, CollectionKind kind, Copier element) implements Copier {
     @Override
     public boolean canChange() {
       return true;
@@ -97,6 +98,7 @@ final class ContainerCopiers {
       if (!copyAll(elements, element, pass) && isImmutable(all)) {
         return value;
       }
+      pass.alters(place, all, Alteration.of(kind, all));
       Collection<@Nullable Object> copy =
           switch (all) {
             case SortedSet<?> sorted -> new TreeSet<>(((SortedSet<Object>) sorted).comparator());
@@ -124,7 +126,7 @@ final class ContainerCopiers {
     }
   }
 
-  record OfMap(Copier key, Copier mapped) implements Copier {
+  record OfMap(String place, boolean isSorted, Copier key, Copier mapped) implements Copier {
     @Override
     public boolean canChange() {
       return true;
@@ -143,6 +145,7 @@ final class ContainerCopiers {
       if (!copyAll(values, mapped, pass) && !hasCopiedKey && isImmutable(all)) {
         return value;
       }
+      pass.alters(place, all, Alteration.of(isSorted, all));
       Map<@Nullable Object, @Nullable Object> copy =
           all instanceof SortedMap<?, ?> sorted
               ? new TreeMap<>(((SortedMap<Object, ?>) sorted).comparator())

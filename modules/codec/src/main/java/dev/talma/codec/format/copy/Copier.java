@@ -1,5 +1,7 @@
 package dev.talma.codec.format.copy;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -58,16 +60,23 @@ public interface Copier {
   /// @param earlier the copy of each record in the pass before
   /// @param copies the copy of each record in this pass
   /// @param tracking null if no listener wants to hear of changes
+  /// @param alterations the places whose collections a load would alter, each with the class of the
+  ///   first such collection
   record Pass(
       IdentityHashMap<Object, Object> earlier,
       IdentityHashMap<Object, Object> copies,
-      @Nullable MutationListeners tracking) {
+      @Nullable MutationListeners tracking,
+      Map<Alteration.At, Class<?>> alterations) {
+    private Pass(IdentityHashMap<Object, Object> earlier, @Nullable MutationListeners tracking) {
+      this(earlier, new IdentityHashMap<>(earlier.size()), tracking, new LinkedHashMap<>());
+    }
+
     public Pass(IdentityHashMap<Object, Object> earlier) {
-      this(earlier, new IdentityHashMap<>(earlier.size()), null);
+      this(earlier, null);
     }
 
     public Pass(MutationListeners tracking) {
-      this(new IdentityHashMap<>(0), new IdentityHashMap<>(0), tracking);
+      this(new IdentityHashMap<>(0), tracking);
     }
 
     public Pass() {
@@ -78,6 +87,13 @@ public interface Copier {
     void meets(Object part) {
       if (tracking != null) {
         tracking.meets(part);
+      }
+    }
+
+    /// Called for each collection or map that is copied.
+    void alters(String place, Object container, @Nullable Alteration alteration) {
+      if (alteration != null) {
+        alterations.putIfAbsent(new Alteration.At(place, alteration), container.getClass());
       }
     }
 

@@ -32,19 +32,23 @@ public final class Copiers {
   /// {@return the copier for whole values of a type} These need no comparison if they are
   /// immutable.
   public static Copier ofWhole(JavaType type) {
-    return canChange(type, new HashSet<>()) ? new Copiers().of(type) : Copier.IMMUTABLE;
+    return canChange(type, new HashSet<>()) ? new Copiers().of(type, "the value") : Copier.IMMUTABLE;
   }
 
-  Copier of(JavaType type) {
+  /// @param place where the values are, such as `Book.prices`
+  Copier of(JavaType type, String place) {
     return switch (type) {
       case PlainType _, RefType _ -> Copier.IMMUTABLE;
-      case CollectionType(_, JavaType element) -> new ContainerCopiers.OfCollection(of(element));
-      case ArrayType(_, JavaType element) -> new ContainerCopiers.OfArray(of(element));
-      case MapType(_, JavaType key, JavaType value) ->
-          new ContainerCopiers.OfMap(of(key), of(value));
-      case OptionalType(_, JavaType value) -> new ContainerCopiers.OfOptional(of(value));
+      case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
+          new ContainerCopiers.OfCollection(place, kind, of(element, "an element of " + place));
+      case ArrayType(_, JavaType element) ->
+          new ContainerCopiers.OfArray(of(element, "an element of " + place));
+      case MapType(boolean isSorted, JavaType key, JavaType value) ->
+          new ContainerCopiers.OfMap(
+              place, isSorted, of(key, "a key of " + place), of(value, "a value of " + place));
+      case OptionalType(_, JavaType value) -> new ContainerCopiers.OfOptional(of(value, place));
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
-          new OfConverted(conversion, of(substitute), canChange(type, new HashSet<>()));
+          new OfConverted(conversion, of(substitute, place), canChange(type, new HashSet<>()));
       case NamedType(LocalTypeDescriptor descriptor) -> {
         Copier known = byDescriptor.get(descriptor);
         yield known != null ? known : create(descriptor, canChange(type, new HashSet<>()));
@@ -65,7 +69,7 @@ public final class Copiers {
       byDescriptor.put(descriptor, copier);
       union
           .members()
-          .forEach(it -> copier.members.put(TypeNormalizer.raw(it.type), of(new NamedType(it))));
+          .forEach(it -> copier.members.put(TypeNormalizer.raw(it.type), of(new NamedType(it), it.name)));
       return copier;
     }
     return Copier.IMMUTABLE;

@@ -52,7 +52,7 @@ final class RecordCopier implements Copier {
 
   void link(Copiers copiers) {
     for (LocalRecord.Component each : record.components()) {
-      parts.add(new Part(getter(each), copiers.of(each.type())));
+      parts.add(new Part(getter(each), copiers.of(each.type(), type.getSimpleName() + "." + each.name())));
     }
   }
 

@@ -13,17 +13,10 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.concurrent.PriorityBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /// Finds a part of a value that behaves differently after the value was loaded or has moved.
@@ -106,51 +99,27 @@ public final class RoundTripDifferences {
   }
 
   private void checkClass(JavaType.CollectionKind declared, Collection<?> all, String place) {
-    if (all instanceof SortedSet<?> set && set.comparator() != null) {
-      return; // cannot be written at all, which has an error of its own
-    }
-    if (hasOwnMethods(all)) {
-      reportOwnCode(place, all);
-    } else if (all instanceof EnumSet && declared != JavaType.CollectionKind.SORTED_SET) {
+    if (all instanceof EnumSet) {
       report(
           place, all, "is no EnumSet and does not stay sorted", "a SortedSet, and use a TreeSet");
-    } else if (all instanceof SortedSet && declared != JavaType.CollectionKind.SORTED_SET) {
-      report(place, all, "does not stay sorted", "a SortedSet");
-    } else if (all instanceof Set && declared == JavaType.CollectionKind.LIST) {
-      report(place, all, "is a list, which accepts duplicates", "a Set");
-    } else if (all instanceof PriorityQueue || all instanceof PriorityBlockingQueue) {
-      report(place, all, "is a list without priorities", "a SortedSet, and use a TreeSet");
+    } else {
+      report(place, all, Alteration.of(declared, all));
     }
   }
 
   private void checkClass(boolean isSorted, Map<?, ?> all, String place) {
-    if (all instanceof SortedMap<?, ?> map && map.comparator() != null) {
-      return; // cannot be written at all, which has an error of its own
-    }
-    if (hasOwnMethods(all)) {
-      reportOwnCode(place, all);
-    } else if (all instanceof EnumMap) {
+    if (all instanceof EnumMap) {
       report(
           place, all, "is no EnumMap and does not stay sorted", "a SortedMap, and use a TreeMap");
-    } else if (all instanceof SortedMap && !isSorted) {
-      report(place, all, "does not stay sorted", "a SortedMap");
-    } else if (all instanceof IdentityHashMap) {
-      report(place, all, "compares its keys with equals", "a Map with an id as its key");
+    } else {
+      report(place, all, Alteration.of(isSorted, all));
     }
   }
 
-  /// Whether a program has extended a mutable collection of the JDK, as for a cache of bounded size.
-  private static boolean hasOwnMethods(Object all) {
-    Class<?> type = all.getClass();
-    return type.getClassLoader() != null
-        && (all instanceof HashMap || all instanceof HashSet || all instanceof ArrayList)
-        && Arrays.stream(type.getDeclaredMethods()).anyMatch(it -> !it.isSynthetic());
-  }
-
-  private void reportOwnCode(String place, Object actual) {
-    found.add(
-        "%s has a %s with methods of its own. After a load or a move, it is a plain collection. Use a plain one, and put that code into the actor"
-            .formatted(place, actual.getClass().getName()));
+  private void report(String place, Object actual, @Nullable Alteration alteration) {
+    if (alteration != null) {
+      found.add(new Alteration.At(place, alteration).describe(actual.getClass()));
+    }
   }
 
   private void report(String place, Object actual, String afterLoad, String declaration) {

@@ -57,6 +57,7 @@ public final class ActorJsonCodec {
         "state",
         type.stateType(),
         type.protocol(),
+        type.companion().isEmpty(),
         references);
   }
 
@@ -66,11 +67,12 @@ public final class ActorJsonCodec {
   /// @param value the type of the values
   /// @param references as for an actor type
   public ActorJsonCodec(ActorType<?> owner, Type value, References references) {
-    this(" of \"" + owner.name() + "\"", "value", Optional.of(value), String.class, references);
+    this(" of \"" + owner.name() + "\"", "value", Optional.of(value), String.class, owner.companion().isEmpty(), references);
   }
 
+  /// @param isOfProgram false for the states of a library, such as those of workflows
   private ActorJsonCodec(
-      String actors, String noun, Optional<Type> stateType, Type protocol, References references) {
+      String actors, String noun, Optional<Type> stateType, Type protocol, boolean isOfProgram, References references) {
     TypeGraphWalker walker = new TypeGraphWalker(UnaryOperator.identity(), false);
     this.actors = actors;
     this.state = stateType.map(it -> type(walker, it, "the " + noun + actors));
@@ -81,14 +83,14 @@ public final class ActorJsonCodec {
             .toList();
     this.messages = type(walker, protocol, "the protocol" + actors);
     ValueToJsonConverters converters = new ValueToJsonConverters(references);
-    this.states = state.map(it -> kind(converters, it, noun + actors));
-    this.requests = kind(converters, messages, "message" + actors);
+    this.states = state.map(it -> kind(converters, it, noun + actors, isOfProgram));
+    this.requests = kind(converters, messages, "message" + actors, false);
     this.hasher = new MessageHasher(messages, references);
     for (LocalTypeDescriptor each : walker.descriptors().values()) {
       if (each instanceof LocalRecord record && record.type instanceof Class<?> request) {
         record
             .reply()
-            .ifPresent(it -> replies.put(request, kind(converters, it, "reply to " + record.name)));
+            .ifPresent(it -> replies.put(request, kind(converters, it, "reply to " + record.name, false)));
       }
     }
   }
@@ -101,8 +103,8 @@ public final class ActorJsonCodec {
     }
   }
 
-  private static Kind kind(ValueToJsonConverters converters, JavaType type, String what) {
-    return new Kind(converters.of(type, "the " + what), "A " + what, type);
+  private static Kind kind(ValueToJsonConverters converters, JavaType type, String what, boolean isChecked) {
+    return new Kind(converters.of(type, "the " + what), "A " + what, type, isChecked);
   }
 
   /// {@return the converter for states; empty if the actor type has no state}
@@ -200,7 +202,10 @@ public final class ActorJsonCodec {
     /// Null until the first use, because most kinds are never copied.
     private volatile @Nullable Copier copier;
 
-    private Kind(ValueToJsonConverter converter, String what, JavaType type) {
+    private final @Nullable AlterationCheck alterations;
+
+    private Kind(ValueToJsonConverter converter, String what, JavaType type, boolean isChecked) {
+      this.alterations = isChecked ? new AlterationCheck(this) : null;
       this.converter = converter;
       this.what = what;
       this.type = type;
@@ -278,6 +283,13 @@ public final class ActorJsonCodec {
       } catch (RuntimeException e) {
         throw new IllegalArgumentException(
             what + " cannot be stored, because it could not be read again: " + e, e);
+      }
+    }
+
+    /// @param pass has copied the value
+    void rejectAlterations(Object value, Copier.Pass pass) {
+      if (alterations != null) {
+        alterations.check(value, pass.alterations());
       }
     }
 

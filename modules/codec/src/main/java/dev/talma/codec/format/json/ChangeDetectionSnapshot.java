@@ -31,7 +31,15 @@ record ChangeDetectionSnapshot(
     return new ChangeDetectionSnapshot(kind, state, stored, records, false);
   }
 
+  /// {@return the snapshot of a state that the program wants to store}
   static ChangeDetectionSnapshot of(
+      ActorJsonCodec.Kind kind, Object state, @Nullable Object former, Copier.Pass pass) {
+    ChangeDetectionSnapshot snapshot = unchecked(kind, state, former, pass);
+    kind.rejectAlterations(state, pass);
+    return snapshot;
+  }
+
+  private static ChangeDetectionSnapshot unchecked(
       ActorJsonCodec.Kind kind, Object state, @Nullable Object former, Copier.Pass pass) {
     return new ChangeDetectionSnapshot(
         kind, state, kind.copy(state, former, pass), pass.copies(), false);
@@ -50,7 +58,9 @@ record ChangeDetectionSnapshot(
     }
     MutationListeners check = MutationListeners.checking(listener);
     ChangeDetectionSnapshot checked =
-        of(kind, loaded == null ? value : loaded.state, null, new Copier.Pass(check));
+        loaded == null
+            ? of(kind, value, null, new Copier.Pass(check))
+            : unchecked(kind, loaded.state, null, new Copier.Pass(check));
     ChangeDetectionSnapshot first = loaded == null ? checked : loaded;
     return new ChangeDetectionSnapshot(
         kind, first.state, first.copy, first.records, check.isComplete());
