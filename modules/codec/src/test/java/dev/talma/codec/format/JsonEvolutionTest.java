@@ -154,7 +154,8 @@ class JsonEvolutionTest {
                 "owner" : "String",
                 "visits" : "int",
                 "entries" : {
-                  "list" : "Entry"
+                  "list" : "Entry",
+                  "duplicates" : true
                 }
               }
             },

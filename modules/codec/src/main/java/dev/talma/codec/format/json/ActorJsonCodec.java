@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: every method may be called from every thread.
 public final class ActorJsonCodec {
   private final String actors;
+  private final boolean isOfProgram;
   private final Optional<JavaType> state;
   private final List<LocalRecord> recordsOfState;
   private final JavaType messages;
@@ -75,6 +76,7 @@ public final class ActorJsonCodec {
       String actors, String noun, Optional<Type> stateType, Type protocol, boolean isOfProgram, References references) {
     TypeGraphWalker walker = new TypeGraphWalker(UnaryOperator.identity(), false);
     this.actors = actors;
+    this.isOfProgram = isOfProgram;
     this.state = stateType.map(it -> type(walker, it, "the " + noun + actors));
     this.recordsOfState =
         walker.descriptors().values().stream()
@@ -144,6 +146,13 @@ public final class ActorJsonCodec {
     return JsonText.write(ActorTypeStoredSchema.of(state, messages));
   }
 
+  /// {@return the [#schema()] for a store, which also tells the lists of a state from its sets}
+  public String markedSchema() {
+    return isOfProgram
+        ? JsonText.write(ActorTypeStoredSchema.marked(state, messages, recordsOfState))
+        : schema();
+  }
+
   /// {@return a sentence that names a class or field of an older schema whose stored data this
   /// program cannot read; empty if this program can read all data of the older schema}
   ///
@@ -152,7 +161,7 @@ public final class ActorJsonCodec {
   public Optional<String> mismatch(String storedSchema) {
     try {
       return SchemaCompatibility.problem(
-          JsonText.parse(storedSchema), state, messages, (_, _) -> {});
+          JsonText.parse(storedSchema), state, messages, SchemaCompatibility.Visitor.NONE);
     } catch (MalformedException e) {
       throw unreadableSchema(e);
     }

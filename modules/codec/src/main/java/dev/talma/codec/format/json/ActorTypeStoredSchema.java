@@ -1,5 +1,6 @@
 package dev.talma.codec.format.json;
 
+import dev.talma.codec.format.json.JsonNode.Flag;
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.json.JsonNode.Items;
 import dev.talma.codec.format.json.JsonNode.Text;
@@ -46,7 +47,9 @@ import java.util.Set;
 /// ```
 ///
 /// A store recognizes classes that it has accepted by this description. So the description of
-/// unchanged classes must stay the same in all releases.
+/// unchanged classes must stay the same in all releases, apart from its *marks*. A mark is a further
+/// field with the value `true`, which releases that do not know it ignore. The only mark tells a list in
+/// a state from a set: `{ "list" : "String", "duplicates" : true }`.
 final class ActorTypeStoredSchema {
   static final String STATE = "state";
   static final String MESSAGES = "messages";
@@ -57,6 +60,7 @@ final class ActorTypeStoredSchema {
   static final String PARTS = "parts";
   static final String CONSTANTS = "constants";
   static final String LIST = "list";
+  static final String DUPLICATES = "duplicates";
   static final String MAP = "map";
   static final String OPTIONAL = "optional";
   static final String BYTES = "bytes";
@@ -67,22 +71,51 @@ final class ActorTypeStoredSchema {
   private final Set<String> taken = new HashSet<>(Set.of(BYTES));
   private final Deque<LocalTypeDescriptor> open = new ArrayDeque<>();
 
-  private ActorTypeStoredSchema() {}
+  private final boolean hasMarks;
+
+  /// Whether the types that are being described belong to the state.
+  private boolean isInState;
+
+  private ActorTypeStoredSchema(boolean hasMarks) {
+    this.hasMarks = hasMarks;
+  }
 
   /// {@return the schema of an actor type: the JSON that describes its state, messages and replies}
   ///
   /// @param state the type of the state; empty if the actor type has no state
   /// @param messages the type of the messages
   static JsonNode of(Optional<JavaType> state, JavaType messages) {
-    return new ActorTypeStoredSchema().describe(state, messages);
+    return new ActorTypeStoredSchema(false).describe(state, messages, List.of());
   }
 
-  private JsonNode describe(Optional<JavaType> state, JavaType messages) {
+  /// {@return as [#of], with marks}
+  ///
+  /// @param records the records within the state
+  static JsonNode marked(Optional<JavaType> state, JavaType messages, List<LocalRecord> records) {
+    return new ActorTypeStoredSchema(true).describe(state, messages, records);
+  }
+
+  static JsonNode withoutMarks(JsonNode schema) {
+    if (schema instanceof Fields(Map<String, JsonNode> fields)) {
+      Map<String, JsonNode> plain = new LinkedHashMap<>(fields);
+      plain.values().removeIf(Flag.class::isInstance);
+      plain.replaceAll((_, field) -> withoutMarks(field));
+      return new Fields(plain);
+    }
+    return schema instanceof Items(List<JsonNode> items)
+        ? new Items(items.stream().map(ActorTypeStoredSchema::withoutMarks).toList())
+        : schema;
+  }
+
+  private JsonNode describe(Optional<JavaType> state, JavaType messages, List<LocalRecord> records) {
     Map<String, JsonNode> all = new LinkedHashMap<>();
+    isInState = true;
     state.ifPresent(it -> all.put(STATE, type(it)));
+    isInState = false;
     all.put(MESSAGES, type(messages));
     Map<String, JsonNode> types = new LinkedHashMap<>();
     for (LocalTypeDescriptor next = open.poll(); next != null; next = open.poll()) {
+      isInState = next instanceof LocalRecord record && records.contains(record);
       types.put(name(next), definitionOf(next));
     }
     all.put(TYPES, new Fields(types));
@@ -92,9 +125,9 @@ final class ActorTypeStoredSchema {
   private JsonNode type(JavaType type) {
     return switch (type) {
       case PlainType(Scalar kind, _) -> new Text(kind.text);
-      case CollectionType(_, JavaType element) -> field(LIST, type(element));
+      case CollectionType(JavaType.CollectionKind kind, JavaType element) -> list(element, kind == JavaType.CollectionKind.LIST);
       case ArrayType(Class<?> component, _) when component == byte.class -> new Text(BYTES);
-      case ArrayType(_, JavaType element) -> field(LIST, type(element));
+      case ArrayType(_, JavaType element) -> list(element, true);
       case MapType(_, JavaType key, JavaType value) ->
           field(MAP, new Items(List.of(type(key), type(value))));
       case OptionalType(_, JavaType value) -> field(OPTIONAL, type(value));
@@ -104,6 +137,15 @@ final class ActorTypeStoredSchema {
           field(CONVERTED, new Items(List.of(new Text(conversion.name()), type(substitute))));
       case NamedType(LocalTypeDescriptor descriptor) -> new Text(name(descriptor));
     };
+  }
+
+  private JsonNode list(JavaType element, boolean allowsDuplicates) {
+    Map<String, JsonNode> all = new LinkedHashMap<>();
+    all.put(LIST, type(element));
+    if (allowsDuplicates && hasMarks && isInState) {
+      all.put(DUPLICATES, new Flag(true));
+    }
+    return new Fields(all);
   }
 
   private static JsonNode field(String name, JsonNode value) {

@@ -33,7 +33,7 @@ public final class DroppedFields {
   public DroppedFields(ActorJsonCodec json, List<String> storedSchemas) {
     this.json = json;
     this.history = json.history(storedSchemas);
-    this.mayHaveChanged = !Set.of(json.schema()).containsAll(storedSchemas) || json.hasBeans();
+    this.mayHaveChanged = history.hasOtherVersions || json.hasBeans();
   }
 
   /// {@return the losses of a state} Its next write keeps the fields of newer classes.

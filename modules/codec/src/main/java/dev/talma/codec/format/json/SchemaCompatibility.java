@@ -28,7 +28,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /// Compares an older schema with the present classes, and finds stored data that these classes
@@ -45,7 +44,7 @@ final class SchemaCompatibility {
   private final Map<String, JsonNode> stored;
   private final Subject subject;
   private final Set<String> declaredRemoved;
-  private final BiConsumer<LocalRecord, Set<String>> records;
+  private final Visitor visitor;
   private final Set<Pair> seen = new HashSet<>();
 
   /// What is compared.
@@ -56,6 +55,17 @@ final class SchemaCompatibility {
     REMOVALS
   }
 
+  /// Learns how the current types correspond to those of the older schema.
+  interface Visitor {
+    Visitor NONE = new Visitor() {};
+
+    /// Gets each current record, with the names of the stored fields that it reads.
+    default void record(LocalRecord record, Set<String> storedFields) {}
+
+    /// Gets each current collection whose stored data may have duplicates.
+    default void formerList(CollectionType collection) {}
+  }
+
   /// A type of the older schema, and the present type with which it is compared.
   private record Pair(String stored, LocalTypeDescriptor present) {}
 
@@ -63,8 +73,8 @@ final class SchemaCompatibility {
       Map<String, JsonNode> stored,
       Subject subject,
       Set<String> declaredRemoved,
-      BiConsumer<LocalRecord, Set<String>> records) {
-    this.records = records;
+      Visitor visitor) {
+    this.visitor = visitor;
     this.stored = stored;
     this.subject = subject;
     this.declaredRemoved = declaredRemoved;
@@ -76,24 +86,23 @@ final class SchemaCompatibility {
   /// @param schema the older schema, which [ActorTypeStoredSchema] has created
   /// @param state the present type of the state; empty if there is none
   /// @param messages the present type of the messages
-  /// @param records gets each present record, with the names of the stored fields that it reads
   /// @throws MalformedException if the older schema is invalid
   static Optional<String> problem(
       JsonNode schema,
       Optional<JavaType> state,
       JavaType messages,
-      BiConsumer<LocalRecord, Set<String>> records) {
+      Visitor visitor) {
     Map<String, JsonNode> all = fields(schema);
     Map<String, JsonNode> types = fields(get(all, ActorTypeStoredSchema.TYPES));
     JsonNode storedState = all.get(ActorTypeStoredSchema.STATE);
     Optional<String> problem =
         storedState == null || state.isEmpty()
             ? Optional.empty()
-            : new SchemaCompatibility(types, Subject.STATE, Set.of(), records)
+            : new SchemaCompatibility(types, Subject.STATE, Set.of(), visitor)
                 .find(storedState, state.get(), STATE);
     return problem.or(
         () ->
-            new SchemaCompatibility(types, Subject.MESSAGES, Set.of(), records)
+            new SchemaCompatibility(types, Subject.MESSAGES, Set.of(), visitor)
                 .find(
                     get(all, ActorTypeStoredSchema.MESSAGES),
                     messages,
@@ -109,7 +118,7 @@ final class SchemaCompatibility {
             ? removedFrom(protocol)
             : Set.of();
     return new SchemaCompatibility(
-            fields(get(all, ActorTypeStoredSchema.TYPES)), Subject.REMOVALS, declared, (_, _) -> {})
+            fields(get(all, ActorTypeStoredSchema.TYPES)), Subject.REMOVALS, declared, Visitor.NONE)
         .find(get(all, ActorTypeStoredSchema.MESSAGES), messages, "The type of the messages");
   }
 
@@ -124,7 +133,10 @@ final class SchemaCompatibility {
         Scalar old = was instanceof Text(String name) && !isNamedType(was) ? Scalar.of(name) : null;
         yield old != null && old.widensTo(kind) ? Optional.empty() : differ(was, is, what);
       }
-      case CollectionType(_, JavaType element) -> list(was, is, element, what);
+      case CollectionType collection -> {
+        part(was, ActorTypeStoredSchema.DUPLICATES).ifPresent(_ -> visitor.formerList(collection));
+        yield list(was, is, collection.element(), what);
+      }
       case ArrayType(Class<?> component, _) when component == byte.class ->
           was.equals(new Text(ActorTypeStoredSchema.BYTES))
               ? Optional.empty()
@@ -202,7 +214,7 @@ final class SchemaCompatibility {
   }
 
   private Optional<String> record(String name, Map<String, JsonNode> was, LocalRecord record) {
-    records.accept(record, was.keySet());
+    visitor.record(record, was.keySet());
     for (LocalRecord.Component each : record.components()) {
       JsonNode old = was.get(each.name());
       if (old != null) {

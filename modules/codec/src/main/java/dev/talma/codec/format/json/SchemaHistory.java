@@ -1,5 +1,7 @@
 package dev.talma.codec.format.json;
 
+import java.util.IdentityHashMap;
+import java.util.Collections;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.TypeCompatibility;
@@ -31,6 +33,12 @@ public final class SchemaHistory {
   private final Map<LocalRecord, Set<List<Integer>>> acceptedConstructors = new HashMap<>();
   private @Nullable Problem problem;
 
+  /// The types of two fields can be equal, so this set compares by identity.
+  private final Set<JavaType> formerLists = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /// Whether the store has accepted other classes than the current ones.
+  final boolean hasOtherVersions;
+
   /// Why the present classes must not run on the stored data.
   ///
   /// @param schema the index of the stored schema that causes the problem
@@ -43,24 +51,55 @@ public final class SchemaHistory {
   /// A field that a new change has taken from a record.
   private record Loss(int schema, LocalRecord record, String field) {}
 
+  /// Collects what one stored schema says about the current types.
+  private final class Collector implements SchemaCompatibility.Visitor {
+    private final int schema;
+
+    /// False if an earlier schema differs only in its marks.
+    private final boolean isNewVersion;
+
+    /// False for the schemas of the current classes and of newer ones.
+    private final boolean isOlder;
+
+    Collector(int schema, boolean isNewVersion, boolean isOlder) {
+      this.schema = schema;
+      this.isNewVersion = isNewVersion;
+      this.isOlder = isOlder;
+    }
+
+    @Override
+    public void record(LocalRecord record, Set<String> storedFields) {
+      if (isNewVersion) {
+        versions
+            .computeIfAbsent(record, _ -> new ArrayList<>())
+            .add(new Version(schema, storedFields));
+      }
+    }
+
+    @Override
+    public void formerList(JavaType.CollectionType collection) {
+      if (isOlder) {
+        formerLists.add(collection);
+      }
+    }
+  }
+
   /// @param records the records within the present state
   SchemaHistory(
       List<JsonNode> schemas,
       Optional<JavaType> state,
       JavaType messages,
       List<LocalRecord> records) {
-    int own = schemas.indexOf(ActorTypeStoredSchema.of(state, messages));
+    List<JsonNode> plain = schemas.stream().map(ActorTypeStoredSchema::withoutMarks).toList();
+    JsonNode current = ActorTypeStoredSchema.of(state, messages);
+    int own = plain.indexOf(current);
+    int ownMarked = schemas.indexOf(ActorTypeStoredSchema.marked(state, messages, records));
+    hasOtherVersions = !plain.stream().allMatch(current::equals);
     for (int i = 0; i < schemas.size(); i++) {
       int schema = i;
+      var visitor = new Collector(i, plain.indexOf(plain.get(i)) == i, ownMarked < 0 || i < ownMarked);
       Optional<String> mismatch =
-          SchemaCompatibility.problem(
-              schemas.get(i),
-              state,
-              messages,
-              (record, fields) ->
-                  versions
-                      .computeIfAbsent(record, _ -> new ArrayList<>())
-                      .add(new Version(schema, fields)));
+          SchemaCompatibility.problem(schemas.get(i), state, messages, visitor);
       if (own < 0 || i < own) {
         mismatch.ifPresent(sentence -> refuse(schema, sentence));
       }
@@ -95,6 +134,11 @@ public final class SchemaHistory {
   Set<String> removed(LocalRecord record) {
     Set<String> known = removed.get(record);
     return known != null ? known : Set.copyOf(record.removed());
+  }
+
+  /// {@return whether older classes have declared a list in the place of this collection}
+  boolean wasList(JavaType.CollectionType collection) {
+    return formerLists.contains(collection);
   }
 
   /// {@return the fields that any accepted version of a record has had}

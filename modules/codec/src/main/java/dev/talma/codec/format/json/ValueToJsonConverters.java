@@ -58,8 +58,8 @@ final class ValueToJsonConverters {
       case PlainType(Scalar kind, _) when kind == Scalar.EXIT_REASON ->
           JsonThrowableConverter.reasons(of(JsonThrowableConverter.REASON, where));
       case PlainType(Scalar kind, _) -> new JsonScalarConverter(kind);
-      case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
-          collection(kind, of(element, "an element of " + where), where);
+      case CollectionType collection ->
+          collection(collection, of(collection.element(), "an element of " + where), where);
       case ArrayType(Class<?> component, JavaType element) ->
           component == byte.class
               ? bytes()
@@ -284,7 +284,7 @@ final class ValueToJsonConverters {
   }
 
   private static ValueToJsonConverter collection(
-      JavaType.CollectionKind kind, ValueToJsonConverter element, String where) {
+      CollectionType type, ValueToJsonConverter element, String where) {
     return new ValueToJsonConverter() {
       @Override
       public void write(Object value, To to) {
@@ -297,8 +297,14 @@ final class ValueToJsonConverters {
       @Override
       public Object read(JsonNode node, From from) {
         Object[] elements = elements(node, element, from);
-        Object collection = kind.of(elements);
-        from.kept(((Collection<?>) collection).size(), elements.length);
+        Object collection = type.kind().of(elements);
+        int count = ((Collection<?>) collection).size();
+        if (count < elements.length && from.unknown != null && from.unknown.history.wasList(type)) {
+          throw new JsonMisfit(
+              "a list has become a set, which would keep only %d of the %d stored elements. Declare it as a List again. To drop the duplicates on purpose, call stream().distinct() in the constructor"
+                  .formatted(count, elements.length));
+        }
+        from.kept(count, elements.length);
         return collection;
       }
     };

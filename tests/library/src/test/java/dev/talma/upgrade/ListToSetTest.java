@@ -1,0 +1,113 @@
+package dev.talma.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.AskException;
+import dev.talma.codec.JsonTranslator;
+import dev.talma.codec.format.json.ActorJsonCodec;
+import dev.talma.store.MemoryStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// A field of a state changes from a list to a set.
+@SuppressWarnings("SameNameButDifferent") // the versions of a class have one name
+@Tag("CC-15")
+class ListToSetTest {
+  interface WithList {
+    record Cart(List<String> items) {}
+  }
+
+  interface WithSet {
+    record Cart(Set<String> items) {}
+  }
+
+  interface Distinct {
+    record Cart(List<String> items) {
+      public Cart {
+        items = items.stream().distinct().toList();
+      }
+    }
+  }
+
+  interface Extended {
+    record Cart(List<String> items, long cents) {}
+  }
+
+  interface Renamed {
+    record Cart(List<String> items, long price) {}
+  }
+
+  private static final WithList.Cart TWO_TEAS = new WithList.Cart(List.of("tea", "tea", "jam"));
+  private static final WithSet.Cart EMPTY = new WithSet.Cart(Set.of());
+
+  private final MemoryStore store = new MemoryStore();
+  private final StateDeploys deploys = new StateDeploys(() -> store);
+
+  @Test
+  void stateWithDuplicatesIsUnreadableAndStays() {
+    deploys.overwrite(TWO_TEAS);
+
+    for (int start = 0; start < 2; start++) {
+      String why = assertThrows(AskException.class, () -> deploys.read(EMPTY)).getMessage();
+      assertTrue(why.matches(".*account:ada.*Cart.items.*only 2 of the 3.*distinct.*"), why);
+    }
+    assertEquals("Cart[items=[tea, tea, jam]]", deploys.read(new WithList.Cart(List.of())));
+  }
+
+  @Test
+  void stateWithoutDuplicatesOpens() {
+    deploys.overwrite(new WithList.Cart(List.of("tea", "jam")));
+
+    assertEquals("Cart[items=[tea, jam]]", deploys.read(EMPTY));
+  }
+
+  @Test
+  void constructorDropsDuplicatesOnPurpose() {
+    deploys.overwrite(TWO_TEAS);
+    deploys.change(new Distinct.Cart(List.of()), it -> new Distinct.Cart(it.items()));
+
+    assertEquals("Cart[items=[tea, jam]]", deploys.read(EMPTY));
+  }
+
+  @Test
+  void rollbackToASetOpens() {
+    deploys.overwrite(EMPTY);
+    deploys.overwrite(TWO_TEAS);
+
+    assertEquals("Cart[items=[tea, jam]]", deploys.read(EMPTY));
+  }
+
+  private static JsonTranslator translator(Class<?> state) {
+    return JsonTranslator.of(StateDeploys.type(state), null);
+  }
+
+  private static String unmarkedSchema(Class<?> state) {
+    return new ActorJsonCodec(StateDeploys.type(state), null).schema();
+  }
+
+  @Test
+  void changeUnderAReleaseWithoutMarksOpens() {
+    var sets = translator(WithSet.Cart.class).withHistory(List.of(unmarkedSchema(WithList.Cart.class)));
+
+    assertEquals(
+        new WithSet.Cart(Set.of("tea")), sets.loadState("{\"items\":[\"tea\",\"tea\"]}").state());
+  }
+
+  @Test
+  void markedSchemaOfOlderClassesIsNoNewVersion() {
+    List<String> history =
+        List.of(
+            unmarkedSchema(WithList.Cart.class),
+            unmarkedSchema(Extended.Cart.class),
+            translator(WithList.Cart.class).schema());
+
+    assertEquals(Optional.empty(), translator(Extended.Cart.class).withHistory(history).refusal());
+    assertFalse(translator(Renamed.Cart.class).withHistory(history).refusal().isEmpty());
+  }
+}
