@@ -58,14 +58,6 @@ class LateChangeWarningTest {
   }
 
   @Test
-  void anyOfManyReadValuesIsNoticed() {
-    actor.message(map -> IntStream.range(0, 500).forEach(i -> map.put("c" + i, List.of())));
-    kept.addAll(actor.rows().values());
-    actor.message(_ -> kept.get(1).add("tea"));
-    assertFirstWarningIsFor("c1");
-  }
-
-  @Test
   void firstValueThatWasPutIsNoticedAfterManyOthers() {
     IntStream.range(0, 100).forEach(i -> putCart("c" + i));
     passMessages(100);

@@ -1,5 +1,12 @@
 package dev.talma.durable.data;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.Objects;
+import dev.talma.testkit.Await;
+import dev.talma.AskException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A value belongs to its row until its message ends. A later change is neither stored nor rejected.
+/// A value belongs to its row until its message ends. A later change is stored only with a `put`.
 @ParameterizedClass
 @ValueSource(strings = {"loop", "handler"})
 @Tag("DA-25")
@@ -67,7 +74,7 @@ class RowOwnershipTest {
   @Test
   void discardedDraftLeavesItsRow() {
     actor.message(map -> map.put("prices", page("tea 5")));
-    actor.message(map -> kept = map.get("prices").orElseThrow().lines());
+    actor.message(map -> kept = new ArrayList<>(map.get("prices").orElseThrow().lines()));
     actor.message(_ -> kept.add("tea 0"));
     assertEquals(Map.of("prices", page("tea 5")), actor.rows());
   }
@@ -120,9 +127,53 @@ class RowOwnershipTest {
           kept.add("at once");
         });
     assertEquals(Map.of("a", page("at once")), actor.rows());
-    actor.message(_ -> kept.add("later"));
-    actor.message(map -> map.put("a", new Page(kept)));
+    actor.message(
+        map -> {
+          kept.add("later");
+          map.put("a", new Page(kept));
+        });
     assertEquals(Map.of("a", page("at once", "later")), actor.rows());
+  }
+
+  @Test
+  void laterChangeOfAnyReadValueIsRejectedWithoutAPut() {
+    actor.message(map -> IntStream.range(0, 500).forEach(i -> map.put("c" + i, page())));
+    Map<String, Page> all = actor.rows();
+
+    String why =
+        assertThrows(
+                AskException.class,
+                () ->
+                    actor.message(
+                        map -> {
+                          map.put("other", page());
+                          Objects.requireNonNull(all.get("c1")).lines().add("tea");
+                        }))
+            .getMessage();
+
+    assertTrue(why.matches(".*key \"c1\" of the rows \"pages\" of script:1.*Call put.*"), why);
+    Await.untilPasses(() -> assertEquals(Set.of(page()), Set.copyOf(rowsAfterCrash().values())));
+    assertEquals(500, actor.rows().size());
+  }
+
+  private Map<String, Page> rowsAfterCrash() {
+    return assertDoesNotThrow(actor::rows);
+  }
+
+  @Test
+  void laterChangeOfAReadValueMayGoElsewhereOrBeUndone() {
+    actor.message(map -> List.of("1", "2", "3").forEach(key -> map.put(key, page())));
+    List<Page> read = List.copyOf(actor.rows().values());
+
+    actor.message(
+        map -> {
+          read.forEach(it -> it.lines().add("tea"));
+          map.put("copy", read.get(0));
+          map.remove("2");
+          read.get(2).lines().clear();
+        });
+
+    assertEquals(Map.of("1", page(), "3", page(), "copy", page("tea")), actor.rows());
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.talma.internal.durable.actor;
 
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.io.DurabilityLogging;
 import java.util.ArrayList;
@@ -11,13 +14,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Warns when an actor changes the value of a row in place after the message that has read or put
-/// it, and does not put the value. Such a change is not stored. This class writes no data.
+/// Finds the value of a row that an actor changes in place after the message that has read or put it,
+/// and does not put. Such a change is not stored. This class writes no data.
 ///
 /// The lists, sets and maps that a read has returned report their changes, so they cost nothing until
-/// they change. Any other mutable value has to be compared with its copy. The actor keeps a small
-/// sample of those values, and compares a part of the sample after each message. So the cost does not
-/// depend on the number of rows, and a change can remain unnoticed.
+/// they change. Such a change is rejected at the end of its message.
+///
+/// Any other mutable value has to be compared with its copy. The actor keeps a small sample of those
+/// values, and compares a part of the sample after each message. So the cost does not depend on the
+/// number of rows. But a change can remain unnoticed, or show after its message was confirmed, so it
+/// only causes a warning.
 ///
 /// *Threading*: only the actor.
 final class LateMutationCheck {
@@ -62,6 +68,30 @@ final class LateMutationCheck {
     reported.add(new Value(map, held));
   }
 
+  /// Called before the last unit of work of a message ends. For example, an actor has kept the cart
+  /// that it has read at its start, adds tea, and replies. Without a `put`, the tea would be lost.
+  ///
+  /// @param current gives the values of the current message that do not report their changes
+  /// @throws StateNotStoredException if a reported change was not put
+  void rejectReported(Supplier<Stream<TrackedRowValue>> current) {
+    while (!reported.isEmpty()) {
+      Value value = reported.removeLast();
+      if (isLost(value)) {
+        if (!wasPutUnderAnotherKey(value.held, Stream.concat(current.get(), sampled()))) {
+          throw value.map.refused(
+              value.held,
+              "an earlier message has read, and has not put it, so the change would be lost. Call put in the message that changes the value. For a draft or a buffer, change a copy");
+        }
+        value.held.snapshot = null;
+      }
+    }
+  }
+
+  /// Called if a unit of work has crashed, whose changes must not fail the next message.
+  void forgetReported() {
+    reported.clear();
+  }
+
   /// Offers a value of the current message that does not report its changes. A full sample drops the
   /// value in its middle: a program most likely keeps what it took at its start, or last.
   void sample(StoredMapValues<?> map, TrackedRowValue held) {
@@ -102,8 +132,6 @@ final class LateMutationCheck {
 
   /// Called at the end of a message, after its values were offered to the sample.
   void check() {
-    reported.forEach(this::warnIfChanged);
-    reported.clear();
     drop(
         it ->
             it.held.snapshot == null
@@ -120,10 +148,19 @@ final class LateMutationCheck {
     }
   }
 
+  private static boolean isLost(Value value) {
+    TrackedRowValue held = value.held;
+    return !value.map.isCurrent(held) && value.map.hasRow(held) && held.hasChanged();
+  }
+
+  private Stream<TrackedRowValue> sampled() {
+    return sample.stream().map(Value::held);
+  }
+
   private void warnIfChanged(Value value) {
     TrackedRowValue held = value.held;
-    if (!value.map.isCurrent(held) && value.map.hasRow(held) && held.hasChanged()) {
-      if (!wasPutUnderAnotherKey(held)) {
+    if (isLost(value)) {
+      if (!wasPutUnderAnotherKey(held, sampled())) {
         log.lateChange(actor, value.map.rows, held.key);
       }
       held.snapshot = null;
@@ -132,18 +169,17 @@ final class LateMutationCheck {
 
   /// For example, an actor refills a buffer that it has put under "page 1", and puts it under
   /// "page 2". The change was meant for the second row, and is stored.
-  private boolean wasPutUnderAnotherKey(TrackedRowValue changed) {
+  private static boolean wasPutUnderAnotherKey(TrackedRowValue changed, Stream<TrackedRowValue> others) {
     try {
       Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>());
       parts.addAll(Objects.requireNonNull(changed.snapshot).changeableParts());
-      return sample.stream()
-          .map(Value::held)
+      return others
           .filter(later -> later.message > changed.message)
           .anyMatch(
               later ->
                   later.snapshot != null
                       && later.snapshot.changeableParts().stream().anyMatch(parts::contains));
-    } catch (RuntimeException _) { // a warning must not crash the actor
+    } catch (RuntimeException _) {
       return false; // the value cannot be stored any more, or another thread is changing it
     }
   }
