@@ -1,5 +1,13 @@
 package dev.talma.durable;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.util.function.Consumer;
+import dev.talma.testkit.TestSystem;
+import dev.talma.durable.Rows;
+import dev.talma.Restart;
+import dev.talma.AskException;
+import dev.talma.ActorRef;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import ch.qos.logback.classic.Level;
@@ -61,7 +69,7 @@ class GrowingStateTest {
 
   @Test
   @Tag("DU-1")
-  void recordThatCannotBeCopiedIsStoredAsItIsWithOneWarning() {
+  void recordThatCannotBeCopiedIsStoredAsItIs() {
     var type =
         ActorType.of(
                 "history",
@@ -82,13 +90,92 @@ class GrowingStateTest {
         var system = ActorSystem.create("test", settings)) {
       assertEquals(1, system.actor(type, "a").ask(new Count()));
       assertEquals(2, system.actor(type, "a").ask(new Count()));
-      assertEquals(
-          1,
-          log.messages().stream().filter(it -> it.contains("adds to its component lines")).count());
+      assertEquals(List.of(), log.all("adds to its component"));
     }
     try (var system = ActorSystem.create("test", settings)) {
       assertEquals(
           4, system.actor(type, "a").ask(new Count()), "three are stored; the load adds one");
     }
+  }
+
+  /// Its list of counts is mutable after a load, too.
+  record Tally(List<String> lines, List<Integer> counts) {
+    Tally {
+      lines = Stream.concat(lines.stream(), Stream.of("created")).toList();
+      counts = new ArrayList<>(counts);
+    }
+  }
+
+  record Shelf(Tally tally, int version) {}
+
+  record Step(int number) implements Request<Step, String> {}
+
+  private static final Rows<Tally> TALLIES = Rows.of("tallies", Tally.class);
+
+  private static Shelf step(Shelf shelf, Step step, Context<Step> ctx) {
+    Shelf next = shelf;
+    switch (step.number) {
+      case 1 -> shelf.tally.counts.add(1);
+      case 2 -> next = new Shelf(shelf.tally, shelf.version + 1);
+      case 3 -> {
+        shelf.tally.counts.add(3);
+        next = new Shelf(new Tally(List.of(), shelf.tally.counts), shelf.version);
+      }
+      case 4 -> ctx.rows(TALLIES).put("a", new Tally(List.of(), List.of()));
+      case 5 -> ctx.rows(TALLIES).get("a").orElseThrow().counts.add(5);
+      default -> {}
+    }
+    ctx.reply(step, next.tally.counts + " " + ctx.rows(TALLIES).get("a").map(Tally::counts).orElse(List.of()));
+    return next;
+  }
+
+  private final MemoryStore shelves = new MemoryStore();
+
+  private void onShelf(Consumer<ActorRef<Step>> code) {
+    var type =
+        ActorType.of(
+                "shelf",
+                Step.class,
+                () ->
+                    Actor.stateful(
+                            () -> new Shelf(new Tally(List.of(), List.of()), 0),
+                            GrowingStateTest::step)
+                        .supervised(Restart.always()))
+            .withState(Shelf.class)
+            .durable()
+            .withRows(TALLIES);
+    try (var system =
+        TestSystem.create("test", t -> t.toleratingCrashes().withSystem(s -> s.withStore(shelves)))) {
+      code.accept(system.actor(type, "a"));
+    }
+  }
+
+  @Test
+  @Tag("CC-16")
+  void changeInPlaceOfARecordThatCannotBeCopiedIsRejectedAndUndone() {
+    for (int start = 0; start < 2; start++) {
+      onShelf(
+          shelf -> {
+            for (int before : List.of(0, 2)) {
+              assertEquals("[] []", shelf.ask(new Step(before)));
+              String why = assertThrows(AskException.class, () -> shelf.ask(new Step(1))).getMessage();
+              assertTrue(why.matches(".*shelf:a.*component lines.*factory method.*"), why);
+            }
+          });
+    }
+  }
+
+  @Test
+  @Tag("CC-16")
+  void changedRecordThatIsReplacedIsStored() {
+    onShelf(shelf -> assertEquals("[3] []", shelf.ask(new Step(3))));
+    onShelf(shelf -> assertEquals("[3] []", shelf.ask(new Step(0))));
+  }
+
+  @Test
+  @Tag("CC-16")
+  void changeInPlaceOfARowThatCannotBeCopiedIsStored() {
+    onShelf(shelf -> List.of(4, 5, 5).forEach(it -> shelf.ask(new Step(it))));
+    onShelf(shelf -> assertEquals("[] [5, 5]", shelf.ask(new Step(0))));
   }
 }

@@ -62,21 +62,30 @@ public interface Copier {
   /// @param tracking null if no listener wants to hear of changes
   /// @param alterations the places whose collections a load would alter, each with the class of the
   ///   first such collection
+  /// @param uncopied the records that the copy has to share with its original
+  /// @param undone the records to build again from their earlier parts
   record Pass(
       IdentityHashMap<Object, Object> earlier,
       IdentityHashMap<Object, Object> copies,
       @Nullable MutationListeners tracking,
-      Map<Alteration.At, Class<?>> alterations) {
-    private Pass(IdentityHashMap<Object, Object> earlier, @Nullable MutationListeners tracking) {
-      this(earlier, new IdentityHashMap<>(earlier.size()), tracking, new LinkedHashMap<>());
+      Map<Alteration.At, Class<?>> alterations,
+      IdentityHashMap<Object, UncopiedRecord> uncopied,
+      Map<Object, UncopiedRecord> undone) {
+    private Pass(IdentityHashMap<Object, Object> earlier, @Nullable MutationListeners tracking, Map<Object, UncopiedRecord> undone) {
+      this(earlier, new IdentityHashMap<>(earlier.size()), tracking, new LinkedHashMap<>(), new IdentityHashMap<>(0), undone);
+    }
+
+    /// {@return a pass that takes back the changes of records that an earlier pass could not copy}
+    public static Pass undoing(IdentityHashMap<Object, UncopiedRecord> records) {
+      return new Pass(new IdentityHashMap<>(0), null, records);
     }
 
     public Pass(IdentityHashMap<Object, Object> earlier) {
-      this(earlier, null);
+      this(earlier, null, Map.of());
     }
 
     public Pass(MutationListeners tracking) {
-      this(new IdentityHashMap<>(0), tracking);
+      this(new IdentityHashMap<>(0), tracking, Map.of());
     }
 
     public Pass() {

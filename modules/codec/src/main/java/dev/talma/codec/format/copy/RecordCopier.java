@@ -1,5 +1,7 @@
 package dev.talma.codec.format.copy;
 
+import java.util.stream.IntStream;
+import java.util.Arrays;
 import dev.talma.codec.format.types.KotlinClass;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.OptionalLibraryReflection;
@@ -13,9 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /// The [Copier] for one record class. It makes a copy as a load does: with the constructor.
 final class RecordCopier implements Copier {
@@ -26,7 +26,6 @@ final class RecordCopier implements Copier {
   private final boolean isKotlin;
   private final List<Part> parts = new ArrayList<>();
   private final MethodHandle constructor;
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /// @param getter has the type (Object)Object
   private record Part(MethodHandle getter, Copier copier) {
@@ -88,6 +87,11 @@ final class RecordCopier implements Copier {
       return known;
     }
     @Nullable Object[] arguments = new @Nullable Object[parts.size()];
+    UncopiedRecord undone = pass.undone().isEmpty() ? null : pass.undone().get(value);
+    if (undone != null) { // the constructor adds once more, as at a load
+      Arrays.setAll(arguments, i -> parts.get(i).copier.copy(undone.parts.get(i), null, pass));
+      return Objects.requireNonNull(OptionalLibraryReflection.get(constructor, arguments));
+    }
     boolean isCopied = hasVariables;
     if (hasVariables) {
       pass.meets(value);
@@ -130,22 +134,15 @@ final class RecordCopier implements Copier {
       if (growth > 0 && growsAgain(part, copy)) {
         refill(part.of(copy), part.copier.copy(part.of(value), null, pass));
         if (part.growth(value, copy) > 0) {
-          warnOnce(record.components().get(i).name());
+          List<@Nullable Object> content = new ArrayList<>();
+          parts.forEach(it -> content.add(it.copier.copy(it.of(value), null, new Pass())));
+          pass.uncopied()
+              .put(value, new UncopiedRecord(this, value, record.components().get(i).name(), content));
           return false;
         }
       }
     }
     return true;
-  }
-
-  private void warnOnce(String component) {
-    if (!hasWarned.getAndSet(true)) {
-      LoggerFactory.getLogger("dev.talma")
-          .warn(
-              "The constructor of {} always adds to its component {}, so the record cannot be copied. A change in place is neither noticed nor undone after a crash. Move the addition to a factory method",
-              type.getName(),
-              component);
-    }
   }
 
   /// False for a constructor that only fills in defaults, which other objects may share.
@@ -178,6 +175,12 @@ final class RecordCopier implements Copier {
       case Map<?, ?> all -> all.size();
       case null, default -> 0;
     };
+  }
+
+  /// Whether the components of a record have this content.
+  boolean hasParts(Object value, List<@Nullable Object> content) {
+    return IntStream.range(0, parts.size())
+        .allMatch(i -> parts.get(i).copier.isSame(parts.get(i).of(value), content.get(i)));
   }
 
   @Override
