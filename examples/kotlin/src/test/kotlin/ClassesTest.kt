@@ -171,6 +171,26 @@ class ClassesTest {
         assertEquals("""{"name":"b","length":1}""", loaded.writer().write(Old("b")).text())
     }
 
+    data class Purse(val coins: Cents)
+
+    @KnownAs("Purse") data class SplitPurse(var coins: Cents, val earned: Cents = Cents(), val level: Int = 1) {
+        init {
+            coins = earned
+        }
+    }
+
+    @KnownAs("Purse") data class MovedPurse(var coins: Cents, val earned: Cents = coins, val level: Int = 1) {
+        init {
+            coins = Cents()
+        }
+    }
+
+    @Test
+    fun `an init block may move a stored value but must not erase it`() {
+        assertFails("stored value of coins") { throughStore(Purse(Cents(120)), SplitPurse::class.java) }
+        assertEquals(Cents(120), (throughStore(Purse(Cents(120)), MovedPurse::class.java) as MovedPurse).earned)
+    }
+
     object Shared {
         var count = 0
     }

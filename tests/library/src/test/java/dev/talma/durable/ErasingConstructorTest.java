@@ -63,6 +63,57 @@ class ErasingConstructorTest {
     record Buy() implements Request<Buy, Purse> {}
   }
 
+  interface WithLevel {
+    record Purse(int coins, int earned, int bought, int level) {
+      public Purse {
+        coins = earned + bought;
+        level = Math.max(level, 1);
+      }
+    }
+  }
+
+  interface WithLanguage {
+    record Purse(int coins, int earned, int bought, String language) {
+      public Purse {
+        coins = earned + bought;
+      }
+
+      Purse(int coins, int earned, int bought) {
+        this(coins, earned, bought, "en");
+      }
+    }
+  }
+
+  /// Gives 100 coins the same new value as an empty purse.
+  interface MovesWithDefault {
+    record Purse(int coins, long cents, int level) {
+      public Purse {
+        cents = coins != 0 ? coins * 100L : cents != 0 ? cents : 10_000;
+        coins = 0;
+      }
+    }
+  }
+
+  interface MovesOnce {
+    record Purse(int coins, int earned, int bought) {
+      public Purse {
+        if (earned == 0 && bought == 0) {
+          earned = coins;
+          coins = 0;
+        }
+      }
+    }
+  }
+
+  interface ClearsWithLevel {
+    record Purse(int coins, int level, int bought) {
+      public Purse {
+        coins = 0;
+        level = Math.max(level, 1);
+      }
+    }
+  }
+
   record Money(long cents, String currency) {}
 
   interface Old {
@@ -140,6 +191,56 @@ class ErasingConstructorTest {
     assertEquals(
         "Purse[coins=98765, earned=98765, bought=0]",
         show(Repaired.Purse.class, new Repaired.Purse(0)));
+  }
+
+  @Test
+  @Tag("DU-61")
+  void defaultOfAnotherNewFieldHidesNoErasure() {
+    show(First.Purse.class, new First.Purse(120));
+
+    String why = rejection(WithLevel.Purse.class, new WithLevel.Purse(0, 0, 0, 0));
+
+    assertTrue(why.contains("lacks the field earned, bought, and"), why);
+  }
+
+  @Test
+  @Tag("DU-61")
+  void constructorForAnotherNewFieldHidesNoErasure() {
+    show(First.Purse.class, new First.Purse(120));
+
+    String why = rejection(WithLanguage.Purse.class, new WithLanguage.Purse(0, 0, 0));
+
+    assertTrue(why.contains("value of coins"), why);
+  }
+
+  @Test
+  @Tag("DU-61")
+  void movedValueMayEqualTheDefault() {
+    show(First.Purse.class, new First.Purse(100));
+
+    assertEquals(
+        "Purse[coins=0, cents=10000, level=0]",
+        show(MovesWithDefault.Purse.class, new MovesWithDefault.Purse(0, 0, 0)));
+  }
+
+  @Test
+  @Tag("DU-61")
+  void valueMayMoveWhileTheNewFieldsAreZero() {
+    show(First.Purse.class, new First.Purse(120));
+
+    assertEquals(
+        "Purse[coins=0, earned=120, bought=0]",
+        show(MovesOnce.Purse.class, new MovesOnce.Purse(0, 0, 0)));
+  }
+
+  @Test
+  @Tag("DU-61")
+  void fieldThatIsAlwaysClearedOpensBesideADefault() {
+    show(First.Purse.class, new First.Purse(120));
+
+    assertEquals(
+        "Purse[coins=0, level=1, bought=0]",
+        show(ClearsWithLevel.Purse.class, new ClearsWithLevel.Purse(0, 0, 0)));
   }
 
   @Test

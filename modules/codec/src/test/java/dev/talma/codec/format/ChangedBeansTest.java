@@ -1,5 +1,6 @@
 package dev.talma.codec.format;
 
+import dev.talma.durable.UnreadableStateException;
 import static dev.talma.codec.format.Versions.assertFails;
 import static dev.talma.codec.format.Versions.assertSays;
 import static dev.talma.codec.format.Versions.stored;
@@ -186,6 +187,24 @@ class ChangedBeansTest {
     assertEquals(Set.of("Reduced.fax", "Reduced.telex"), losses(Reduced.class, json).dropped());
     assertEquals("{'cents':0,'euros':0}", changed(Reduced.class, "{'fax':'1'}", _ -> {}));
     assertEquals("{'cents':5}", changed(Created.class, "{'fax':'1','cents':5}", _ -> {}));
+  }
+
+  record Rebuilt(Account account, int cents) {
+    Rebuilt {
+      account = new Account();
+      account.cents = cents;
+    }
+  }
+
+  record Extended(Account account, int visits) {}
+
+  @Test
+  @Tag("DU-61")
+  void constructorOfARecordMustNotEraseAPropertyOfItsBean() {
+    String json = "{'account':{'cents':5}}";
+    assertFails(
+        UnreadableStateException.class, "value of account", () -> changed(Rebuilt.class, json, _ -> {}));
+    assertEquals("{'account':{'cents':5},'visits':0}", changed(Extended.class, json, _ -> {}));
   }
 
   @Test

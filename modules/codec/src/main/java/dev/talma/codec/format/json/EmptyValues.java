@@ -1,5 +1,13 @@
 package dev.talma.codec.format.json;
 
+import java.util.Optional;
+import dev.talma.codec.format.types.UnwritableException;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.SubstituteConversion;
+import dev.talma.codec.format.types.Scalar;
+import dev.talma.codec.format.types.JavaType.CollectionType;
+import dev.talma.codec.format.types.JavaType.PlainType;
+import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.NamedType;
@@ -25,7 +33,58 @@ final class EmptyValues {
           && record.components().stream()
               .anyMatch(it -> isErased(it.type(), it.of(before), it.of(after)));
     }
+    if (before == after) {
+      return false;
+    }
+    if (before != null && after != null && type instanceof ConvertedType converted) {
+      Object former = substitute(converted, before);
+      Object current = substitute(converted, after);
+      if (former instanceof JsonNode stored && current instanceof JsonNode made
+          ? isErased(stored, made)
+          : current != null && isErased(converted.substitute(), former, current)) {
+        return true;
+      }
+    }
     return isEmpty(type, after) && !isEmpty(type, before);
+  }
+
+  private static boolean isErased(JsonNode before, JsonNode after) {
+    return before instanceof JsonNode.Fields(Map<String, JsonNode> stored)
+            && after instanceof JsonNode.Fields(Map<String, JsonNode> made)
+            && !made.isEmpty()
+        ? stored.entrySet().stream()
+            .anyMatch(it -> isErased(it.getValue(), made.getOrDefault(it.getKey(), it.getValue())))
+        : isEmpty(after) && !isEmpty(before);
+  }
+
+  /// {@return what is stored for a value, for a bean as parsed JSON; null if it cannot be stored}
+  private static @Nullable Object substitute(ConvertedType type, Object value) {
+    try {
+      Object substitute = type.conversion().toSubstitute(value);
+      return type.conversion().isJson ? JsonText.parse((String) substitute) : substitute;
+    } catch (UnwritableException _) {
+      return null;
+    }
+  }
+
+  /// {@return a value that is not zero or empty; none if the type has no such simple value}
+  static Optional<Object> nonEmpty(JavaType type) {
+    return switch (type) {
+      case PlainType(Scalar kind, _) when kind == Scalar.BOOLEAN -> Optional.of(true);
+      case PlainType(Scalar kind, _) when kind.isNumber() || kind == Scalar.STRING || kind == Scalar.BIG_DECIMAL ->
+          Optional.of(new JsonScalarConverter(kind).value("1"));
+      case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
+          nonEmpty(element).map(it -> kind.of(new Object[] {it}));
+      case OptionalType optional -> nonEmpty(optional.value()).map(optional::of);
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) -> {
+        try {
+          yield nonEmpty(substitute).map(conversion::fromSubstitute);
+        } catch (MalformedException _) {
+          yield Optional.empty();
+        }
+      }
+      default -> Optional.empty();
+    };
   }
 
   static boolean isEmpty(JsonNode node) {
@@ -50,6 +109,12 @@ final class EmptyValues {
       case Period period -> period.isZero();
       case Collection<?> elements -> elements.isEmpty();
       case Map<?, ?> entries -> entries.isEmpty();
+      case Object _ when type instanceof ConvertedType converted ->
+          switch (substitute(converted, value)) {
+            case null -> false;
+            case JsonNode json -> isEmpty(json);
+            case Object substitute -> isEmpty(converted.substitute(), substitute);
+          };
       default -> false;
     };
   }

@@ -1,7 +1,6 @@
 package dev.talma.codec.format.json;
 
 import dev.talma.codec.format.json.JsonNode.Fields;
-import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.OptionalLibraryReflection;
@@ -188,7 +187,8 @@ final class JsonRecordConverter implements ValueToJsonConverter {
     from.leave();
     Object value = construct(constructor, arguments);
     if (makesUpField) {
-      rejectErasure(value, constructor.places(), arguments, fields, inUnion);
+      new ErasureCheck(this, record, constructor, arguments, value)
+          .check(constructor.places().stream().filter(it -> parts.get(it).isIn(fields, inUnion)).toList());
     }
     if (from.unknown != null) {
       from.unknown.add(
@@ -211,44 +211,6 @@ final class JsonRecordConverter implements ValueToJsonConverter {
       if (!stored.contains(each.name()) && EmptyValues.isEmpty(each.type(), each.of(value))) {
         listener.accept(record, each.name(), stored);
       }
-    }
-  }
-
-  /// A constructor must not compute a stored field from the zeros of fields that the data lack. For
-  /// example, `coins = earned + bought` would empty a purse that was stored with only 120 `coins`.
-  /// But if a lacking field has got a value, the constructor may have moved the stored value there.
-  private void rejectErasure(
-      Object value,
-      List<Integer> places,
-      @Nullable Object[] arguments,
-      Map<String, JsonNode> fields,
-      boolean inUnion) {
-    List<String> stored = new ArrayList<>();
-    List<String> lacking = new ArrayList<>();
-    List<String> erased = new ArrayList<>();
-    for (int place = 0; place < parts.size(); place++) {
-      Part part = parts.get(place);
-      JavaType type = record.components().get(place).type();
-      Object result = component(value, place);
-      if (part.isIn(fields, inUnion)) {
-        stored.add('"' + part.name + '"');
-        if (EmptyValues.isErased(type, arguments[places.indexOf(place)], result)) {
-          erased.add(part.name);
-        }
-      } else if (EmptyValues.isEmpty(type, result)) {
-        lacking.add(part.name);
-      } else {
-        return;
-      }
-    }
-    if (!erased.isEmpty()) {
-      throw new JsonMisfit(
-          "the text lacks the field %s, and the constructor of %s then turns the stored value of %s into zero or empty, so that value would be lost. Give the record a constructor for such data, with @FromFields({%s})"
-              .formatted(
-                  String.join(", ", lacking),
-                  record.name,
-                  String.join(", ", erased),
-                  String.join(", ", stored)));
     }
   }
 
