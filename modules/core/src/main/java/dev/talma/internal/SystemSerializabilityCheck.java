@@ -85,7 +85,10 @@ public final class SystemSerializabilityCheck {
     try {
       LossySerializationCheck.CODEC
           .check(type, place, isStored)
-          .forEach(it -> unclearFields.add("It is unclear whether to store a field of " + place + ". " + it));
+          .forEach(
+              it ->
+                  unclearFields.add(
+                      "It is unclear whether to store a field of " + place + ". " + it));
       return Optional.empty();
     } catch (IllegalArgumentException | TypeNotPresentException | LinkageError e) {
       return Optional.of(String.valueOf(e.getMessage()));

@@ -1,27 +1,26 @@
 package dev.talma.durable;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.util.function.Consumer;
-import dev.talma.testkit.TestSystem;
-import dev.talma.durable.Rows;
-import dev.talma.Restart;
-import dev.talma.AskException;
-import dev.talma.ActorRef;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
+import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.AskException;
 import dev.talma.Context;
 import dev.talma.Request;
+import dev.talma.Restart;
 import dev.talma.SystemSettings;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -125,7 +124,9 @@ class GrowingStateTest {
       case 5 -> ctx.rows(TALLIES).get("a").orElseThrow().counts.add(5);
       default -> {}
     }
-    ctx.reply(step, next.tally.counts + " " + ctx.rows(TALLIES).get("a").map(Tally::counts).orElse(List.of()));
+    ctx.reply(
+        step,
+        next.tally.counts + " " + ctx.rows(TALLIES).get("a").map(Tally::counts).orElse(List.of()));
     return next;
   }
 
@@ -145,7 +146,8 @@ class GrowingStateTest {
             .durable()
             .withRows(TALLIES);
     try (var system =
-        TestSystem.create("test", t -> t.toleratingCrashes().withSystem(s -> s.withStore(shelves)))) {
+        TestSystem.create(
+            "test", t -> t.toleratingCrashes().withSystem(s -> s.withStore(shelves)))) {
       code.accept(system.actor(type, "a"));
     }
   }
@@ -158,7 +160,8 @@ class GrowingStateTest {
           shelf -> {
             for (int before : List.of(0, 2)) {
               assertEquals("[] []", shelf.ask(new Step(before)));
-              String why = assertThrows(AskException.class, () -> shelf.ask(new Step(1))).getMessage();
+              String why =
+                  assertThrows(AskException.class, () -> shelf.ask(new Step(1))).getMessage();
               assertTrue(why.matches(".*shelf:a.*component lines.*factory method.*"), why);
             }
           });

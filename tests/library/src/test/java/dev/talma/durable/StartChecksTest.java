@@ -1,15 +1,14 @@
 package dev.talma.durable;
 
-import dev.talma.durable.Rows;
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.talma.codec.Stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.codec.Stored;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.workflow.WorkflowType;

@@ -204,8 +204,7 @@ class DroppedFieldsTest {
   void fieldThatTheOlderClassesDeriveIsNotNamed() {
     assertEquals(
         Set.of(),
-        rollBack(
-            Deriving.Card.class, new Deriving.Card(5, true, -1), new Unblocking.Card(5, -1)));
+        rollBack(Deriving.Card.class, new Deriving.Card(5, true, -1), new Unblocking.Card(5, -1)));
   }
 
   @Test

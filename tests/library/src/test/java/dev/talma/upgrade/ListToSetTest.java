@@ -93,7 +93,8 @@ class ListToSetTest {
 
   @Test
   void changeUnderAReleaseWithoutMarksOpens() {
-    var sets = translator(WithSet.Cart.class).withHistory(List.of(unmarkedSchema(WithList.Cart.class)));
+    var sets =
+        translator(WithSet.Cart.class).withHistory(List.of(unmarkedSchema(WithList.Cart.class)));
 
     assertEquals(
         new WithSet.Cart(Set.of("tea")), sets.loadState("{\"items\":[\"tea\",\"tea\"]}").state());

@@ -1,6 +1,5 @@
 package dev.talma.codec.format;
 
-import dev.talma.durable.UnreadableStateException;
 import static dev.talma.codec.format.Versions.assertFails;
 import static dev.talma.codec.format.Versions.assertSays;
 import static dev.talma.codec.format.Versions.stored;
@@ -15,6 +14,7 @@ import dev.talma.codec.Converters;
 import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.json.DroppedFields;
 import dev.talma.codec.format.types.JacksonSwitch;
+import dev.talma.durable.UnreadableStateException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -118,7 +118,8 @@ class ChangedBeansTest {
   void olderBeanKeepsANewerProperty() {
     for (Class<? extends Account> type : List.of(Account.class, Lenient.class)) {
       assertEquals(
-          "{'cents':6,'blocked':true}", changed(type, "{'cents':5,'blocked':true}", it -> it.cents++));
+          "{'cents':6,'blocked':true}",
+          changed(type, "{'cents':5,'blocked':true}", it -> it.cents++));
     }
   }
 
@@ -203,7 +204,9 @@ class ChangedBeansTest {
   void constructorOfARecordMustNotEraseAPropertyOfItsBean() {
     String json = "{'account':{'cents':5}}";
     assertFails(
-        UnreadableStateException.class, "value of account", () -> changed(Rebuilt.class, json, _ -> {}));
+        UnreadableStateException.class,
+        "value of account",
+        () -> changed(Rebuilt.class, json, _ -> {}));
     assertEquals("{'account':{'cents':5},'visits':0}", changed(Extended.class, json, _ -> {}));
   }
 

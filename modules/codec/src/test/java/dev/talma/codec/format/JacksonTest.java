@@ -1,9 +1,5 @@
 package dev.talma.codec.format;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import dev.talma.codec.Stored;
 import static dev.talma.codec.format.Versions.assertFails;
 import static dev.talma.codec.format.Versions.assertSays;
 import static dev.talma.codec.format.Versions.plain;
@@ -16,11 +12,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
+import dev.talma.codec.Stored;
 import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.json.CodecCheck;
 import dev.talma.codec.format.types.JacksonSwitch;

@@ -1,9 +1,5 @@
 package dev.talma.cluster.moves;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Collections;
-import java.util.PriorityQueue;
-import java.util.IdentityHashMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,18 +20,22 @@ import dev.talma.testkit.TestSystem;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -137,7 +137,9 @@ class AlteredStateTest {
         Arguments.of(new Book(new IdentityHashMap<>()), "Book.prices", "an id as its key"),
         Arguments.of(new Ids(new PriorityQueue<>()), "Ids.all", "a SortedSet"),
         Arguments.of(
-            new Bank(Map.of("ada", new Ids(new HashSet<>())), Optional.empty()), "Ids.all", "a Set"),
+            new Bank(Map.of("ada", new Ids(new HashSet<>())), Optional.empty()),
+            "Ids.all",
+            "a Set"),
         Arguments.of(new Days(new TreeSet<>(), Map.of()), "Days.open", "a SortedSet"));
   }
 

@@ -1,22 +1,22 @@
 package dev.talma.durable.data;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.util.stream.IntStream;
-import java.util.Set;
-import java.util.Objects;
-import dev.talma.testkit.Await;
-import dev.talma.AskException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.AskException;
 import dev.talma.codec.Converters;
 import dev.talma.durable.Rows;
 import dev.talma.support.FirstSetupIsQuick;
+import dev.talma.testkit.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

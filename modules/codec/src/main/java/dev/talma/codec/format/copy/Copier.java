@@ -1,8 +1,8 @@
 package dev.talma.codec.format.copy;
 
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Copies the parts of a value that can change in place, and compares a value with its copy.
@@ -71,8 +71,17 @@ public interface Copier {
       Map<Alteration.At, Class<?>> alterations,
       IdentityHashMap<Object, UncopiedRecord> uncopied,
       Map<Object, UncopiedRecord> undone) {
-    private Pass(IdentityHashMap<Object, Object> earlier, @Nullable MutationListeners tracking, Map<Object, UncopiedRecord> undone) {
-      this(earlier, new IdentityHashMap<>(earlier.size()), tracking, new LinkedHashMap<>(), new IdentityHashMap<>(0), undone);
+    private Pass(
+        IdentityHashMap<Object, Object> earlier,
+        @Nullable MutationListeners tracking,
+        Map<Object, UncopiedRecord> undone) {
+      this(
+          earlier,
+          new IdentityHashMap<>(earlier.size()),
+          tracking,
+          new LinkedHashMap<>(),
+          new IdentityHashMap<>(0),
+          undone);
     }
 
     /// {@return a pass that takes back the changes of records that an earlier pass could not copy}

@@ -32,7 +32,9 @@ public final class Copiers {
   /// {@return the copier for whole values of a type} These need no comparison if they are
   /// immutable.
   public static Copier ofWhole(JavaType type) {
-    return canChange(type, new HashSet<>()) ? new Copiers().of(type, "the value") : Copier.IMMUTABLE;
+    return canChange(type, new HashSet<>())
+        ? new Copiers().of(type, "the value")
+        : Copier.IMMUTABLE;
   }
 
   /// @param place where the values are, such as `Book.prices`
@@ -69,7 +71,9 @@ public final class Copiers {
       byDescriptor.put(descriptor, copier);
       union
           .members()
-          .forEach(it -> copier.members.put(TypeNormalizer.raw(it.type), of(new NamedType(it), it.name)));
+          .forEach(
+              it ->
+                  copier.members.put(TypeNormalizer.raw(it.type), of(new NamedType(it), it.name)));
       return copier;
     }
     return Copier.IMMUTABLE;

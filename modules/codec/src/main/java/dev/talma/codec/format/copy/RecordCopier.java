@@ -1,7 +1,5 @@
 package dev.talma.codec.format.copy;
 
-import java.util.stream.IntStream;
-import java.util.Arrays;
 import dev.talma.codec.format.types.KotlinClass;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.OptionalLibraryReflection;
@@ -11,10 +9,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The [Copier] for one record class. It makes a copy as a load does: with the constructor.
@@ -51,7 +51,9 @@ final class RecordCopier implements Copier {
 
   void link(Copiers copiers) {
     for (LocalRecord.Component each : record.components()) {
-      parts.add(new Part(getter(each), copiers.of(each.type(), type.getSimpleName() + "." + each.name())));
+      parts.add(
+          new Part(
+              getter(each), copiers.of(each.type(), type.getSimpleName() + "." + each.name())));
     }
   }
 
@@ -137,7 +139,9 @@ final class RecordCopier implements Copier {
           List<@Nullable Object> content = new ArrayList<>();
           parts.forEach(it -> content.add(it.copier.copy(it.of(value), null, new Pass())));
           pass.uncopied()
-              .put(value, new UncopiedRecord(this, value, record.components().get(i).name(), content));
+              .put(
+                  value,
+                  new UncopiedRecord(this, value, record.components().get(i).name(), content));
           return false;
         }
       }

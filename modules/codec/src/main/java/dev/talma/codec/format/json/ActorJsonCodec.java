@@ -1,8 +1,5 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.types.SubstituteConversion;
-import java.util.function.Supplier;
-import java.util.ArrayList;
 import dev.talma.ActorType;
 import dev.talma.codec.format.copy.Copier;
 import dev.talma.codec.format.copy.Copiers;
@@ -11,6 +8,7 @@ import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.SubstituteConversion;
 import dev.talma.codec.format.types.TypeGraphWalker;
 import dev.talma.codec.format.types.UnsupportedTypeErrors;
 import dev.talma.codec.format.types.UnwritableException;
@@ -23,12 +21,14 @@ import dev.talma.durable.Translator.WrittenState;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,12 +68,23 @@ public final class ActorJsonCodec {
   /// @param value the type of the values
   /// @param references as for an actor type
   public ActorJsonCodec(ActorType<?> owner, Type value, References references) {
-    this(" of \"" + owner.name() + "\"", "value", Optional.of(value), String.class, owner.companion().isEmpty(), references);
+    this(
+        " of \"" + owner.name() + "\"",
+        "value",
+        Optional.of(value),
+        String.class,
+        owner.companion().isEmpty(),
+        references);
   }
 
   /// @param isOfProgram false for the states of a library, such as those of workflows
   private ActorJsonCodec(
-      String actors, String noun, Optional<Type> stateType, Type protocol, boolean isOfProgram, References references) {
+      String actors,
+      String noun,
+      Optional<Type> stateType,
+      Type protocol,
+      boolean isOfProgram,
+      References references) {
     TypeGraphWalker walker = new TypeGraphWalker(UnaryOperator.identity(), false);
     this.actors = actors;
     this.isOfProgram = isOfProgram;
@@ -92,7 +103,8 @@ public final class ActorJsonCodec {
       if (each instanceof LocalRecord record && record.type instanceof Class<?> request) {
         record
             .reply()
-            .ifPresent(it -> replies.put(request, kind(converters, it, "reply to " + record.name, false)));
+            .ifPresent(
+                it -> replies.put(request, kind(converters, it, "reply to " + record.name, false)));
       }
     }
   }
@@ -105,7 +117,8 @@ public final class ActorJsonCodec {
     }
   }
 
-  private static Kind kind(ValueToJsonConverters converters, JavaType type, String what, boolean isChecked) {
+  private static Kind kind(
+      ValueToJsonConverters converters, JavaType type, String what, boolean isChecked) {
     return new Kind(converters.of(type, "the " + what), "A " + what, type, isChecked);
   }
 

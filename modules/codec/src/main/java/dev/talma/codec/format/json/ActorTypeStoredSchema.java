@@ -1,7 +1,7 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.json.JsonNode.Flag;
 import dev.talma.codec.format.json.JsonNode.Fields;
+import dev.talma.codec.format.json.JsonNode.Flag;
 import dev.talma.codec.format.json.JsonNode.Items;
 import dev.talma.codec.format.json.JsonNode.Text;
 import dev.talma.codec.format.types.JavaType;
@@ -107,7 +107,8 @@ final class ActorTypeStoredSchema {
         : schema;
   }
 
-  private JsonNode describe(Optional<JavaType> state, JavaType messages, List<LocalRecord> records) {
+  private JsonNode describe(
+      Optional<JavaType> state, JavaType messages, List<LocalRecord> records) {
     Map<String, JsonNode> all = new LinkedHashMap<>();
     isInState = true;
     state.ifPresent(it -> all.put(STATE, type(it)));
@@ -125,7 +126,8 @@ final class ActorTypeStoredSchema {
   private JsonNode type(JavaType type) {
     return switch (type) {
       case PlainType(Scalar kind, _) -> new Text(kind.text);
-      case CollectionType(JavaType.CollectionKind kind, JavaType element) -> list(element, kind == JavaType.CollectionKind.LIST);
+      case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
+          list(element, kind == JavaType.CollectionKind.LIST);
       case ArrayType(Class<?> component, _) when component == byte.class -> new Text(BYTES);
       case ArrayType(_, JavaType element) -> list(element, true);
       case MapType(_, JavaType key, JavaType value) ->

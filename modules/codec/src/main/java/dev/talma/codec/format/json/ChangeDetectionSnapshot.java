@@ -1,8 +1,8 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.copy.UncopiedRecord;
 import dev.talma.codec.format.copy.Copier;
 import dev.talma.codec.format.copy.MutationListeners;
+import dev.talma.codec.format.copy.UncopiedRecord;
 import dev.talma.durable.Translator.Snapshot;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.IgnoredFields;
+import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.TypeGraphWalker;

@@ -1,7 +1,7 @@
 package dev.talma.codec.format.json;
 
-import java.util.HashMap;
 import dev.talma.codec.format.types.TypeNormalizer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,10 +40,7 @@ public final class DroppedFields {
   ///
   /// @param text a state that the classes can read
   public Losses inState(String text) {
-    return find(
-        json.states().orElseThrow(),
-        text,
-        true);
+    return find(json.states().orElseThrow(), text, true);
   }
 
   /// {@return the losses of a message} Its receiver never sees a field that the classes lack.
@@ -53,8 +50,7 @@ public final class DroppedFields {
     return find(json.messages(), text, false);
   }
 
-  private Losses find(
-      ActorJsonCodec.Kind kind, String text, boolean keepsUnknown) {
+  private Losses find(ActorJsonCodec.Kind kind, String text, boolean keepsUnknown) {
     var found = new Losses(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
     if (mayHaveChanged) {
       var from = new ValueToJsonConverter.From(null);
@@ -62,7 +58,8 @@ public final class DroppedFields {
           (record, fields) ->
               fields.forEach(
                   (field, value) -> {
-                    if (isValue(value) && (!keepsUnknown || history.removed(record).contains(field))) {
+                    if (isValue(value)
+                        && (!keepsUnknown || history.removed(record).contains(field))) {
                       found.dropped.add(TypeNormalizer.simple(record.name) + "." + field);
                     }
                   });

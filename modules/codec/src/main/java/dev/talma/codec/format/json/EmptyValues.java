@@ -1,24 +1,24 @@
 package dev.talma.codec.format.json;
 
-import java.util.Optional;
-import dev.talma.codec.format.types.UnwritableException;
-import dev.talma.codec.format.types.MalformedException;
-import dev.talma.codec.format.types.SubstituteConversion;
-import dev.talma.codec.format.types.Scalar;
-import dev.talma.codec.format.types.JavaType.CollectionType;
-import dev.talma.codec.format.types.JavaType.PlainType;
-import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.JavaType.ArrayType;
+import dev.talma.codec.format.types.JavaType.CollectionType;
+import dev.talma.codec.format.types.JavaType.ConvertedType;
 import dev.talma.codec.format.types.JavaType.NamedType;
 import dev.talma.codec.format.types.JavaType.OptionalType;
+import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Scalar;
+import dev.talma.codec.format.types.SubstituteConversion;
+import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.codec.format.types.ValueWriterFactory;
 import java.lang.reflect.Array;
 import java.time.Duration;
 import java.time.Period;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes the values that are zero or empty.
@@ -71,7 +71,8 @@ final class EmptyValues {
   static Optional<Object> nonEmpty(JavaType type) {
     return switch (type) {
       case PlainType(Scalar kind, _) when kind == Scalar.BOOLEAN -> Optional.of(true);
-      case PlainType(Scalar kind, _) when kind.isNumber() || kind == Scalar.STRING || kind == Scalar.BIG_DECIMAL ->
+      case PlainType(Scalar kind, _)
+          when kind.isNumber() || kind == Scalar.STRING || kind == Scalar.BIG_DECIMAL ->
           Optional.of(new JsonScalarConverter(kind).value("1"));
       case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
           nonEmpty(element).map(it -> kind.of(new Object[] {it}));

@@ -1,9 +1,9 @@
 package dev.talma.codec.format.json;
 
-import java.util.Objects;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -67,8 +67,7 @@ final class ErasureCheck {
         .filter(
             other ->
                 lacking.stream()
-                    .allMatch(
-                        it -> Objects.deepEquals(result(it), converter.component(other, it))))
+                    .allMatch(it -> Objects.deepEquals(result(it), converter.component(other, it))))
         .isPresent();
   }
 

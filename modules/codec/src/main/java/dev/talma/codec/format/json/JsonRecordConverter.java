@@ -188,7 +188,10 @@ final class JsonRecordConverter implements ValueToJsonConverter {
     Object value = construct(constructor, arguments);
     if (makesUpField) {
       new ErasureCheck(this, record, constructor, arguments, value)
-          .check(constructor.places().stream().filter(it -> parts.get(it).isIn(fields, inUnion)).toList());
+          .check(
+              constructor.places().stream()
+                  .filter(it -> parts.get(it).isIn(fields, inUnion))
+                  .toList());
     }
     if (from.unknown != null) {
       from.unknown.add(

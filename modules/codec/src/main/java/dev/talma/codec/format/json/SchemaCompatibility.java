@@ -70,10 +70,7 @@ final class SchemaCompatibility {
   private record Pair(String stored, LocalTypeDescriptor present) {}
 
   private SchemaCompatibility(
-      Map<String, JsonNode> stored,
-      Subject subject,
-      Set<String> declaredRemoved,
-      Visitor visitor) {
+      Map<String, JsonNode> stored, Subject subject, Set<String> declaredRemoved, Visitor visitor) {
     this.visitor = visitor;
     this.stored = stored;
     this.subject = subject;
@@ -88,10 +85,7 @@ final class SchemaCompatibility {
   /// @param messages the present type of the messages
   /// @throws MalformedException if the older schema is invalid
   static Optional<String> problem(
-      JsonNode schema,
-      Optional<JavaType> state,
-      JavaType messages,
-      Visitor visitor) {
+      JsonNode schema, Optional<JavaType> state, JavaType messages, Visitor visitor) {
     Map<String, JsonNode> all = fields(schema);
     Map<String, JsonNode> types = fields(get(all, ActorTypeStoredSchema.TYPES));
     JsonNode storedState = all.get(ActorTypeStoredSchema.STATE);

@@ -1,15 +1,15 @@
 package dev.talma.codec.format.json;
 
-import java.util.IdentityHashMap;
-import java.util.Collections;
 import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.TypeCompatibility;
 import dev.talma.codec.format.types.TypeDescriptor;
 import dev.talma.codec.format.types.TypeNormalizer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +97,8 @@ public final class SchemaHistory {
     hasOtherVersions = !plain.stream().allMatch(current::equals);
     for (int i = 0; i < schemas.size(); i++) {
       int schema = i;
-      var visitor = new Collector(i, plain.indexOf(plain.get(i)) == i, ownMarked < 0 || i < ownMarked);
+      var visitor =
+          new Collector(i, plain.indexOf(plain.get(i)) == i, ownMarked < 0 || i < ownMarked);
       Optional<String> mismatch =
           SchemaCompatibility.problem(schemas.get(i), state, messages, visitor);
       if (own < 0 || i < own) {

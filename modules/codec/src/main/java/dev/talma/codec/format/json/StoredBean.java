@@ -80,7 +80,8 @@ record StoredBean(SubstituteConversion conversion, JsonNode json) {
     unknown.keySet().removeAll(properties);
     unknown
         .keySet()
-        .removeIf(name -> !probed.computeIfAbsent(List.of(name, properties), _ -> skips(stored, name)));
+        .removeIf(
+            name -> !probed.computeIfAbsent(List.of(name, properties), _ -> skips(stored, name)));
     if (!unknown.isEmpty()) {
       List<String> added =
           properties.stream().filter(it -> !stored.fields().containsKey(it)).toList();

@@ -164,7 +164,8 @@ final class UnknownBeanProperties implements StateWriter {
     places(whole).forEach(it -> byPath.put(it.path, it.object));
     kept.forEach(
         (place, properties) ->
-            properties.forEach(byPath.getOrDefault(place.path, place.object).fields()::putIfAbsent));
+            properties.forEach(
+                byPath.getOrDefault(place.path, place.object).fields()::putIfAbsent));
     return new WrittenState(
         JsonText.write(out -> JsonText.write(whole, out)),
         new UnknownBeanProperties(kind, written.next(), next, kept));
@@ -204,7 +205,7 @@ final class UnknownBeanProperties implements StateWriter {
       for (var property : unknown.getOrDefault(each, Map.of()).entrySet()) {
         if (!EmptyValues.isEmpty(property.getValue())
             && (newShapes.contains(each.object.fields().keySet())
- || (each.isInArray() && elements.contains(each.object)))) {
+                || (each.isInArray() && elements.contains(each.object)))) {
           throw kind.refusal(
               ("The stored state has the property %s, which its bean lacks, and it is not clear which"
                       + " bean of the new state should keep it. Run the classes that have this"

@@ -1,11 +1,11 @@
 package dev.talma.codec.format.json;
 
-import java.util.function.Consumer;
-import java.util.Set;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.WriteContext;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 

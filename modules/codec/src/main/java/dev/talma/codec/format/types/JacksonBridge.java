@@ -1,6 +1,5 @@
 package dev.talma.codec.format.types;
 
-import java.util.stream.Stream;
 import dev.talma.ReplyTo;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Makes a [SubstituteConversion] to JSON for each class that the codec does not know, with a

@@ -1,18 +1,18 @@
 package dev.talma.codec.format.types;
 
-import java.util.stream.Collectors;
-import java.util.Locale;
-import java.lang.reflect.Method;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds out before the first value whether Jackson can read a class. Jackson reports a missing
@@ -122,7 +122,8 @@ final class JacksonReadabilityCheck {
     Set<String> names = methods.stream().map(Method::getName).collect(Collectors.toSet());
     return methods.stream()
         .filter(it -> it.getParameterCount() == 0)
-        .filter(it -> fields.stream().noneMatch(field -> OptionalLibraryReflection.isGetter(it, field)))
+        .filter(
+            it -> fields.stream().noneMatch(field -> OptionalLibraryReflection.isGetter(it, field)))
         .filter(
             it ->
                 hasAnnotation(it, "JsonProperty", "JsonGetter", "JsonAnyGetter", "JsonValue")

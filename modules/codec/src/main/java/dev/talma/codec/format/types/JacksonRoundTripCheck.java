@@ -24,8 +24,7 @@ final class JacksonRoundTripCheck {
         @Override
         protected List<Field> computeValue(Class<?> type) {
           return OptionalLibraryReflection.fields(type).stream()
-              .filter(
-                  it -> !IgnoredFields.isIgnored(it) && !JacksonReadabilityCheck.isHidden(it))
+              .filter(it -> !IgnoredFields.isIgnored(it) && !JacksonReadabilityCheck.isHidden(it))
               .filter(Field::trySetAccessible)
               .toList();
         }

@@ -1,9 +1,7 @@
 package dev.talma.internal.durable.actor;
 
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.StateNotStoredException;
 import dev.talma.internal.durable.io.DurabilityLogging;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Finds the value of a row that an actor changes in place after the message that has read or put it,
 /// and does not put. Such a change is not stored. This class writes no data.
@@ -169,7 +169,8 @@ final class LateMutationCheck {
 
   /// For example, an actor refills a buffer that it has put under "page 1", and puts it under
   /// "page 2". The change was meant for the second row, and is stored.
-  private static boolean wasPutUnderAnotherKey(TrackedRowValue changed, Stream<TrackedRowValue> others) {
+  private static boolean wasPutUnderAnotherKey(
+      TrackedRowValue changed, Stream<TrackedRowValue> others) {
     try {
       Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>());
       parts.addAll(Objects.requireNonNull(changed.snapshot).changeableParts());

@@ -1,6 +1,5 @@
 package dev.talma.store.internal.rehearsal;
 
-import dev.talma.codec.format.json.DroppedFields.Losses;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -8,6 +7,7 @@ import dev.talma.Done;
 import dev.talma.SystemClosedException;
 import dev.talma.admin.ReminderMessages;
 import dev.talma.codec.JsonTranslator;
+import dev.talma.codec.format.json.DroppedFields.Losses;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
