@@ -1,5 +1,6 @@
 package dev.talma.upgrade;
 
+import dev.talma.durable.UnreadableStateException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -98,6 +99,16 @@ class ListToSetTest {
 
     assertEquals(
         new WithSet.Cart(Set.of("tea")), sets.loadState("{\"items\":[\"tea\",\"tea\"]}").state());
+  }
+
+  @Test
+  void listThatAlsoRanWithoutMarksKeepsItsDuplicates() {
+    List<String> history =
+        List.of(unmarkedSchema(WithList.Cart.class), translator(WithList.Cart.class).schema());
+    var sets = translator(WithSet.Cart.class).withHistory(history);
+
+    assertThrows(
+        UnreadableStateException.class, () -> sets.loadState("{\"items\":[\"tea\",\"tea\"]}"));
   }
 
   @Test

@@ -48,8 +48,9 @@ import java.util.Set;
 ///
 /// A store recognizes classes that it has accepted by this description. So the description of
 /// unchanged classes must stay the same in all releases, apart from its *marks*. A mark is a further
-/// field with the value `true`, which releases that do not know it ignore. The only mark tells a list in
-/// a state from a set: `{ "list" : "String", "duplicates" : true }`.
+/// field with a boolean value, which releases that do not know it ignore. The only mark tells a list in
+/// a state from a set: `{ "list" : "String", "duplicates" : true }`. A set has
+/// the mark, too, or its schema would equal the unmarked schema of a list.
 final class ActorTypeStoredSchema {
   static final String STATE = "state";
   static final String MESSAGES = "messages";
@@ -144,8 +145,8 @@ final class ActorTypeStoredSchema {
   private JsonNode list(JavaType element, boolean allowsDuplicates) {
     Map<String, JsonNode> all = new LinkedHashMap<>();
     all.put(LIST, type(element));
-    if (allowsDuplicates && hasMarks && isInState) {
-      all.put(DUPLICATES, new Flag(true));
+    if (hasMarks && isInState) {
+      all.put(DUPLICATES, new Flag(allowsDuplicates));
     }
     return new Fields(all);
   }
