@@ -1,6 +1,5 @@
 package dev.talma.upgrade;
 
-import dev.talma.durable.UnreadableStateException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.AskException;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.codec.format.json.ActorJsonCodec;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.store.MemoryStore;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /// A field of a state changes from a list to a set.
 @SuppressWarnings("SameNameButDifferent") // the versions of a class have one name
-@Tag("CC-15")
 class ListToSetTest {
   interface WithList {
     record Cart(List<String> items) {}
@@ -51,6 +50,7 @@ class ListToSetTest {
   private final StateDeploys deploys = new StateDeploys(() -> store);
 
   @Test
+  @Tag("CC-15")
   void stateWithDuplicatesIsUnreadableAndStays() {
     deploys.overwrite(TWO_TEAS);
 
@@ -62,6 +62,7 @@ class ListToSetTest {
   }
 
   @Test
+  @Tag("CC-15")
   void stateWithoutDuplicatesOpens() {
     deploys.overwrite(new WithList.Cart(List.of("tea", "jam")));
 
@@ -69,6 +70,7 @@ class ListToSetTest {
   }
 
   @Test
+  @Tag("CC-15")
   void constructorDropsDuplicatesOnPurpose() {
     deploys.overwrite(TWO_TEAS);
     deploys.change(new Distinct.Cart(List.of()), it -> new Distinct.Cart(it.items()));
@@ -77,6 +79,7 @@ class ListToSetTest {
   }
 
   @Test
+  @Tag("CC-15")
   void rollbackToASetOpens() {
     deploys.overwrite(EMPTY);
     deploys.overwrite(TWO_TEAS);
@@ -93,6 +96,7 @@ class ListToSetTest {
   }
 
   @Test
+  @Tag("CC-15")
   void changeUnderAReleaseWithoutMarksOpens() {
     var sets =
         translator(WithSet.Cart.class).withHistory(List.of(unmarkedSchema(WithList.Cart.class)));
@@ -102,6 +106,7 @@ class ListToSetTest {
   }
 
   @Test
+  @Tag("CC-15")
   void listThatAlsoRanWithoutMarksKeepsItsDuplicates() {
     List<String> history =
         List.of(unmarkedSchema(WithList.Cart.class), translator(WithList.Cart.class).schema());
@@ -112,6 +117,7 @@ class ListToSetTest {
   }
 
   @Test
+  @Tag("CC-15")
   void markedSchemaOfOlderClassesIsNoNewVersion() {
     List<String> history =
         List.of(

@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Stored properties that the current beans lack, with both versions of Jackson.
 @ParameterizedClass
 @ValueSource(ints = {2, 3})
-@Tag("CC-13")
 class ChangedBeansTest {
   @Parameter int version;
 
@@ -115,6 +114,7 @@ class ChangedBeansTest {
   }
 
   @Test
+  @Tag("CC-13")
   void olderBeanKeepsANewerProperty() {
     for (Class<? extends Account> type : List.of(Account.class, Lenient.class)) {
       assertEquals(
@@ -124,6 +124,7 @@ class ChangedBeansTest {
   }
 
   @Test
+  @Tag("CC-13")
   void beanInARecordKeepsItsPropertyWhenItChangesOrMoves() {
     assertEquals(
         "{'byName':{'a':{'cents':2,'pin':1},'c':{'cents':7,'pin':2}},'newer':3}",
@@ -137,6 +138,7 @@ class ChangedBeansTest {
   }
 
   @Test
+  @Tag("CC-13")
   void elementsKeepTheirPropertiesUnlessTheyChange() {
     String json = "{'all':[{'cents':1,'pin':1},{'cents':2,'pin':2},{'cents':3,'pin':0}]}";
     assertEquals(
@@ -156,6 +158,7 @@ class ChangedBeansTest {
   }
 
   @Test
+  @Tag("CC-13")
   void removalOfOneOfTwoEqualElementsIsRejected() {
     String json = "{'all':[{'cents':1,'pin':1},{'cents':1,'pin':2}]}";
     assertFails(
@@ -165,6 +168,7 @@ class ChangedBeansTest {
   }
 
   @Test
+  @Tag("CC-13")
   void renamedPropertyLoadsButRejectsTheWrite() {
     assertEquals(0, ((Account) stored(Account.class).loadState("{\"balance\":5}").state()).cents);
     assertFails(
@@ -175,6 +179,7 @@ class ChangedBeansTest {
   }
 
   @Test
+  @Tag("CC-13")
   void propertyThatTheBeanReadsUnderAnOldNameIsNotKept() {
     assertEquals("{'cents':6}", changed(Aliased.class, "{'balance':5}", it -> it.cents++));
     assertEquals("{'cents':501}", changed(Migrating.class, "{'euros':5}", it -> it.cents++));
@@ -182,6 +187,7 @@ class ChangedBeansTest {
   }
 
   @Test
+  @Tag("CC-13")
   void propertyThatTheBeanIgnoresByNameIsErased() {
     String json = "{'cents':5,'euros':0,'fax':'1','telex':'2','newer':1}";
     assertEquals("{'cents':5,'euros':0,'newer':1}", changed(Reduced.class, json, _ -> {}));
@@ -211,6 +217,7 @@ class ChangedBeansTest {
   }
 
   @Test
+  @Tag("CC-13")
   void newPropertyAndRemovedMapEntryNeedNothing() {
     assertEquals("{'cents':1}", changed(Account.class, "{}", it -> it.cents++));
     assertEquals(

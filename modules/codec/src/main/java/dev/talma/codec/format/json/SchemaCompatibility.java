@@ -128,7 +128,9 @@ final class SchemaCompatibility {
         yield old != null && old.widensTo(kind) ? Optional.empty() : differ(was, is, what);
       }
       case CollectionType collection -> {
-        part(was, ActorTypeStoredSchema.DUPLICATES).filter(new JsonNode.Flag(true)::equals).ifPresent(_ -> visitor.formerList(collection));
+        part(was, ActorTypeStoredSchema.DUPLICATES)
+            .filter(new JsonNode.Flag(true)::equals)
+            .ifPresent(_ -> visitor.formerList(collection));
         yield list(was, is, collection.element(), what);
       }
       case ArrayType(Class<?> component, _) when component == byte.class ->
