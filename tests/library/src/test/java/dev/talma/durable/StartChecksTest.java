@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.codec.Stored;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.workflow.WorkflowType;
@@ -58,5 +60,38 @@ class StartChecksTest {
               .sorted()
               .toList());
     }
+  }
+
+  record Login(String name, @JsonIgnore String password) {}
+
+  record User(String name, @JsonIgnore @Stored String passwordHash) {}
+
+  private static List<ActorType<?>> typesThatStore(Class<?> value) {
+    var plain = type("plain", String.class, Integer.class).durable();
+    return List.of(
+        type("state", String.class, value).durable(),
+        type("message", value, Integer.class).durable(),
+        plain.withEvents(value),
+        plain.withRows(Rows.of("users", value)),
+        WorkflowType.of("flow", value, String.class, (_, _) -> "").actors());
+  }
+
+  @Test
+  @Tag("CC-8")
+  void ignoredFieldOfAStoredRecordStopsTheStart() {
+    for (ActorType<?> each : typesThatStore(Login.class)) {
+      String text =
+          assertThrows(IllegalArgumentException.class, () -> start(each), each.name()).getMessage();
+      for (String part : List.of("password", "@Stored", '"' + each.name() + '"')) {
+        assertTrue(text.contains(part), text);
+      }
+    }
+  }
+
+  @Test
+  @Tag("CC-8")
+  void ignoredFieldMayBeConfirmedOrStayInMemory() {
+    typesThatStore(User.class).forEach(StartChecksTest::start);
+    start(type("session", Login.class, Login.class));
   }
 }

@@ -12,11 +12,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
+import dev.talma.codec.Stored;
 import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.json.CodecCheck;
 import dev.talma.codec.format.types.JacksonSwitch;
@@ -243,7 +247,7 @@ class JacksonTest {
   }
 
   @Test
-  void ignoredAndHiddenFieldsGetAWarning() {
+  void ignoredAndHiddenFieldsAreFound() {
     List<String> ignored = new CodecCheck().check(Login.class, "the state", true);
     assertEquals(1, ignored.size());
     assertSays("The field password of", ignored.getFirst());
@@ -251,6 +255,46 @@ class JacksonTest {
         "The field balance of",
         new CodecCheck().check(HalfClosed.class, "the state", true).getFirst());
     assertEquals(List.of(), new CodecCheck().check(Order.class, "the state", true));
+  }
+
+  record User(@JsonIgnore @Stored String passwordHash) {}
+
+  @JsonIgnoreProperties("cache")
+  @SuppressWarnings("UnusedVariable") // only their declarations matter
+  static class Cached {
+    public String text;
+    private transient int hash;
+    @JsonIgnore private int length;
+    private String cache;
+    @JsonProperty private int balance;
+  }
+
+  static class Prefixed {
+    private String mName;
+
+    public String getName() {
+      return mName;
+    }
+
+    public void setName(String name) {
+      mName = name;
+    }
+  }
+
+  @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @SuppressWarnings("UnusedVariable") // Jackson uses the fields
+  static class ByFields {
+    private int visits;
+    private String firstName;
+  }
+
+  @Test
+  void classesThatSayWhatIsStoredPass() {
+    for (Class<?> each : List.of(User.class, Cached.class, Prefixed.class, ByFields.class)) {
+      assertEquals(List.of(), new CodecCheck().check(each, "the state", true));
+    }
+    assertEquals(new User("x"), upgraded(new User("x"), User.class));
   }
 
   static class Notes {

@@ -1,6 +1,8 @@
 package dev.talma.codec.format.copy;
 
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Copies the parts of a value that can change in place, and compares a value with its copy.
@@ -58,16 +60,41 @@ public interface Copier {
   /// @param earlier the copy of each record in the pass before
   /// @param copies the copy of each record in this pass
   /// @param tracking null if no listener wants to hear of changes
+  /// @param alterations the places whose collections a load would alter, each with the class of the
+  ///   first such collection
+  /// @param uncopied the records that the copy has to share with its original
+  /// @param undone the records to build again from their earlier parts
   record Pass(
       IdentityHashMap<Object, Object> earlier,
       IdentityHashMap<Object, Object> copies,
-      @Nullable MutationListeners tracking) {
+      @Nullable MutationListeners tracking,
+      Map<Alteration.At, Class<?>> alterations,
+      IdentityHashMap<Object, UncopiedRecord> uncopied,
+      Map<Object, UncopiedRecord> undone) {
+    private Pass(
+        IdentityHashMap<Object, Object> earlier,
+        @Nullable MutationListeners tracking,
+        Map<Object, UncopiedRecord> undone) {
+      this(
+          earlier,
+          new IdentityHashMap<>(earlier.size()),
+          tracking,
+          new LinkedHashMap<>(),
+          new IdentityHashMap<>(0),
+          undone);
+    }
+
+    /// {@return a pass that takes back the changes of records that an earlier pass could not copy}
+    public static Pass undoing(IdentityHashMap<Object, UncopiedRecord> records) {
+      return new Pass(new IdentityHashMap<>(0), null, records);
+    }
+
     public Pass(IdentityHashMap<Object, Object> earlier) {
-      this(earlier, new IdentityHashMap<>(earlier.size()), null);
+      this(earlier, null, Map.of());
     }
 
     public Pass(MutationListeners tracking) {
-      this(new IdentityHashMap<>(0), new IdentityHashMap<>(0), tracking);
+      this(new IdentityHashMap<>(0), tracking, Map.of());
     }
 
     public Pass() {
@@ -78,6 +105,13 @@ public interface Copier {
     void meets(Object part) {
       if (tracking != null) {
         tracking.meets(part);
+      }
+    }
+
+    /// Called for each collection or map that is copied.
+    void alters(String place, Object container, @Nullable Alteration alteration) {
+      if (alteration != null) {
+        alterations.putIfAbsent(new Alteration.At(place, alteration), container.getClass());
       }
     }
 

@@ -8,6 +8,7 @@ import dev.talma.codec.format.types.JavaType;
 import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.SubstituteConversion;
 import dev.talma.codec.format.types.TypeGraphWalker;
 import dev.talma.codec.format.types.UnsupportedTypeErrors;
 import dev.talma.codec.format.types.UnwritableException;
@@ -20,12 +21,14 @@ import dev.talma.durable.Translator.WrittenState;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: every method may be called from every thread.
 public final class ActorJsonCodec {
   private final String actors;
+  private final boolean isOfProgram;
   private final Optional<JavaType> state;
   private final List<LocalRecord> recordsOfState;
   private final JavaType messages;
@@ -54,6 +58,7 @@ public final class ActorJsonCodec {
         "state",
         type.stateType(),
         type.protocol(),
+        type.companion().isEmpty(),
         references);
   }
 
@@ -63,13 +68,26 @@ public final class ActorJsonCodec {
   /// @param value the type of the values
   /// @param references as for an actor type
   public ActorJsonCodec(ActorType<?> owner, Type value, References references) {
-    this(" of \"" + owner.name() + "\"", "value", Optional.of(value), String.class, references);
+    this(
+        " of \"" + owner.name() + "\"",
+        "value",
+        Optional.of(value),
+        String.class,
+        owner.companion().isEmpty(),
+        references);
   }
 
+  /// @param isOfProgram false for the states of a library, such as those of workflows
   private ActorJsonCodec(
-      String actors, String noun, Optional<Type> stateType, Type protocol, References references) {
+      String actors,
+      String noun,
+      Optional<Type> stateType,
+      Type protocol,
+      boolean isOfProgram,
+      References references) {
     TypeGraphWalker walker = new TypeGraphWalker(UnaryOperator.identity(), false);
     this.actors = actors;
+    this.isOfProgram = isOfProgram;
     this.state = stateType.map(it -> type(walker, it, "the " + noun + actors));
     this.recordsOfState =
         walker.descriptors().values().stream()
@@ -78,14 +96,15 @@ public final class ActorJsonCodec {
             .toList();
     this.messages = type(walker, protocol, "the protocol" + actors);
     ValueToJsonConverters converters = new ValueToJsonConverters(references);
-    this.states = state.map(it -> kind(converters, it, noun + actors));
-    this.requests = kind(converters, messages, "message" + actors);
+    this.states = state.map(it -> kind(converters, it, noun + actors, isOfProgram));
+    this.requests = kind(converters, messages, "message" + actors, false);
     this.hasher = new MessageHasher(messages, references);
     for (LocalTypeDescriptor each : walker.descriptors().values()) {
       if (each instanceof LocalRecord record && record.type instanceof Class<?> request) {
         record
             .reply()
-            .ifPresent(it -> replies.put(request, kind(converters, it, "reply to " + record.name)));
+            .ifPresent(
+                it -> replies.put(request, kind(converters, it, "reply to " + record.name, false)));
       }
     }
   }
@@ -98,8 +117,9 @@ public final class ActorJsonCodec {
     }
   }
 
-  private static Kind kind(ValueToJsonConverters converters, JavaType type, String what) {
-    return new Kind(converters.of(type, "the " + what), "A " + what, type);
+  private static Kind kind(
+      ValueToJsonConverters converters, JavaType type, String what, boolean isChecked) {
+    return new Kind(converters.of(type, "the " + what), "A " + what, type, isChecked);
   }
 
   /// {@return the converter for states; empty if the actor type has no state}
@@ -139,6 +159,13 @@ public final class ActorJsonCodec {
     return JsonText.write(ActorTypeStoredSchema.of(state, messages));
   }
 
+  /// {@return the [#schema()] for a store, which also tells the lists of a state from its sets}
+  public String markedSchema() {
+    return isOfProgram
+        ? JsonText.write(ActorTypeStoredSchema.marked(state, messages, recordsOfState))
+        : schema();
+  }
+
   /// {@return a sentence that names a class or field of an older schema whose stored data this
   /// program cannot read; empty if this program can read all data of the older schema}
   ///
@@ -147,7 +174,7 @@ public final class ActorJsonCodec {
   public Optional<String> mismatch(String storedSchema) {
     try {
       return SchemaCompatibility.problem(
-          JsonText.parse(storedSchema), state, messages, (_, _) -> {});
+          JsonText.parse(storedSchema), state, messages, SchemaCompatibility.Visitor.NONE);
     } catch (MalformedException e) {
       throw unreadableSchema(e);
     }
@@ -164,6 +191,10 @@ public final class ActorJsonCodec {
     } catch (MalformedException e) {
       throw unreadableSchema(e);
     }
+  }
+
+  boolean hasBeans() {
+    return schema().contains(SubstituteConversion.OF_JACKSON);
   }
 
   /// See [SchemaCompatibility#removal].
@@ -193,7 +224,10 @@ public final class ActorJsonCodec {
     /// Null until the first use, because most kinds are never copied.
     private volatile @Nullable Copier copier;
 
-    private Kind(ValueToJsonConverter converter, String what, JavaType type) {
+    private final @Nullable AlterationCheck alterations;
+
+    private Kind(ValueToJsonConverter converter, String what, JavaType type, boolean isChecked) {
+      this.alterations = isChecked ? new AlterationCheck(this) : null;
       this.converter = converter;
       this.what = what;
       this.type = type;
@@ -274,6 +308,13 @@ public final class ActorJsonCodec {
       }
     }
 
+    /// @param pass has copied the value
+    void rejectAlterations(Object value, Copier.Pass pass) {
+      if (alterations != null) {
+        alterations.check(value, pass.alterations());
+      }
+    }
+
     UnwritableException refusal(String why) {
       return new UnwritableException(what + " cannot be stored. " + why);
     }
@@ -327,14 +368,24 @@ public final class ActorJsonCodec {
     /// @throws MalformedException as for [#read(String)]
     public LoadedState load(String text, SchemaHistory history) {
       UnknownFields.Found found = new UnknownFields.Found(history);
-      Object value = read(text, new ValueToJsonConverter.From(found));
-      return new LoadedState(
-          value, new FirstWriter(UnknownFields.after(this, value, found), found.hasDefaults));
+      var from = new ValueToJsonConverter.From(found);
+      List<StoredBean> beans = new ArrayList<>(0);
+      from.onBean = beans::add;
+      JsonNode stored = reading(() -> JsonText.parse(text));
+      Object value = reading(() -> converter.read(stored, from));
+      StateWriter writer =
+          UnknownBeanProperties.after(
+              this, text, stored, value, beans, UnknownFields.after(this, value, found));
+      return new LoadedState(value, new FirstWriter(writer, found.hasDefaults));
     }
 
     Object read(String text, ValueToJsonConverter.From from) {
+      return reading(() -> converter.read(JsonText.parse(text), from));
+    }
+
+    private <T> T reading(Supplier<T> code) {
       try {
-        return converter.read(JsonText.parse(text), from);
+        return code.get();
       } catch (JsonMisfit e) {
         String place =
             e.place().isEmpty() ? "" : "in " + SchemaCompatibility.words(type) + e.place() + ", ";
