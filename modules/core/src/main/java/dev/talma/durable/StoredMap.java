@@ -15,7 +15,8 @@ import java.util.SequencedMap;
 ///
 /// *Values* follow the rules for states, and have up to 1 Mi characters of JSON. A value that the
 /// actor has read or put belongs to its row until the current message ends, so a change in place is
-/// stored with that message. After that, only [#put] changes the row.
+/// stored with that message. After that, only [#put] changes the row: a later message that changes a
+/// list, set or map of a read value has to put the value, or it fails with a [StateNotStoredException].
 ///
 /// *Threading*: only the actor.
 ///

@@ -79,16 +79,14 @@ public final class SqlCatalogPublisher {
     if (writer.translator(type).handle((_, refusal) -> refusal != null).join()) {
       return; // the search for due actors reports it
     }
-    if (!catalog.hasFunctions()) {
-      register(catalog, type);
-      return;
-    }
-    if (type.sqlCalls().isEmpty() && registration.isOwn(type)) {
+    boolean offersCalls = catalog.hasFunctions() && !type.sqlCalls().isEmpty();
+    if (!offersCalls && registration.isOwn(type)) {
       register(catalog, type);
     }
-    if (type.sqlCalls().isEmpty()
-        && !writer.insist(null, _ -> catalog.hasCalls(type.name())).join()) {
-      return;
+    if (!offersCalls
+        && !(catalog.hasFunctions()
+            && writer.insist(null, _ -> catalog.hasCalls(type.name())).join())) {
+      return; // no earlier calls have to be withdrawn
     }
     Map<String, ValueType<?>> values =
         companion.map(it -> it.valueTypes(Set.of())).orElse(Map.of());

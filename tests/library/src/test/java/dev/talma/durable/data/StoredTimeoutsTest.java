@@ -118,7 +118,7 @@ class StoredTimeoutsTest extends DataTestBase {
         case UPDATE -> keepStateAndData(updateStateTimeout("new"));
         case PAY -> nextState(Phase.PAID, cancelTimeout("off"));
         case STOP -> stop(ExitReason.normal());
-        case UNSTORABLE -> nextState(Phase.HELD, stateTimeout(HOLD, new StringBuilder()));
+        case UNSTORABLE -> nextState(Phase.HELD, stateTimeout(HOLD, Thread.State.class));
       };
     }
 
@@ -230,7 +230,7 @@ class StoredTimeoutsTest extends DataTestBase {
   @Test
   void contentThatCannotBeStoredFailsTheTransition() {
     assertContains(
-        "cannot store a timeout whose content is a java.lang.StringBuilder",
+        "cannot store a timeout whose content is a java.lang.Class",
         assertThrows(AskException.class, () -> ask(Step.UNSTORABLE)));
     crash();
     assertEquals("FREE []", ask(Step.SHOW));
