@@ -246,7 +246,8 @@ public interface Actor<M> {
   /// @param <S> the type of the state
   static <M, S> Actor<M> stateful(Supplier<? extends S> initial, Step<M, S> step) {
     Objects.requireNonNull(initial, "initial");
-    return Blueprint.handler(() -> new StatefulHandler<>(ctx -> initial.get(), step), step);
+    Function<Context<M>, S> start = StatefulHandler.startWith(initial);
+    return Blueprint.handler(() -> new StatefulHandler<>(start, step), step);
   }
 
   /// {@return an actor whose state is one value} This method does the same as [#stateful(Supplier,

@@ -113,7 +113,7 @@ public final class ActorType<M> {
       Supplier<? extends S> initial,
       Actor.Step<M, S> step) {
     Objects.requireNonNull(initial, "initial");
-    return stateful(name, protocol, state, (Context<M> _) -> initial.get(), step);
+    return stateful(name, protocol, state, StatefulHandler.<M, S>startWith(initial), step);
   }
 
   /// {@return a type of named actors whose state is one value, and which all begin with the same

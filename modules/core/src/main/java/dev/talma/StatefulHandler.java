@@ -3,6 +3,7 @@ package dev.talma;
 import dev.talma.plumbing.BehaviourContext;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A handler whose state is one value: each message can replace this value.
@@ -14,6 +15,14 @@ final class StatefulHandler<M, S> implements Handler<M> {
   StatefulHandler(Function<? super Context<M>, ? extends S> start, Actor.Step<M, S> step) {
     this.start = start;
     this.step = Objects.requireNonNull(step, "step");
+  }
+
+  /// {@return the initialization code for a state that needs no context}
+  static <M, S> Function<Context<M>, S> startWith(Supplier<? extends S> initial) {
+    return ctx -> {
+      BehaviourContext.of(ctx).initialStateFrom(initial);
+      return initial.get();
+    };
   }
 
   @Override

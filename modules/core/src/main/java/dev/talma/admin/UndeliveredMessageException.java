@@ -24,7 +24,8 @@ public final class UndeliveredMessageException extends IllegalStateException {
                     receiver,
                     parkedId
                         .map(id -> "Retry or discard the parked work " + id)
-                        .orElse("Wait until the receiver has handled it"))));
+                        .orElse(
+                            "Wait until the receiver has handled it; if the receiver itself calls erase, make that call in a later message"))));
     this.isParked = parkedId.isPresent();
   }
 

@@ -70,9 +70,9 @@ final class AskReplyToHandle<R> implements ReplyTo<R> {
   /// A `ReplyTo` for a request that was sent without an ask. No asker waits, so each reply is only
   /// counted.
   ///
-  /// @param onFailure gets the cause of a failure, if that is the first outcome
+  /// @param onFailure gets the cause of a failure, unless a reply has come before
   record Unasked<R>(
-      SystemCounters systemCounters, Consumer<Throwable> onFailure, AtomicBoolean hasOutcome)
+      SystemCounters systemCounters, Consumer<Throwable> onFailure, AtomicBoolean hasReply)
       implements ReplyTo<R> {
     Unasked(SystemCounters systemCounters, Consumer<Throwable> onFailure) {
       this(systemCounters, onFailure, new AtomicBoolean());
@@ -81,14 +81,14 @@ final class AskReplyToHandle<R> implements ReplyTo<R> {
     @Override
     public void reply(R value) {
       Objects.requireNonNull(value, "the reply");
-      hasOutcome.set(true);
+      hasReply.set(true);
       systemCounters.lateReply();
     }
 
     @Override
     public void fail(Throwable cause) {
       Objects.requireNonNull(cause, "cause");
-      if (!hasOutcome.getAndSet(true)) {
+      if (!hasReply.get()) {
         onFailure.accept(cause);
       }
       systemCounters.lateReply();

@@ -25,6 +25,7 @@ final class ClassInitializer implements Runnable {
       admin.Bound$Reason
       admin.Operation$Verb
       admin.Release
+      admin.ReservedNames
       admission.RetryGate$Running
       admission.WorkGate$Demand
       admission.WorkGate$Past
@@ -97,6 +98,7 @@ final class ClassInitializer implements Runnable {
       internal.dispatch.Worker
       internal.durable.actor.ReminderProblems
       internal.durable.actor.Reminders
+      internal.durable.actor.StoredTimeoutFormat
       internal.durable.admission.ConcurrencyLimitGauges
       internal.durable.admission.PoisonIsolationTimeBudget
       internal.durable.admission.PoisonIsolationTimeBudget$Place
@@ -134,6 +136,7 @@ final class ClassInitializer implements Runnable {
       internal.observe.RejectedCommitReporter
       internal.observe.RuntimeLog
       internal.stored.Erasure
+      internal.stored.IndexGapCheck
       internal.stored.Interventions
       internal.stored.RetryingAsk
       internal.stored.StoreQueries

@@ -28,6 +28,12 @@ final class DeathWatchSubscription implements Cancellable {
   /// the watched actor has ended. Only the watcher uses this field.
   boolean over;
 
+  /// Whether the watched actor has ended, and [DurableDownOrder] delays the notice.
+  volatile boolean isDownDelayed;
+
+  /// Whether the watcher had stored messages of the watched actor on hold, at its last [DeliveryProbe].
+  volatile boolean isHoldingMessages;
+
   DeathWatchSubscription(
       ActorCell<?> watcher,
       AbstractActorRef<?> watched,

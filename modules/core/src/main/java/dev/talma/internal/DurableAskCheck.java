@@ -61,8 +61,10 @@ final class DurableAskCheck {
   private static Optional<String> storedPart(DurableActor durable) {
     if (durable.outputs().hasStoredMessages()) {
       return Optional.of("sent a stored message");
-    } else if (durable.data().hasEvents()) {
-      return Optional.of("emitted an event");
+    } else if (durable.data().hasEventsOrReminders()) {
+      return Optional.of("emitted an event or changed a reminder");
+    } else if (durable.returnsItsState() && durable.outputs().hasReplies()) {
+      return Optional.of("replied"); // and the state that the reply confirms comes only afterwards
     }
     return change(durable);
   }

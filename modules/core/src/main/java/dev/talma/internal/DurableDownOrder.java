@@ -21,6 +21,9 @@ import java.util.Optional;
 /// taken each result that is not parked. The watcher's node reads that from the store, because the
 /// worker may have run on another node.
 ///
+/// A watcher may hold the results back until the `Down`, in a stash or a selective receive. The sender
+/// sends only a limited number of unconfirmed messages, so that watcher gets its `Down` at once.
+///
 /// *Threading*: any thread, one at a time.
 final class DurableDownOrder {
   private static final int PAGE = 100;
@@ -58,6 +61,7 @@ final class DurableDownOrder {
     if (receiver == null || sender == null || storage == null || !mayHaveLeftMessages(down)) {
       watcher.deliver(down);
     } else {
+      down.watch.isDownDelayed = true;
       new DurableDownOrder(down, storage.durable.writer, sender, receiver).read();
     }
   }
@@ -99,6 +103,8 @@ final class DurableDownOrder {
               if (answer instanceof Done) {
                 first = number + 1;
                 read();
+              } else if (watch.isHoldingMessages) {
+                watch.watcher.deliver(down);
               } else {
                 readAfterPause();
               }

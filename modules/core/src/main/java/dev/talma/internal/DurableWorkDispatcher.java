@@ -210,6 +210,13 @@ public final class DurableWorkDispatcher {
     DurableActor durable = DurableEffectGate.of(cell);
     boolean isTaken =
         durable != null ? durable.data().incoming.hasTaken(id) : deduplicator(cell).hasTaken(id);
+    for (DeathWatchSubscription watch : cell.resources().watches) {
+      if (watch.isDownDelayed && id.sender().equals(watch.watched.id())) {
+        watch.isHoldingMessages =
+            (durable != null ? durable.data().incoming.deduplicator : deduplicator(cell))
+                .holdsMessageOf(id.sender());
+      }
+    }
     probe.pending.answer(
         isTaken ? Done.DONE : new AskFailure.NotSent(cell, "it has not taken " + id));
     return null;

@@ -86,6 +86,12 @@ public interface BehaviourContext<M> extends Context<M> {
     stateFrom(state);
   }
 
+  /// Sets the function that makes the state with which a durable actor continues after it has deleted its
+  /// state. Without one, the actor continues with the initial state of its run.
+  ///
+  /// @param initial returns a new initial state
+  void initialStateFrom(Supplier<?> initial);
+
   /// Replies to the system request that this actor is handling.
   ///
   /// @param request the request

@@ -9,9 +9,11 @@ import dev.talma.TaskResult;
 import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.StoredTimeout;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +28,12 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
   private final GenStateMachine<M, S, D> machine;
   private boolean stateEnter;
 
-  /// Whether `init`, or the first enter event, runs for a saved state. They leave stored timeouts as they
-  /// are, because each start would otherwise postpone those timeouts.
-  private boolean isResuming;
+  /// The timeouts that `init` and the first enter event have set; null after them. They leave other stored
+  /// timeouts as they are, because each start would otherwise postpone those.
+  private @Nullable Set<TimeoutKey> setAtStart;
+
+  /// The event of the stored timeout that the machine is handling, or has handled last.
+  private @Nullable Event<M> storedEvent;
 
   private @Nullable PendingEvents<M> pending;
   private @Nullable MachineTimeouts<M> timeouts;
@@ -63,15 +68,17 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
     stateEnter = machine.stateEnter();
     return switch (Objects.requireNonNull(machine.init(), () -> returnedNull("init"))) {
       case MachineInit.Ok<S, D>(S state, D data, List<Action> actions) -> {
-        Optional<S> saved = savedState();
-        S present = saved.orElse(state);
-        isResuming = saved.isPresent();
+        S present = savedState().orElse(state);
+        setAtStart = new HashSet<>(0);
         apply(
             present.equals(state) ? actions : withoutStateTimeout(actions),
             null,
             present,
             /* changesState= */ false);
-        isResuming &= stateEnter && !BehaviourContext.of(ctx()).hasRestoreHook();
+        if (!stateEnter
+            || (BehaviourContext.of(ctx()).hasRestoreHook() && savedState().isPresent())) {
+          setAtStart = null; // no enter event follows
+        }
         if (stateEnter) {
           pending().addFirst(new Event.Enter<>(present));
           BehaviourContext<M> ctx = BehaviourContext.of(ctx());
@@ -152,7 +159,8 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
     if (!StoredTimeouts.belongsTo(timeout, now.state())) {
       return Optional.empty();
     }
-    return Optional.of(StoredTimeouts.keyOf(timeout).event(timeout.content()));
+    storedEvent = StoredTimeouts.keyOf(timeout).event(timeout.content());
+    return Optional.of(storedEvent);
   }
 
   @Override
@@ -200,7 +208,7 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
       throw refused("changed its state to " + next.state(), "while it entered a state");
     }
     apply(actions, event, next.state(), changesState);
-    isResuming = false;
+    setAtStart = null;
     if (stateEnter && (changesState || repeatsState)) {
       pending().addFirst(new Event.Enter<>(now.state()));
     }
@@ -237,20 +245,33 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
       pending().retryPostponed();
     }
     pending().addFirst(inserted);
-    if (isResuming) {
-      timings.removeIf(
-          it ->
-              it instanceof TransitionAction.SetTimeout
-                  && timeouts().storedTimeLeft(it.key(), state).isPresent());
+    for (TransitionAction.Timing timing : timings) {
+      if (!wouldPostpone(timing, state)) {
+        timeouts().apply(timing, state);
+      }
     }
-    timings.forEach(timing -> timeouts().apply(timing, state));
   }
 
+  /// Whether the start of the machine sets a timeout that an earlier run has stored.
+  private boolean wouldPostpone(TransitionAction.Timing timing, S state) {
+    if (setAtStart == null || !(timing instanceof TransitionAction.SetTimeout)) {
+      return false;
+    }
+    if (timeouts().storedTimeLeft(timing.key(), state).isEmpty()) {
+      setAtStart.add(timing.key());
+    }
+    return !setAtStart.contains(timing.key());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a timeout in memory can have an equal event
   private void postpone(@Nullable Event<M> event) {
     switch (event) {
       case null -> throw refused("postponed an event", "in init, where there is none");
       case Event.Enter<M> _ -> throw refused("postponed an event", "while it entered a state");
       case Event.Call<M> _, Event.Cast<M> _, Event.Info<M> _ -> pending().postponeMessageInHand();
+      // The reminder stays stored meanwhile. A change of the state would cancel that of a state
+      // timeout.
+      case Event.Timeout<M> _ when event == storedEvent -> pending().postponeMessageInHand();
       default -> pending().postpone(event);
     }
   }

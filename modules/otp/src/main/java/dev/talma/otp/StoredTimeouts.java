@@ -48,11 +48,18 @@ final class StoredTimeouts<M> {
   static boolean belongsTo(StoredTimeout timeout, Object state) {
     return !timeout.isOfState()
         || timeout.name().equals(nameOf(state))
-        || !namesBeside(state).contains(timeout.name());
+        || !(isOwnName(state) || namesBeside(state).contains(timeout.name()));
   }
 
   private static String nameOf(Object state) {
+    if (isOwnName(state)) {
+      return state.toString();
+    }
     return state instanceof Enum<?> constant ? constant.name() : state.getClass().getSimpleName();
+  }
+
+  private static boolean isOwnName(Object state) {
+    return state instanceof String || state instanceof Integer || state instanceof Boolean;
   }
 
   /// {@return the names of the constants of a state's enum, or of the classes of its sealed interfaces}

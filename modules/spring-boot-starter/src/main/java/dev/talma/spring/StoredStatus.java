@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.util.ClassUtils;
-import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.server.ResponseStatusException;
 
 /// Finds the HTTP status that the first failure of a repeated request has had.
 ///
@@ -31,7 +31,7 @@ final class StoredStatus {
       Class<?> type = ClassUtils.resolveClassName(each.group(1), null);
       ResponseStatus declared =
           AnnotatedElementUtils.findMergedAnnotation(type, ResponseStatus.class);
-      if (ErrorResponseException.class.isAssignableFrom(type) && each.group(2) != null) {
+      if (ResponseStatusException.class.isAssignableFrom(type) && each.group(2) != null) {
         return Optional.of(HttpStatusCode.valueOf(Integer.parseInt(each.group(2))));
       } else if (declared != null) {
         return Optional.of(declared.code());

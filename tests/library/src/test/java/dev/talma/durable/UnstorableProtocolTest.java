@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A durable actor sends work to a named actor in memory whose messages no store can keep.
-@Tag("DU-25")
 class UnstorableProtocolTest {
   record Work(Runnable task) implements Request<Work, Done> {}
 
@@ -58,6 +57,7 @@ class UnstorableProtocolTest {
   }
 
   @Test
+  @Tag("DU-25")
   void sendIsRejected() {
     var failure = assertThrows(AskException.class, () -> pay((worker, _) -> worker.send(work)));
     assertTrue(failure.toString().contains("a crash would lose this one"), failure::toString);
@@ -66,12 +66,14 @@ class UnstorableProtocolTest {
   }
 
   @Test
+  @Tag("DU-25")
   void askIsSent() {
     pay((worker, _) -> worker.ask(work));
     assertEquals(1, runs.get());
   }
 
   @Test
+  @Tag("DU-25")
   void childPassesTheMessageOn() {
     pay((worker, ctx) -> ctx.<Work>spawn((mailbox, _) -> worker.send(mailbox.take())).send(work));
     Await.until("the work has run", () -> runs.get() == 1);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.talma.ActorType;
 import dev.talma.codec.Converters;
@@ -165,6 +166,35 @@ class ChangedBeansTest {
         IllegalArgumentException.class,
         "it is not clear which bean",
         () -> changed(Bank.class, json, it -> it.all.removeFirst()));
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  static class Trial extends Account {
+    public Integer getDaysLeft() {
+      return null;
+    }
+
+    public Map<String, Integer> getAging() {
+      return Map.of("overdue", cents);
+    }
+
+    public boolean isExpired() {
+      return true;
+    }
+  }
+
+  static class Trials {
+    public List<Trial> all = new ArrayList<>();
+  }
+
+  @Test
+  @Tag("CC-13")
+  void computedPropertiesMayComeAndGo() {
+    String stored = "{'all':[{'cents':5,'daysLeft':3,'aging':{'current':5}}]}";
+    String written = changed(Trials.class, stored, it -> it.all.getFirst().cents++);
+    assertSays("'aging':{'overdue':6}", written);
+    assertEquals(-1, written.indexOf("daysLeft"), written);
+    assertSays("'cents':6", changed(Trial.class, "{'cents':5,'label':'a'}", it -> it.cents++));
   }
 
   @Test

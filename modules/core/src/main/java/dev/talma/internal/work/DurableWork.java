@@ -142,8 +142,8 @@ public abstract sealed class DurableWork {
     /// The argument of `ctx.fail` in this attempt; null if there was no such call.
     public @Nullable Throwable rejection;
 
-    /// Whether a unit of work has handled the message completely, so that it does not come again.
-    public boolean isComplete;
+    /// Whether the message is handled, and a failure of its deferred reply would have to park it.
+    public boolean mayBeRejected;
 
     /// Whether this attempt has sent a stored message, such as a refund.
     public boolean hasSentStoredMessage;

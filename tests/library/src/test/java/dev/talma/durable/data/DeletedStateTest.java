@@ -1,6 +1,7 @@
 package dev.talma.durable.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
@@ -13,6 +14,7 @@ import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A step that deletes its state, and returns that state, continues with its initial state.
 @ParameterizedClass
 @MethodSource("setups")
-@Tag("DU-18")
 class DeletedStateTest extends DataTestBase {
   record Cart(List<String> items) {}
 
@@ -38,6 +39,7 @@ class DeletedStateTest extends DataTestBase {
     "FUNCTION, new, 8",
     "SERVER, new, 8"
   })
+  @Tag("DU-18")
   void nextChangeStoresNothingOfTheDeletedState(Style style, String returned, int expected) {
     var purses = new Purses(style);
     types = List.of(purses.type);
@@ -62,6 +64,7 @@ class DeletedStateTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-18")
   void mutableStateBeginsEmptyAfterEachDeletion() {
     var carts =
         ActorType.stateful(
@@ -90,6 +93,32 @@ class DeletedStateTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-18")
+  void randomInitialStateIsMadeAnewAndStoredBeforeItIsShown() {
+    var sessions =
+        ActorType.stateful(
+                "session",
+                Put.class,
+                String.class,
+                () -> UUID.randomUUID().toString(),
+                (token, put, ctx) -> {
+                  if (put.item().equals("logout")) {
+                    ctx.deleteState();
+                  }
+                  ctx.reply(put, List.of(token));
+                  return token;
+                })
+            .durable();
+    types = List.of(sessions);
+    List<String> first = system().actor(sessions, "ada").ask(new Put("logout"));
+    List<String> second = system().actor(sessions, "ada").ask(new Put("show"));
+    assertNotEquals(first, second);
+    crash();
+    assertEquals(second, system().actor(sessions, "ada").ask(new Put("show")));
+  }
+
+  @Test
+  @Tag("DU-18")
   void serverThatStopsHasItsLastStateInTheCleanUp() {
     var last = new CompletableFuture<Integer>();
     class Till extends GenServer<Add, Integer> {

@@ -8,6 +8,7 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.Supervision;
 import dev.talma.durable.overload.ClockDriver;
+import dev.talma.plumbing.BehaviourContext;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A worker sends its results to a collector that monitors it, and stops.
 @ParameterizedClass
 @MethodSource("setups")
-@Tag("DU-63")
 class DownOrderTest extends DataTestBase {
   sealed interface Collector {}
 
@@ -39,6 +40,7 @@ class DownOrderTest extends DataTestBase {
   private final Map<String, Integer> atDown = new ConcurrentHashMap<>();
 
   private final Map<String, AtomicInteger> failuresLeft = new ConcurrentHashMap<>();
+  private boolean stashes;
   private ActorType<Collector> collectors;
 
   private final ActorType<Work> workers =
@@ -65,6 +67,9 @@ class DownOrderTest extends DataTestBase {
                   var _ = ctx.monitor(ctx.system().actor(workers, name), _ -> new Ended());
                   ctx.reply(watch);
                 }
+                case Result _ when stashes && !atDown.containsKey(name) -> {
+                  var _ = BehaviourContext.of(ctx).hold();
+                }
                 case Result(int number) -> {
                   if (number == 1 && failuresLeft.get(name).getAndDecrement() > 0) {
                     throw new IOException("planned");
@@ -78,6 +83,20 @@ class DownOrderTest extends DataTestBase {
         .supervised(Supervision.resume());
   }
 
+  @Test
+  @Tag("DU-63")
+  void watcherThatHoldsMoreResultsThanTheSenderSendsGetsItsDown() {
+    stashes = true;
+    collectors =
+        ActorType.of("collector", Collector.class, this::collector)
+            .withState(Integer.class)
+            .durable();
+    types = List.of(collectors, workers);
+    system().actor(collectors, "a").ask(new Watch());
+    system().actor(workers, "a").send(new Work(1_500));
+    clock().advanceUntil(ClockDriver.MAX_STEP, () -> assertEquals(Map.of("a", 0), atDown));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "true, 0, 0, 0",
@@ -87,6 +106,7 @@ class DownOrderTest extends DataTestBase {
     "true, 250, 1, 250",
     "true, 3, 99, 2"
   })
+  @Tag("DU-63")
   void downFollowsEachResultThatIsNotParked(
       boolean isDurable, int results, int failures, int expected) {
     collectors =

@@ -193,20 +193,20 @@ class RejectedMessagesTest extends DataTestBase {
   }
 
   @ParameterizedTest
-  @CsvSource({"false", "true"})
+  @CsvSource({"false, 1", "true, 0"})
   @Tag("DU-53")
-  void laterFailureParksNothingAfterAReplyOrWithARefund(boolean refunds) {
+  void onlyTheFirstOutcomeOfADeferredReplyCounts(boolean replies, int parked) {
     payAndDefer(
         Style.FUNCTION,
         (credit, ctx) -> {
-          if (refunds) {
-            purses.of(ctx, "refunds").send(new Add(30));
-          } else {
+          if (replies) {
             credit.reply(0);
           }
+          purses.of(ctx, "log").send(new Add(1));
+          fail(credit);
           fail(credit);
         });
-    assertEquals(0, system().parkedWork().count());
+    assertEquals(parked, system().parkedWork().count());
   }
 
   @ParameterizedTest

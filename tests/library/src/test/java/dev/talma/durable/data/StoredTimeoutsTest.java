@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The timeouts of a durable state machine survive a restart.
 @ParameterizedClass
 @MethodSource("setups")
-@Tag("DU-64")
 class StoredTimeoutsTest extends DataTestBase {
   private static final Duration HOLD = Duration.ofMinutes(10);
 
@@ -61,11 +61,17 @@ class StoredTimeoutsTest extends DataTestBase {
   private final Queue<String> events = new ConcurrentLinkedQueue<>();
 
   private Start setsAtStart = Start.NOTHING;
+  private final AtomicInteger starts = new AtomicInteger();
+  private final AtomicInteger postponed = new AtomicInteger();
+  private final AtomicInteger runOfLastEvent = new AtomicInteger();
+  private boolean postpones;
   private boolean paysInHook;
   private Instant begin;
   private ActorType<Step> seats;
 
   private final class Seat extends GenStateMachine<Step, Phase, Integer> {
+    private int run;
+
     @Override
     protected boolean stateEnter() {
       return setsAtStart == Start.ENTER;
@@ -73,6 +79,7 @@ class StoredTimeoutsTest extends DataTestBase {
 
     @Override
     protected MachineInit<Phase, Integer> init() {
+      run = starts.incrementAndGet();
       if (paysInHook) {
         ctx()
             .<StateAndData<Phase, Integer>>onRestore(
@@ -90,6 +97,10 @@ class StoredTimeoutsTest extends DataTestBase {
         }
         case Event.Enter<Step> _ -> {
           return keepStateAndData(stateTimeout(HOLD));
+        }
+        case Event.Timeout<Step> _ when postpones && phase == Phase.HELD -> {
+          postponed.incrementAndGet();
+          return keepStateAndData(postpone());
         }
         case Event.StateTimeout<Step>(ReplyTo<?> asker) -> ((ReplyTo<String>) asker).reply("late");
         case Event.StateTimeout<Step>(Object content) -> note(phase + "=" + content);
@@ -123,6 +134,7 @@ class StoredTimeoutsTest extends DataTestBase {
     }
 
     private void note(String event) {
+      runOfLastEvent.set(run);
       events.add(
           event
               + " at "
@@ -162,6 +174,7 @@ class StoredTimeoutsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-64")
   void stateTimeoutComesAtItsTimeWithoutAMessage() {
     var _ = ask(Step.HOLD);
     assertEquals("HELD []", ask(Step.SHOW));
@@ -170,6 +183,7 @@ class StoredTimeoutsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-64")
   void namedTimeoutsKeepTheirNamesAndContentsThroughAChangeOfTheState() {
     var _ = ask(Step.HOLD_WITH_NAMES);
     restartAfterFourMinutes();
@@ -178,6 +192,7 @@ class StoredTimeoutsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-64")
   void updateKeepsTheTime() {
     var _ = ask(Step.HOLD);
     restartAfterFourMinutes();
@@ -187,6 +202,7 @@ class StoredTimeoutsTest extends DataTestBase {
 
   @ParameterizedTest
   @EnumSource(names = {"PAY", "STOP"})
+  @Tag("DU-64")
   void changeOfTheStateOrAStopEndsTheTimeout(Step end) {
     var _ = ask(Step.HOLD);
     restartAfterFourMinutes();
@@ -195,6 +211,7 @@ class StoredTimeoutsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-64")
   void stateTimeoutNeverComesInAnotherState() {
     var _ = ask(Step.HOLD);
     paysInHook = true;
@@ -205,6 +222,7 @@ class StoredTimeoutsTest extends DataTestBase {
 
   @ParameterizedTest
   @EnumSource(names = {"INIT", "ENTER"})
+  @Tag("DU-64")
   void startDoesNotPostponeATimeoutThatItSetsAgain(Start start) {
     setsAtStart = start;
     var _ = ask(Step.SHOW);
@@ -214,6 +232,42 @@ class StoredTimeoutsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-64")
+  void startDoesNotPostponeTheTimeoutOfAConstantInitialState() {
+    seats = seats.withConstantInitialState();
+    types = List.of(seats);
+    crash();
+    setsAtStart = Start.INIT;
+    var _ = ask(Step.SHOW);
+    restartAfterFourMinutes();
+    assertEvents("FREE=PT10M at 10");
+  }
+
+  @Test
+  @Tag("DU-64")
+  void machineIsNotIdleWhileATimeoutIsSet() {
+    seats = seats.withIdleTimeout(Duration.ofMinutes(1));
+    types = List.of(seats);
+    crash();
+    var _ = ask(Step.HOLD);
+    clock().jumpUntil(Duration.ofMinutes(1), () -> assertEquals(1, events.size()));
+    assertEquals(1, runOfLastEvent.get());
+  }
+
+  @Test
+  @Tag("DU-64")
+  void postponedTimeoutSurvivesARestart() {
+    postpones = true;
+    var _ = ask(Step.HOLD_WITH_NAMES);
+    time.advance(Duration.ofMinutes(10));
+    clock().jumpUntil(Duration.ofSeconds(10), () -> assertEquals(2, postponed.get()));
+    restartAfterFourMinutes();
+    var _ = ask(Step.PAY);
+    clock().jumpUntil(Duration.ofMinutes(1), () -> assertContains("String 7=", events));
+  }
+
+  @Test
+  @Tag("DU-64")
   void initDoesNotEndTheTimeoutOfALaterState() {
     setsAtStart = Start.INIT;
     var _ = ask(Step.HOLD);
@@ -222,12 +276,14 @@ class StoredTimeoutsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-64")
   void timeoutOfADeferredReplyStaysInMemory() {
     var reply = system().actor(seats, "1").askAsync(Step.AWAIT);
     clock().advanceUntil(ClockDriver.MAX_STEP, () -> assertEquals("late", reply.getNow("none")));
   }
 
   @Test
+  @Tag("DU-64")
   void contentThatCannotBeStoredFailsTheTransition() {
     assertContains(
         "cannot store a timeout whose content is a java.lang.Class",

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A wait that has to commit does not store a part of a handler, unless the handler says so.
 @ParameterizedClass
 @MethodSource("setups")
-@Tag("DU-62")
 class WaitsInAHandlerTest extends DataTestBase {
   private static final Add PAY = new Add(30);
 
@@ -87,6 +86,7 @@ class WaitsInAHandlerTest extends DataTestBase {
 
   @ParameterizedTest
   @CsvSource({"FUNCTION, awaitTermination", "LOOP, close", "SERVER, close"})
+  @Tag("DU-62")
   void waitAfterACreditFailsItsMessageAlthoughTheHandlerCatchesIt(Style style, String wait) {
     Purses.Script pays =
         (balance, pay, ctx) -> {
@@ -104,7 +104,25 @@ class WaitsInAHandlerTest extends DataTestBase {
   }
 
   @ParameterizedTest
+  @CsvSource({"FUNCTION, replied", "SERVER, replied", "LOOP, changed a reminder"})
+  @Tag("DU-62")
+  void waitAfterAReplyOrAReminderIsRejected(Style style, String done) {
+    Purses.Script pays =
+        (balance, pay, ctx) -> {
+          if (done.equals("replied")) {
+            ctx.reply(pay, 0);
+          } else {
+            ctx.remind("payout", Duration.ofDays(1), pay);
+          }
+          waitFor("close", ctx);
+          return balance - pay.coins();
+        };
+    assertRejected(done, ada(style, pays));
+  }
+
+  @ParameterizedTest
   @CsvSource({"FUNCTION, close", "LOOP, awaitTermination", "SERVER, awaitTermination"})
+  @Tag("DU-62")
   void handlerWaitsFirstOrAfterStored(Style style, String wait) {
     Purses.Script pays =
         (balance, pay, ctx) -> {
@@ -122,6 +140,7 @@ class WaitsInAHandlerTest extends DataTestBase {
 
   @ParameterizedTest
   @ValueSource(strings = {"saved its state", "sent a stored message"})
+  @Tag("DU-62")
   void receiveInTheMiddleOfAMessageIsRejectedAfterAChange(String change) {
     var type =
         loop(
@@ -138,6 +157,7 @@ class WaitsInAHandlerTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-62")
   void receivedMessagesSaveAndSendAsTheyLike() {
     var type =
         loop(

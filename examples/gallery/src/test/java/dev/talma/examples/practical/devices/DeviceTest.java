@@ -103,7 +103,7 @@ class DeviceTest {
     Probe<Device> probe = system.probe();
     Actor<Device> forward =
         Actor.handler(() -> (message, ctx) -> ctx.forward(message, probe.ref()));
-    system.actor(ActorType.of("device", Device.class, () -> forward), name);
+    system.actor(ActorType.of("device", Device.class, () -> forward).durable(), name);
     return probe;
   }
 

@@ -4,6 +4,7 @@ import dev.talma.codec.format.types.JavaType.CollectionKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -24,6 +25,9 @@ public enum Alteration {
   EQUAL_KEYS("compares its keys with equals. Declare it as a Map with an id as its key"),
   NO_METHODS(
       "is a plain collection without the methods of that class. Use a plain one, and put that code into the actor");
+
+  private static final Class<?> READ_ONLY_SET =
+      Collections.unmodifiableSet(new HashSet<>()).getClass();
 
   private final String consequence;
 
@@ -52,7 +56,7 @@ public enum Alteration {
     if (hasOwnMethods(all)) {
       return NO_METHODS;
     }
-    if (all instanceof Set && declared == CollectionKind.LIST) {
+    if (all instanceof Set && declared == CollectionKind.LIST && all.getClass() != READ_ONLY_SET) {
       return DUPLICATES;
     }
     return all instanceof PriorityQueue || all instanceof PriorityBlockingQueue

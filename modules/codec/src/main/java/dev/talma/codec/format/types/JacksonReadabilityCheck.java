@@ -112,7 +112,7 @@ final class JacksonReadabilityCheck {
   }
 
   /// {@return how many properties may stand for a field of another name} For example, `getName` and
-  /// `setName` may use the field `mName`. A getter alone may be computed, and restores nothing.
+  /// `setName` may use the field `mName`. Without a setter or a creator, a getter restores nothing.
   private static long propertiesWithoutField(Class<?> type) {
     List<Field> fields = OptionalLibraryReflection.fields(type);
     List<Method> methods =
@@ -120,6 +120,13 @@ final class JacksonReadabilityCheck {
             .flatMap(it -> Stream.of(it.getDeclaredMethods()))
             .toList();
     Set<String> names = methods.stream().map(Method::getName).collect(Collectors.toSet());
+    boolean hasCreator =
+        Stream.concat(methods.stream(), Stream.of(type.getDeclaredConstructors()))
+            .anyMatch(
+                it ->
+                    hasAnnotation(it, "JsonCreator", "ConstructorProperties")
+                        || Stream.of(it.getParameters())
+                            .anyMatch(each -> hasAnnotation(each, "JsonProperty")));
     return methods.stream()
         .filter(it -> it.getParameterCount() == 0)
         .filter(
@@ -128,7 +135,8 @@ final class JacksonReadabilityCheck {
             it ->
                 hasAnnotation(it, "JsonProperty", "JsonGetter", "JsonAnyGetter", "JsonValue")
                     || (it.getName().matches("(get|is).+")
-                        && names.contains(it.getName().replaceFirst("get|is", "set"))))
+                        && (hasCreator
+                            || names.contains(it.getName().replaceFirst("get|is", "set")))))
         .count();
   }
 

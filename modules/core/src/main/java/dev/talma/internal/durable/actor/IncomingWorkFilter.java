@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
 
   private final DurableActorDependencies actor;
-  private final Deduplicator deduplicator;
+  public final Deduplicator deduplicator;
   private final IdempotentRequests requests;
   private final Reminders reminders;
 
@@ -32,7 +32,8 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
   /// The handled messages whose deferred replies the current unit of work has failed.
   private List<LateRejection> rejected = Collections.emptyList();
 
-  private record LateRejection(StoredFailure item, Consumer<StoredFailure> onParked) {}
+  private record LateRejection(
+      DurableWork.Message work, StoredFailure item, Consumer<StoredFailure> onParked) {}
 
   IncomingWorkFilter(
       DurableActorDependencies actor,
@@ -88,16 +89,15 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
     }
   }
 
-  /// Parks a message that an earlier unit of work has handled, as a message of this actor to itself. As
-  /// with `ctx.fail`, nothing is parked if the actor reacts with a stored message, such as a refund.
+  /// Parks a message that an earlier unit of work has handled, as a message of this actor to itself.
   public void rejectHandled(
       DurableWork.Message work, Object message, Throwable cause, Consumer<StoredFailure> onParked) {
-    if (work.isComplete) {
+    if (work.mayBeRejected) {
       StoredFailure item =
           StoredFailureFactory.rejectedLater(
               actor.id(), actor.translator().writeMessage(message), cause, actor.time().now());
       rejected = LazyCollections.writable(rejected);
-      rejected.add(new LateRejection(item, onParked));
+      rejected.add(new LateRejection(work, item, onParked));
     }
   }
 
@@ -110,8 +110,9 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
     for (DurableWork work : end.own()) {
       record(work, finished.contains(work), end.hasEffects(), end.unit());
     }
-    if (end.unit().sent.isEmpty()) {
-      for (LateRejection each : rejected) {
+    for (LateRejection each : rejected) {
+      if (each.work.mayBeRejected) {
+        each.work.mayBeRejected = false;
         end.unit().put(each.item);
         end.unit().outputs.add(() -> each.onParked.accept(each.item));
       }
@@ -141,7 +142,7 @@ public final class IncomingWorkFilter implements UnitOfWorkChangeSource {
         }
         unit.outputs.add(deduplicator.rejected(message));
       } else if (isFinished) {
-        message.isComplete = true;
+        message.mayBeRejected = message.rejection == null;
         deduplicator.complete(message, unit, now);
       } else {
         deduplicator.begin(message, unit, now);

@@ -99,6 +99,12 @@ public final class Deduplicator {
     return open(id) != null || handled.message(id, true).isPresent();
   }
 
+  /// Whether the actor has admitted a message of a sender, and has neither finished nor failed it.
+  public boolean holdsMessageOf(ActorId sender) {
+    return admitted.values().stream()
+        .anyMatch(it -> !it.isOver() && it.header().id().sender().equals(sender));
+  }
+
   private DurableWork.@Nullable Message open(String id) {
     DurableWork.Message message = admitted.get(id);
     return message == null || message.isOver() ? null : message;

@@ -125,6 +125,11 @@ public final class OutputBuffer {
     return unit != null && !unit.sent.isEmpty();
   }
 
+  /// Whether the current unit of work has an output that confirms its changes.
+  public boolean hasReplies() {
+    return unit != null && !unit.outputs.stream().allMatch(OutputAwaitingCommit::maySkipCommit);
+  }
+
   /// {@return the outputs of the current unit of work to a [receiver][OutputAwaitingCommit#receiver()]}
   public List<OutputAwaitingCommit> outputsTo(Object receiver) {
     if (!hasOutputs()) {

@@ -16,6 +16,7 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.plumbing.StoredTimeout;
 import dev.talma.store.internal.rehearsal.RehearsalFindings.Sort;
 import dev.talma.store.internal.rehearsal.StoredValueScanner.Item;
 import dev.talma.store.internal.rehearsal.StoredValueScanner.Journalled;
@@ -241,7 +242,7 @@ public final class RehearsalChecks implements AutoCloseable {
             : storage.translator(type.name()).readMessage(item.text());
     if (type.companion().isPresent()) {
       storage.companion(type.name()).rehearseMessage(message);
-    } else {
+    } else if (!(message instanceof StoredTimeout)) { // its text is no message of the protocol
       String text = item.note().isPresent() ? ReminderMessages.of(item.text()) : item.text();
       warnOfDropped(table, item, schemas.dropped(type, storage.references()).inMessage(text));
     }
