@@ -47,9 +47,22 @@ final class DurableAskCheck {
   /// @throws IllegalStateException if the commit would store a part of a handler. The message of the
   ///   handler then fails, even if the handler catches the exception
   static void requireNothingToStore(ActorRuntime<?> self, String wait) {
+    requireNothingToStore(self, wait, /* mayHaveReplied= */ false);
+  }
+
+  /// As [#requireNothingToStore(ActorRuntime, String)], for a selective receive. Its message may be the
+  /// reaction to a reply, such as the release of a lock.
+  static void requireNothingToStoreAtReceive(ActorRuntime<?> self) {
+    requireNothingToStore(self, "Mailbox.receive, take or poll", /* mayHaveReplied= */ true);
+  }
+
+  private static void requireNothingToStore(
+      ActorRuntime<?> self, String wait, boolean mayHaveReplied) {
     DurableActor durable = DurableEffectGate.of(self);
     Optional<String> part =
-        durable != null && durable.isInHandler() ? storedPart(durable) : Optional.empty();
+        durable != null && durable.isInHandler()
+            ? storedPart(durable, mayHaveReplied)
+            : Optional.empty();
     if (part.isPresent()) {
       throw failMessage(
           self,
@@ -58,13 +71,14 @@ final class DurableAskCheck {
     }
   }
 
-  private static Optional<String> storedPart(DurableActor durable) {
+  private static Optional<String> storedPart(DurableActor durable, boolean mayHaveReplied) {
     if (durable.outputs().hasStoredMessages()) {
       return Optional.of("sent a stored message");
     } else if (durable.data().hasEventsOrReminders()) {
       return Optional.of("emitted an event or changed a reminder");
-    } else if (durable.returnsItsState() && durable.outputs().hasReplies()) {
-      return Optional.of("replied"); // and the state that the reply confirms comes only afterwards
+    } else if (!mayHaveReplied && durable.outputs().hasReplies()) {
+      return Optional.of(
+          "replied"); // and the state that the reply confirms may come only afterwards
     }
     return change(durable);
   }

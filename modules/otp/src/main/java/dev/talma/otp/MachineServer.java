@@ -32,9 +32,6 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
   /// timeouts as they are, because each start would otherwise postpone those.
   private @Nullable Set<TimeoutKey> setAtStart;
 
-  /// The event of the stored timeout that the machine is handling, or has handled last.
-  private @Nullable Event<M> storedEvent;
-
   private @Nullable PendingEvents<M> pending;
   private @Nullable MachineTimeouts<M> timeouts;
   private @Nullable Consumer<Object> onReply;
@@ -159,8 +156,7 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
     if (!StoredTimeouts.belongsTo(timeout, now.state())) {
       return Optional.empty();
     }
-    storedEvent = StoredTimeouts.keyOf(timeout).event(timeout.content());
-    return Optional.of(storedEvent);
+    return Optional.of(StoredTimeouts.keyOf(timeout).event(timeout.content()));
   }
 
   @Override
@@ -263,15 +259,11 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
     return !setAtStart.contains(timing.key());
   }
 
-  @SuppressWarnings("ReferenceEquality") // a timeout in memory can have an equal event
   private void postpone(@Nullable Event<M> event) {
     switch (event) {
       case null -> throw refused("postponed an event", "in init, where there is none");
       case Event.Enter<M> _ -> throw refused("postponed an event", "while it entered a state");
       case Event.Call<M> _, Event.Cast<M> _, Event.Info<M> _ -> pending().postponeMessageInHand();
-      // The reminder stays stored meanwhile. A change of the state would cancel that of a state
-      // timeout.
-      case Event.Timeout<M> _ when event == storedEvent -> pending().postponeMessageInHand();
       default -> pending().postpone(event);
     }
   }

@@ -147,14 +147,6 @@ class ErasingConstructorTest {
     }
   }
 
-  interface DropsItems {
-    record Bag(Money total, String label, List<String> items, int visits) {
-      public Bag {
-        items = items.stream().filter(it -> !it.equals("hat")).toList();
-      }
-    }
-  }
-
   interface Subtracts {
     record Purse(int coins, int earnedCents, int spentCents) {
       public Purse {
@@ -290,16 +282,6 @@ class ErasingConstructorTest {
         rejection(EmptiesText.Bag.class, new EmptiesText.Bag(BAG.total, "", List.of(), List.of()));
 
     assertTrue(why.contains("value of label"), why);
-  }
-
-  @Test
-  @Tag("DU-61")
-  void constructorMayClearAValueThatNoLackingFieldAffects() {
-    show(Old.Bag.class, BAG);
-
-    assertEquals(
-        "Bag[total=Money[cents=5, currency=EUR], label=mine, items=[], visits=0]",
-        show(DropsItems.Bag.class, new DropsItems.Bag(BAG.total, "", List.of(), 0)));
   }
 
   @Test

@@ -347,6 +347,9 @@ class MovedPartsTest {
             if (message instanceof Begin order) {
               ctx.save(++orders);
               ctx.reply(order, orders);
+              if (isDurable) {
+                ctx.stored();
+              }
               mailbox.receive(it -> it instanceof Note ? Selection.take(it) : Selection.skip());
             } else if (message instanceof Count count) {
               ctx.reply(count, orders);

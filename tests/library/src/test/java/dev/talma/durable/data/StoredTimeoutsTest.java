@@ -138,7 +138,9 @@ class StoredTimeoutsTest extends DataTestBase {
       events.add(
           event
               + " at "
-              + Duration.between(begin, ctx().dueTime().orElseThrow()).plusSeconds(30).toMinutes());
+              + Duration.between(begin, ctx().dueTime().orElse(time.now()))
+                  .plusSeconds(30)
+                  .toMinutes());
     }
   }
 
@@ -256,14 +258,14 @@ class StoredTimeoutsTest extends DataTestBase {
 
   @Test
   @Tag("DU-64")
-  void postponedTimeoutSurvivesARestart() {
+  void postponedTimeoutComesAgainAlthoughItsNameIsCancelled() {
     postpones = true;
     var _ = ask(Step.HOLD_WITH_NAMES);
     time.advance(Duration.ofMinutes(10));
     clock().jumpUntil(Duration.ofSeconds(10), () -> assertEquals(2, postponed.get()));
-    restartAfterFourMinutes();
     var _ = ask(Step.PAY);
-    clock().jumpUntil(Duration.ofMinutes(1), () -> assertContains("String 7=", events));
+    var _ = ask(Step.SHOW);
+    assertContains("String off=", events);
   }
 
   @Test

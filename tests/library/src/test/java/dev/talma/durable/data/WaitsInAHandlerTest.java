@@ -104,7 +104,7 @@ class WaitsInAHandlerTest extends DataTestBase {
   }
 
   @ParameterizedTest
-  @CsvSource({"FUNCTION, replied", "SERVER, replied", "LOOP, changed a reminder"})
+  @CsvSource({"FUNCTION, replied", "SERVER, replied", "LOOP, replied", "LOOP, changed a reminder"})
   @Tag("DU-62")
   void waitAfterAReplyOrAReminderIsRejected(Style style, String done) {
     Purses.Script pays =

@@ -68,25 +68,18 @@ final class EmptyValues {
   }
 
   /// {@return a value that is not zero or empty; none if the type has no such simple value}
-  ///
-  /// @param digits the value of a number or a string
-  static Optional<Object> nonEmpty(JavaType type, String digits) {
+  static Optional<Object> nonEmpty(JavaType type) {
     return switch (type) {
       case PlainType(Scalar kind, _) when kind == Scalar.BOOLEAN -> Optional.of(true);
       case PlainType(Scalar kind, _)
-          when kind.isNumber() || kind == Scalar.STRING || kind == Scalar.BIG_DECIMAL -> {
-        try {
-          yield Optional.of(new JsonScalarConverter(kind).value(digits));
-        } catch (JsonMisfit | IllegalArgumentException _) {
-          yield Optional.empty(); // too large for a byte or a short
-        }
-      }
+          when kind.isNumber() || kind == Scalar.STRING || kind == Scalar.BIG_DECIMAL ->
+          Optional.of(new JsonScalarConverter(kind).value("1"));
       case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
-          nonEmpty(element, digits).map(it -> kind.of(new Object[] {it}));
-      case OptionalType optional -> nonEmpty(optional.value(), digits).map(optional::of);
+          nonEmpty(element).map(it -> kind.of(new Object[] {it}));
+      case OptionalType optional -> nonEmpty(optional.value()).map(optional::of);
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) -> {
         try {
-          yield nonEmpty(substitute, digits).map(conversion::fromSubstitute);
+          yield nonEmpty(substitute).map(conversion::fromSubstitute);
         } catch (MalformedException _) {
           yield Optional.empty();
         }

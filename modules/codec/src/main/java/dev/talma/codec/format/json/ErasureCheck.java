@@ -8,24 +8,17 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Rejects a record whose constructor has computed a stored field from the zeros of fields that the
 /// data lack. For example, `coins = earned + bought` would empty a purse that was stored with only 120
 /// `coins`.
 ///
-/// A constructor may also clear a value for its own reasons. So the data are accepted if the value is
-/// erased with other values of the lacking fields, too.
-///
 /// If a lacking field has got a value, the constructor may have moved the stored value there. Or that
-/// value is only a default, such as `level = 1`. Further calls of the constructor tell which. The
+/// value is only a default, such as `level = 1`. Two further calls of the constructor tell which. The
 /// data are rejected if the value is the same without the 120 coins, and if `coins` is not zero once
 /// `earned` and `bought` are 1. If the constructor throws in such a trial, the data are accepted.
 final class ErasureCheck {
-  private static final String SMALL = "1";
-  private static final String LARGE = "1000000000";
-
   private final JsonRecordConverter converter;
   private final LocalRecord record;
   private final LocalRecord.Creator constructor;
@@ -61,8 +54,7 @@ final class ErasureCheck {
     List<Integer> empty =
         lacking.stream().filter(it -> EmptyValues.isEmpty(type(it), result(it))).toList();
     if (empty.size() == lacking.size()
-        ? !areErasedAnyway(erased, empty)
-        : areIndependent(lacking, erased) && areComputedFrom(erased, empty)) {
+        || (areIndependent(lacking, erased) && areComputedFrom(erased, empty))) {
       throw new JsonMisfit(
           "the text lacks the field %s, and the constructor of %s then turns the stored value of %s into zero or empty, so that value would be lost. Give the record a constructor for such data, with @FromFields({%s})"
               .formatted(names(empty, ""), record.name, names(erased, ""), names(stored, "\"")));
@@ -79,28 +71,15 @@ final class ErasureCheck {
         .isPresent();
   }
 
-  /// Whether an erased field has a value as soon as some of the empty fields have one. A small sample
-  /// passes most validations, and a large one survives `cents / 100`.
+  /// Whether an erased field has a value as soon as the empty fields have one.
   private boolean areComputedFrom(List<Integer> erased, List<Integer> empty) {
-    return Stream.concat(Stream.of(empty), empty.stream().map(List::of))
-        .flatMap(filled -> Stream.of(withSamples(filled, SMALL), withSamples(filled, LARGE)))
-        .flatMap(Optional::stream)
-        .anyMatch(other -> erased.stream().anyMatch(it -> !isErasedIn(other, it)));
+    return trial(place -> empty.contains(place) ? sample(place) : argument(place))
+        .filter(other -> erased.stream().anyMatch(it -> !isErasedIn(other, it)))
+        .isPresent();
   }
 
-  /// Whether trials show that the lacking fields play no part, as when a constructor drops expired holds.
-  private boolean areErasedAnyway(List<Integer> erased, List<Integer> empty) {
-    return empty.stream().allMatch(it -> EmptyValues.nonEmpty(type(it), SMALL).isPresent())
-        && withSamples(empty, SMALL).isPresent()
-        && !areComputedFrom(erased, empty);
-  }
-
-  private Optional<Object> withSamples(List<Integer> filled, String digits) {
-    return trial(
-        place ->
-            filled.contains(place)
-                ? EmptyValues.nonEmpty(type(place), digits).orElse(argument(place))
-                : argument(place));
+  private @Nullable Object sample(int place) {
+    return EmptyValues.nonEmpty(type(place)).orElse(argument(place));
   }
 
   private Optional<Object> trial(IntFunction<@Nullable Object> argument) {

@@ -7,18 +7,14 @@ import dev.talma.codec.format.types.SubstituteConversion;
 import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.spi.PlainText;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A stored value that Jackson reads. This class finds the stored properties that the current beans
 /// lack. A store knows only the name of a bean, so the stored JSON is compared with what Jackson writes
@@ -34,7 +30,7 @@ record StoredBean(SubstituteConversion conversion, JsonNode json) {
   /// @param bean the name of the outermost bean
   /// @param unknown the properties that the bean does not mention
   /// @param erased the properties that the bean ignores by name, as with `@JsonIgnoreProperties`
-  /// @param added the properties of the bean that the stored object lacks
+  /// @param added the properties of the bean that the stored object lacks, apart from computed ones
   record Difference(
       String bean,
       Fields stored,
@@ -62,15 +58,12 @@ record StoredBean(SubstituteConversion conversion, JsonNode json) {
   List<Difference> differences() {
     List<Difference> found = new ArrayList<>();
     Map<List<Object>, Boolean> probed = new HashMap<>();
-    Set<Fields> computed = Collections.newSetFromMap(new IdentityHashMap<>());
     rewritten()
         .map(JsonText::parse)
         .ifPresent(
             written ->
                 JsonAlignment.forEachPair(
-                    json,
-                    written,
-                    (before, after) -> compare(before, after, probed, computed, found)));
+                    json, written, (before, after) -> compare(before, after, probed, found)));
     Set<String> ignored = found.isEmpty() ? Set.of() : ignoredByName();
     for (Difference each : found) {
       for (String name : ignored) {
@@ -81,51 +74,24 @@ record StoredBean(SubstituteConversion conversion, JsonNode json) {
   }
 
   /// @param probed whether Jackson skips a property, by its name and the properties of its bean
-  /// @param computed the stored objects within properties that Jackson writes, but never reads
   private void compare(
-      Fields stored,
-      Fields written,
-      Map<List<Object>, Boolean> probed,
-      Set<Fields> computed,
-      List<Difference> found) {
-    if (computed.contains(stored)) {
-      return;
-    }
+      Fields stored, Fields written, Map<List<Object>, Boolean> probed, List<Difference> found) {
     Set<String> properties = written.fields().keySet();
-    Predicate<String> isSkipped =
-        name -> probed.computeIfAbsent(List.of(name, properties), _ -> skips(stored, name));
-    for (String name : properties) {
-      List<Fields> inner = objectsIn(stored.fields().get(name)).toList();
-      if (!inner.isEmpty() && isSkipped.test(name)) {
-        computed.addAll(inner);
-      }
-    }
     Map<String, JsonNode> unknown = new LinkedHashMap<>(stored.fields());
     unknown.keySet().removeAll(properties);
-    unknown.keySet().removeIf(isSkipped.negate());
-    if (!unknown.isEmpty()) {
-      DeclaredProperties declared = new DeclaredProperties(conversion.type);
-      unknown.keySet().removeIf(name -> declared.isDeclared(name, properties));
-    }
+    Predicate<String> isRead =
+        name -> !probed.computeIfAbsent(List.of(name, properties), _ -> skips(stored, name));
+    unknown.keySet().removeIf(isRead);
     if (!unknown.isEmpty()) {
       List<String> added =
           properties.stream()
-              .filter(it -> !stored.fields().containsKey(it) && !isSkipped.test(it))
+              .filter(it -> !stored.fields().containsKey(it))
+              .filter(isRead)
               .toList();
       found.add(
           new Difference(
               conversion.type.getSimpleName(), stored, unknown, new LinkedHashMap<>(), added));
     }
-  }
-
-  private static Stream<Fields> objectsIn(@Nullable JsonNode node) {
-    return switch (node) {
-      case Fields object ->
-          Stream.concat(
-              Stream.of(object), object.fields().values().stream().flatMap(StoredBean::objectsIn));
-      case Items(List<JsonNode> items) -> items.stream().flatMap(StoredBean::objectsIn);
-      case null, default -> Stream.empty();
-    };
   }
 
   /// Jackson also reads properties that it does not write, such as an alias. Such a value must not be
