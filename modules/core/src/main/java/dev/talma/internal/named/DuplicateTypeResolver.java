@@ -26,7 +26,7 @@ final class DuplicateTypeResolver {
     if (known.isDurable() != copy.isDurable()
         && !(isNode ? known.isDurable() : standsFor(known, copy, registered))) {
       throw new IllegalStateException(
-          "Two actor types have the name \"%s\", and only the %s is durable, so actors would lose their states. Put durable() into the declaration of the type, and use that object in withTypes and in all calls. A stub in a test needs durable(), too"
+          "Two actor types have the name \"%s\", and only the %s is durable, so actors would lose their states. Put durable() into the declaration of the type, and use that object in withTypes and in all calls. A stub in a test needs withState and durable(), too"
               .formatted(
                   PlainText.of(known.name()),
                   known.isDurable() ? "one that the system knows" : "one of this call"));

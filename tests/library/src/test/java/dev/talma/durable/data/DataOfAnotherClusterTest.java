@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A cluster does not run the stored work of a cluster with another name.
+@Tag("gate") // starts PostgreSQL
 @ParameterizedClass
 @EnumSource(
     value = DataTestBase.Setup.class,

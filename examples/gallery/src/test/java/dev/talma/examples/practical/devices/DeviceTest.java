@@ -103,7 +103,9 @@ class DeviceTest {
     Probe<Device> probe = system.probe();
     Actor<Device> forward =
         Actor.handler(() -> (message, ctx) -> ctx.forward(message, probe.ref()));
-    system.actor(ActorType.of("device", Device.class, () -> forward).durable(), name);
+    system.actor(
+        ActorType.of("device", Device.class, () -> forward).withState(Device.State.class).durable(),
+        name);
     return probe;
   }
 
