@@ -129,6 +129,7 @@ class AlteredStateTest {
         warnings::toString);
   }
 
+  @SuppressWarnings("IdentityHashMapBoxing") // only the class of the map matters
   static Stream<Arguments> rejected() {
     return Stream.of(
         Arguments.of(new Book(new Bounded()), "Book.prices", "a plain one"),

@@ -39,7 +39,7 @@ final class EmptyValues {
     if (before != null && after != null && type instanceof ConvertedType converted) {
       Object former = substitute(converted, before);
       Object current = substitute(converted, after);
-      if (former instanceof JsonNode stored && current instanceof JsonNode made
+      if ((former instanceof JsonNode stored && current instanceof JsonNode made)
           ? isErased(stored, made)
           : current != null && isErased(converted.substitute(), former, current)) {
         return true;
@@ -49,9 +49,9 @@ final class EmptyValues {
   }
 
   private static boolean isErased(JsonNode before, JsonNode after) {
-    return before instanceof JsonNode.Fields(Map<String, JsonNode> stored)
+    return (before instanceof JsonNode.Fields(Map<String, JsonNode> stored)
             && after instanceof JsonNode.Fields(Map<String, JsonNode> made)
-            && !made.isEmpty()
+            && !made.isEmpty())
         ? stored.entrySet().stream()
             .anyMatch(it -> isErased(it.getValue(), made.getOrDefault(it.getKey(), it.getValue())))
         : isEmpty(after) && !isEmpty(before);

@@ -62,8 +62,8 @@ final class JsonAlignment {
       return before.entrySet().stream()
           .allMatch(it -> agree(it.getValue(), after.getOrDefault(it.getKey(), it.getValue())));
     }
-    return stored instanceof Items(List<JsonNode> before)
-            && written instanceof Items(List<JsonNode> after)
+    return (stored instanceof Items(List<JsonNode> before)
+            && written instanceof Items(List<JsonNode> after))
         ? before.size() == after.size()
         : stored.equals(written);
   }
