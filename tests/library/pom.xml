@@ -18,7 +18,6 @@
   <properties>
     <talma.forks>3</talma.forks>
     <talma.fork.timeout>5400</talma.fork.timeout> <!-- each JVM may have to run a third of all long tests -->
-    <talma.lint>all,-deprecation</talma.lint> <!-- deprecated calls keep their tests -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- JvmResources counts virtual threads. -->
     <argLine>--add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>

@@ -23,7 +23,6 @@ import org.springframework.context.annotation.Configuration;
 
 /// A job starts, signals and cancels workflows, which are killed at each step.
 @TalmaTest(properties = "talma.test.crashing=true")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class CrashingSliceTest {
   private static final List<String> KEYS = new CopyOnWriteArrayList<>();
 
@@ -31,7 +30,7 @@ class CrashingSliceTest {
   static class Beans {
     @Bean
     WorkflowType<String, Integer> bill() {
-      return WorkflowType.of(
+      return WorkflowType.resilient(
               "bill",
               String.class,
               Integer.class,
@@ -41,7 +40,7 @@ class CrashingSliceTest {
                 return cents;
               })
           .withMessages(Integer.class)
-          .strict();
+          .withKeepTrying(Duration.ZERO);
     }
 
     @Bean

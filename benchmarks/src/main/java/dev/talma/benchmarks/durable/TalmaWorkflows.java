@@ -27,7 +27,7 @@ final class TalmaWorkflows implements WorkflowEngine {
   @SuppressWarnings("deprecation") // the baseline for the cost of resilient workflows
   static TalmaWorkflows nonStrict(Store store) {
     return new TalmaWorkflows(
-        store, WorkflowType.of("three", String.class, String.class, TalmaWorkflows::three));
+        store, WorkflowType.resilient("three", String.class, String.class, TalmaWorkflows::three));
   }
 
   private static String three(String input, Workflow flow) {

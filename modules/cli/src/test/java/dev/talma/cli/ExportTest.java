@@ -26,7 +26,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class ExportTest {
   private static final String NAME = " o\\1=\né😀";
 
@@ -38,7 +37,7 @@ class ExportTest {
   private volatile boolean isMended;
 
   private final WorkflowType<String, String> checkout =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "checkout",
           String.class,
           String.class,

@@ -18,12 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class KeyOptionTest {
   private static final Duration LONG = Duration.ofDays(1_000);
   private static final Index<String> TENANT = Index.of("tenant", String.class, Set::of);
   private static final WorkflowType<String, String> ORDERS =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "order",
               String.class,
               String.class,

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /// Mends a shop on PostgreSQL. Its clock is virtual, so no command waits 5 s for the program.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class MendingCommandsTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Limit DEPOT = Limit.of("depot").withMaxRunning(10);
@@ -85,13 +84,13 @@ class MendingCommandsTest {
   private final VirtualTime time = new VirtualTime();
   private final AtomicInteger charges = new AtomicInteger();
   private final WorkflowType<String, String> orders =
-      WorkflowType.of("order", String.class, String.class, this::order)
+      WorkflowType.resilient("order", String.class, String.class, this::order)
           .withProgress(String.class)
-          .withWaitingForHelp();
+          .withKeepTrying(Duration.ZERO);
   private final WorkflowType<String, String> strictOrders =
-      WorkflowType.of("strict", String.class, String.class, this::order)
+      WorkflowType.resilient("strict", String.class, String.class, this::order)
           .withProgress(String.class)
-          .strict();
+          .withKeepTrying(Duration.ZERO);
   private final String store;
   private final Projection sums;
   private final ActorSystem shop;

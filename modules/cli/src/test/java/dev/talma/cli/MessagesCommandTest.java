@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class MessagesCommandTest {
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 
@@ -33,7 +32,7 @@ class MessagesCommandTest {
           .withSqlMessages(Deposit.class);
 
   private static final WorkflowType<String, String> CHECKOUT =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "checkout",
               String.class,
               String.class,

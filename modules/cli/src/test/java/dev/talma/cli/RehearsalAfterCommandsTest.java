@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs each command that changes data, and rehearses the unchanged program after each.
 @Tag("long")
-@SuppressWarnings("deprecation") // restarts and forks need workflows from WorkflowType.of
 class RehearsalAfterCommandsTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Retry ONCE = Retry.upTo(1).withTimeout(DAY);
@@ -58,15 +57,15 @@ class RehearsalAfterCommandsTest {
           .withSqlMessages(Mail.class)
           .withRetries(new Retries(1, Backoff.standard()));
   private final WorkflowType<String, String> orders =
-      WorkflowType.of("order", String.class, String.class, RehearsalAfterCommandsTest::order)
-          .withWaitingForHelp()
+      WorkflowType.resilient("order", String.class, String.class, RehearsalAfterCommandsTest::order)
+          .withKeepTrying(Duration.ZERO)
           .withMessages(Approved.class)
           .withOperatorMessages(Approved.class)
           .withSqlStart()
           .withSqlMessages(Approved.class);
   private final WorkflowType<String, String> strictOrders =
-      WorkflowType.of("strict", String.class, String.class, RehearsalAfterCommandsTest::order)
-          .strict();
+      WorkflowType.resilient("strict", String.class, String.class, RehearsalAfterCommandsTest::order)
+          .withKeepTrying(Duration.ZERO);
 
   /// A rehearsal compares the ages of workflows with the real time.
   private final VirtualTime time = new VirtualTime(Instant.now());

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Runs the commands on the stores of a shop.
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class StoreCommandsTest {
   /// A name that would forge a line, clear the screen, and turn the text around.
   private static final String NAME = "47\n11\u001b[2J" + (char) 0x202E + (char) 0x9B;
@@ -58,7 +57,7 @@ class StoreCommandsTest {
           .withRetries(new Retries(1, Backoff.standard()));
 
   private final WorkflowType<String, String> trips =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "trip",
           String.class,
           String.class,

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.Test;
 
 /// Compares the page `docs/reference/metrics.md` with the metrics of a node that has a store.
 @org.junit.jupiter.api.Tag("gate")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class MetricsPageTest {
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(talma\\.[a-z.]+)` \\| (\\w+) \\| [^|]* \\| ([^|]*)\\|");
@@ -56,7 +55,7 @@ class MetricsPageTest {
       ActorType.of("saved", Save.class, MetricsPageTest::saved).withState(Integer.class).durable();
 
   private static final WorkflowType<String, String> JOB =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "job",
           String.class,
           String.class,

@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class TalmaMetricsTest {
   sealed interface Order {
     record Add(String item) implements Order, Request<Order, Integer> {}
@@ -158,7 +157,7 @@ class TalmaMetricsTest {
   @Tag("WF-11")
   void stuckWorkflowIsCountedWithItsCause() {
     var job =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "job",
             String.class,
             Integer.class,

@@ -43,7 +43,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// An operator's bad day with two nodes and PostgreSQL, in a real browser. Leaves pictures of the
 /// page in `target/screenshots`.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class DurableBrowserTest extends OperatorDesk {
 
   /// This text becomes code if the page does not escape it, and forges a line of the log.
@@ -70,7 +69,7 @@ class DurableBrowserTest extends OperatorDesk {
           .withRetries(new Retries(1, Backoff.standard()));
 
   private final WorkflowType<String, String> trips =
-      WorkflowType.of("trip", String.class, String.class, DurableBrowserTest::trip);
+      WorkflowType.resilient("trip", String.class, String.class, DurableBrowserTest::trip);
 
   private Actor<Payment> payment(String name) {
     return Actor.stateful(

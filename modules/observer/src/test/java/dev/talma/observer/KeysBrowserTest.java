@@ -1,5 +1,6 @@
 package dev.talma.observer;
 
+import java.time.Duration;
 import static dev.talma.support.Browsers.errors;
 import static dev.talma.support.Browsers.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,18 +30,17 @@ import org.openqa.selenium.WebElement;
 
 /// An operator finds the sessions of a tenant, and the idempotency keys of their steps.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class KeysBrowserTest extends OperatorDesk {
   private static final String ODD = "<b>a/b?c=d&e</b>";
   private static final Index<String> TENANT = Index.of("tenant", String.class, Set::of);
 
   private final Set<String> usedKeys = ConcurrentHashMap.newKeySet();
   private final WorkflowType<String, String> sessions =
-      WorkflowType.of("session", String.class, String.class, this::session)
-          .strict()
+      WorkflowType.resilient("session", String.class, String.class, this::session)
+          .withKeepTrying(Duration.ZERO)
           .withIndex(TENANT);
   private final WorkflowType<String, String> audits =
-      WorkflowType.of("audit", String.class, String.class, (input, _) -> input);
+      WorkflowType.resilient("audit", String.class, String.class, (input, _) -> input);
 
   private String session(String tenant, Workflow flow) {
     flow.run("authorize", usedKeys::add);

@@ -26,15 +26,14 @@ import org.junit.jupiter.api.Timeout;
 
 /// Among 100,000 orders, an operator finds out what has happened to a few, with only the page.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class OrderBrowserTest extends OperatorDesk {
   record Order(String item, long customer, String note) {}
 
   private final CountDownLatch supplier = new CountDownLatch(1);
   private final WorkflowType<String, String> labels =
-      WorkflowType.of("label", String.class, String.class, (item, _) -> "label of " + item);
+      WorkflowType.resilient("label", String.class, String.class, (item, _) -> "label of " + item);
   private final WorkflowType<Order, String> orders =
-      WorkflowType.of("order", Order.class, String.class, this::order).withWaitingForHelp();
+      WorkflowType.resilient("order", Order.class, String.class, this::order).withKeepTrying(Duration.ZERO);
 
   private String order(Order order, Workflow flow) {
     flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));

@@ -20,10 +20,9 @@ import org.junit.jupiter.api.Timeout;
 
 /// An operator who does not know the shop opens the page during the outage of a supplier.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class OverviewBrowserTest extends OperatorDesk {
   private final WorkflowType<String, String> orders =
-      WorkflowType.of("order", String.class, String.class, this::order);
+      WorkflowType.resilient("order", String.class, String.class, this::order);
 
   private String order(String item, Workflow flow) {
     if (item.equals("book")) {

@@ -1,5 +1,6 @@
 package dev.talma.observer;
 
+import java.time.Duration;
 import static dev.talma.support.Browsers.errors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,12 +19,11 @@ import org.junit.jupiter.api.Timeout;
 
 /// An operator runs failed strict orders again, with only the page.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class StartOverBrowserTest extends OperatorDesk {
   private volatile boolean isSoldOut = true;
 
   private final WorkflowType<String, String> orders =
-      WorkflowType.of("order", String.class, String.class, this::order).strict();
+      WorkflowType.resilient("order", String.class, String.class, this::order).withKeepTrying(Duration.ZERO);
 
   private String order(String item, Workflow flow) {
     if (item.equals("piano")) {

@@ -12,14 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class UnknownTypesBrowserTest extends OperatorDesk {
   private static final String TITLE = "Open workflows of unregistered types";
 
   @TempDir Path folder;
 
   private static WorkflowType<String, String> type(String name) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
             name, String.class, String.class, (_, flow) -> flow.receive(String.class))
         .withMessages(String.class);
   }

@@ -40,7 +40,6 @@ import org.openqa.selenium.Keys;
 
 /// An operator repairs a shop on the page.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class WorkflowsBrowserTest extends OperatorDesk {
   private static final String GO = "//dialog//button[not(@disabled) and . != 'Close']";
   private static final Limit DEPOT =
@@ -95,9 +94,9 @@ class WorkflowsBrowserTest extends OperatorDesk {
   private final AtomicInteger charges = new AtomicInteger();
   private final AtomicInteger refunds = new AtomicInteger();
   private final WorkflowType<String, String> orders =
-      WorkflowType.of("order", String.class, String.class, this::order)
+      WorkflowType.resilient("order", String.class, String.class, this::order)
           .withProgress(String.class)
-          .withWaitingForHelp();
+          .withKeepTrying(Duration.ZERO);
 
   private String order(String item, Workflow flow) {
     flow.run(

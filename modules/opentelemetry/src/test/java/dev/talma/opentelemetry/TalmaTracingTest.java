@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Tests the traces of real systems.
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class TalmaTracingTest {
   private static final String TREE =
       """
@@ -57,7 +56,7 @@ class TalmaTracingTest {
   @Test
   void eachStepOfWorkflowIsSpanInTheTraceOfItsStart() {
     var trip =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "trip",
                 String.class,
                 String.class,

@@ -31,7 +31,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// The application names a database that the test must not use.
 @TalmaTest(properties = "spring.config.name=application,shop")
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class ShopTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -102,7 +101,7 @@ class ShopTest {
 
   private void step(OwnTransaction.Work<Done> code) {
     var job =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "job",
                 String.class,
                 Done.class,
@@ -134,7 +133,7 @@ class ShopTest {
   @Test
   void listenerAfterCommitCannotFailTheStep() {
     var job =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "job",
             String.class,
             Long.class,

@@ -15,7 +15,6 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class RefusedStartTest {
   static class Cycle {
     @Bean
@@ -25,7 +24,7 @@ class RefusedStartTest {
 
     @Bean
     WorkflowType<String, Integer> job(ActorType<Device> device) {
-      return WorkflowType.of(
+      return WorkflowType.resilient(
           "job",
           String.class,
           Integer.class,

@@ -29,7 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The application is a process of its own, because a rehearsal ends its process.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class RehearsalPropertyTest {
   @EnableAutoConfiguration
   @EnableScheduling
@@ -63,7 +62,7 @@ class RehearsalPropertyTest {
   }
 
   private static WorkflowType<String, Done> sleeping(Supplier<String> pause) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
         "order",
         String.class,
         Done.class,

@@ -24,7 +24,6 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.server.ResponseStatusException;
 
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class ReusedIdTest {
   record Pay(int amount) implements Request<Pay, Done> {}
 
@@ -61,7 +60,7 @@ class ReusedIdTest {
 
   @Test
   void workflowWithAnotherInputGives422() {
-    var type = WorkflowType.of("order", String.class, String.class, (input, _) -> input);
+    var type = WorkflowType.resilient("order", String.class, String.class, (input, _) -> input);
     try (var system =
         ActorSystem.create(
             "test", s -> s.withStore(new MemoryStore()).withAskTimeout(Duration.ofSeconds(30)))) {

@@ -20,7 +20,6 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class StoreTest {
   private static final String H2 = "jdbc:h2:mem:store";
 
@@ -53,7 +52,7 @@ class StoreTest {
     var isFirst = new AtomicBoolean(true);
     var finished = new CompletableFuture<String>();
     var job =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "job",
                 String.class,
                 Boolean.class,

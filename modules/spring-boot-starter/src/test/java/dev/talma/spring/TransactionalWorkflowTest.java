@@ -49,7 +49,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// The function of a workflow is a method of a bean with `@Transactional`. The store and the bean
 /// share a small pool without auto-commit.
 @Tag("long")
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class TransactionalWorkflowTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Retry QUICK =
@@ -80,7 +79,7 @@ class TransactionalWorkflowTest {
   private volatile Workflow.Body<String, String> code = (input, _) -> input;
 
   private WorkflowType<String, String> type =
-      WorkflowType.of("order", String.class, String.class, (input, flow) -> code.run(input, flow))
+      WorkflowType.resilient("order", String.class, String.class, (input, flow) -> code.run(input, flow))
           .withProgress(String.class);
 
   private void inTransaction(Workflow.Body<String, String> body, Scenario scenario)
@@ -170,7 +169,7 @@ class TransactionalWorkflowTest {
   @Test
   @Tag("WF-33")
   void undoOfAFailedCallIsCommittedOnceInsideTheFunction() throws SQLException {
-    type = type.strict();
+    type = type.withKeepTrying(Duration.ZERO);
     inTransaction(
         (_, flow) -> {
           try {
@@ -328,7 +327,7 @@ class TransactionalWorkflowTest {
   @Test
   @Tag("WF-42")
   void undoThatFindsNothingInAnInnerTransactionEndsAndLosesNoStep() throws SQLException {
-    type = type.strict();
+    type = type.withKeepTrying(Duration.ZERO);
     Workflow.Undo<Object> refund =
         (_, _) ->
             new TransactionTemplate(manager)

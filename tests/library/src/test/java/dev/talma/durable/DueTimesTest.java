@@ -109,7 +109,7 @@ class DueTimesTest {
   @Tag("WF-20")
   void clockStopsAtEachSleepOfAWorkflow() {
     var billing =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "billing",
             String.class,
             Done.class,

@@ -70,7 +70,7 @@ class ProblemsTest {
           .withRetries(new Retries(1, Backoff.between(SECOND, SECOND)));
 
   private final WorkflowType<String, String> trips =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "trip",
           String.class,
           String.class,

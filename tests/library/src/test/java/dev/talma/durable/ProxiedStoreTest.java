@@ -34,7 +34,7 @@ class ProxiedStoreTest {
               }
               return call.run();
             });
-    var echo = WorkflowType.of("echo", String.class, String.class, (input, _) -> input);
+    var echo = WorkflowType.resilient("echo", String.class, String.class, (input, _) -> input);
     try (var system =
         ActorSystem.create(
             "app",

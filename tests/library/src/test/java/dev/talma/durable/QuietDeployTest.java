@@ -47,7 +47,7 @@ class QuietDeployTest {
       ActorType.of("order", Order.class, this::order).withState(Integer.class).durable();
 
   private final WorkflowType<String, String> trips =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "trip",
           String.class,
           String.class,

@@ -61,7 +61,7 @@ class RoundTripsTest {
           .withIndex(Index.of("count", Integer.class, count -> Set.of("" + count)));
 
   private static final WorkflowType<String, String> STEPS =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "steps",
           String.class,
           String.class,
@@ -70,7 +70,7 @@ class RoundTripsTest {
             return input;
           });
   private static final WorkflowType<String, String> ASKS =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "asks",
           String.class,
           String.class,
@@ -79,7 +79,7 @@ class RoundTripsTest {
             return input;
           });
   private static final WorkflowType<String, String> WAITS =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "waits",
               String.class,
               String.class,
@@ -93,7 +93,7 @@ class RoundTripsTest {
 
   private volatile long tripsAtReturnOfParent;
   private final WorkflowType<String, String> parent =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "parent",
           String.class,
           String.class,

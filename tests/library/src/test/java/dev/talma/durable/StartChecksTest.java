@@ -51,7 +51,7 @@ class StartChecksTest {
           type("local", String.class, Cart.class),
           type("messages", Line.class, Integer.class).durable(),
           type("events", String.class, Integer.class).durable().withEvents(Line.class),
-          WorkflowType.of("flow", Cart.class, String.class, (_, _) -> "").actors());
+          WorkflowType.resilient("flow", Cart.class, String.class, (_, _) -> "").actors());
       assertEquals(
           List.of("events", "flow", "local", "messages"),
           log.messages().stream()
@@ -73,7 +73,7 @@ class StartChecksTest {
         type("message", value, Integer.class).durable(),
         plain.withEvents(value),
         plain.withRows(Rows.of("users", value)),
-        WorkflowType.of("flow", value, String.class, (_, _) -> "").actors());
+        WorkflowType.resilient("flow", value, String.class, (_, _) -> "").actors());
   }
 
   @Test

@@ -160,11 +160,11 @@ class TypeCopiesTest {
   @CsvSource({"false, true, 1", "false, false, 0", "true, true, 0", "true, false, 1"})
   @Tag("N-14")
   void lostStrictnessIsReportedOnce(boolean inCluster, boolean registersStrict, int warnings) {
-    var lax = WorkflowType.of("order", String.class, String.class, (item, _) -> item);
-    var called = registersStrict ? lax : lax.strict();
+    var lax = WorkflowType.resilient("order", String.class, String.class, (item, _) -> item);
+    var called = registersStrict ? lax : lax.withKeepTrying(Duration.ZERO);
     run(
         inCluster,
-        (registersStrict ? lax.strict() : lax).actors(),
+        (registersStrict ? lax.withKeepTrying(Duration.ZERO) : lax).actors(),
         system -> {
           called.on(system, "1").start("tea");
           called.on(system, "2").start("tea");

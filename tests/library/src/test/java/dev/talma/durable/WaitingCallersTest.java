@@ -107,7 +107,7 @@ class WaitingCallersTest {
                 (_, method, arguments) ->
                     method.getName().equals("asked") && outcomes.add(arguments[1]));
     var patient =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "patient", String.class, String.class, (_, flow) -> flow.receive(String.class))
             .withMessages(String.class);
     try (var system =
@@ -135,7 +135,7 @@ class WaitingCallersTest {
   @Tag("WF-20")
   void finishStopsAtTheReminderOfAnotherActor() {
     var order =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "order",
                 String.class,
                 String.class,

@@ -63,7 +63,7 @@ class ChangedReleaseTest {
 
         static final Projection SUMS = Projection.sending("sums", ACCOUNT, Money.class, (_, _) -> {});
 
-        static final WorkflowType<String, String> ORDER = WorkflowType.of("order", String.class, String.class, (_, flow) -> {
+        static final WorkflowType<String, String> ORDER = WorkflowType.resilient("order", String.class, String.class, (_, flow) -> {
           flow.ask("pay", ACCOUNT, "ada", new Pay(new Money(5)));
           flow.receive(Approved.class);
           flow.step("price", Money.class, _ -> new Money(1));

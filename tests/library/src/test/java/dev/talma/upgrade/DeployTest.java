@@ -72,7 +72,7 @@ class DeployTest {
   }
 
   private static WorkflowType<String, String> type(Workflow.Body<String, String> body) {
-    return WorkflowType.of("pay", String.class, String.class, body)
+    return WorkflowType.resilient("pay", String.class, String.class, body)
         .withStopTimeout(Duration.ofMillis(50));
   }
 

@@ -42,11 +42,11 @@ final class Invoices {
 
   /// This type is not strict, but [#write] starts its workflows as strict ones.
   final WorkflowType<String, String> invoice =
-      WorkflowType.of("invoice", String.class, String.class, (_, flow) -> collect(flow))
+      WorkflowType.resilient("invoice", String.class, String.class, (_, flow) -> collect(flow))
           .withMessages(Approved.class);
 
   final WorkflowType<String, String> export =
-      WorkflowType.of("export", String.class, String.class, (_, flow) -> upload(flow))
+      WorkflowType.resilient("export", String.class, String.class, (_, flow) -> upload(flow))
           .withRetryLanes(new RetryLanes(1, Duration.ofMinutes(1)))
           .withStopTimeout(Duration.ofMillis(50));
 
@@ -114,7 +114,7 @@ final class Invoices {
   void write(Store store) {
     hasFaults = true;
     var time = new VirtualTime(new VirtualTime().now().minusSeconds(5));
-    WorkflowType<String, String> strict = invoice.strict();
+    WorkflowType<String, String> strict = invoice.withKeepTrying(Duration.ZERO);
     ActorSystem system = Wallet.system(store, time, strict.actors(), export.actors());
     await(strict.on(system, "open").start("ada"), "Approved");
     await(strict.on(system, "fallback").start("ada"), "Approved");

@@ -116,7 +116,7 @@ final class Jobs {
   }
 
   private WorkflowType<Plan, List<String>> type(String name) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
             name, ValueType.of(Plan.class), ValueType.listOf(String.class), this::run)
         .withMessages(Approved.class, Note.class)
         .withStopTimeout(Duration.ofMillis(200));

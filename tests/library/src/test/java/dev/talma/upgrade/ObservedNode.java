@@ -15,7 +15,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// A node with a page, for the present code and for that of the last release.
 final class ObservedNode {
   static final WorkflowType<String, String> ORDERS =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "order",
               String.class,
               String.class,
@@ -30,7 +30,7 @@ final class ObservedNode {
                     });
                 return item;
               })
-          .withWaitingForHelp();
+          .withKeepTrying(Duration.ZERO);
 
   private ObservedNode() {}
 

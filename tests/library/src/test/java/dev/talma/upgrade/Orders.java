@@ -60,7 +60,7 @@ final class Orders {
   }
 
   private WorkflowType<Plan, List<String>> type(String name) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
             name, ValueType.of(Plan.class), ValueType.listOf(String.class), this::run)
         .withMessages(Approved.class)
         .withProgress(Integer.class)

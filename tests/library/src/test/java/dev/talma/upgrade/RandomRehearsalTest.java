@@ -140,7 +140,7 @@ class RandomRehearsalTest {
   }
 
   private WorkflowType<Integer, Done> workflow(int number, List<Line> lines) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
         "flow" + number,
         Integer.class,
         Done.class,

@@ -83,7 +83,7 @@ class RehearsalTest {
   private Supplier<Store> store;
 
   private static WorkflowType<Integer, Integer> checkout(Consumer<Workflow> first) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
             "checkout",
             Integer.class,
             Integer.class,
@@ -252,7 +252,7 @@ class RehearsalTest {
   }
 
   private static <T> WorkflowType<String, String> readsLater(Class<T> type, T value) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
         "later",
         String.class,
         String.class,

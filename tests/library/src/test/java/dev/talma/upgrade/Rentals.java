@@ -60,11 +60,11 @@ final class Rentals {
   volatile int rides = 3;
 
   final WorkflowType<String, String> rental =
-      WorkflowType.of("rental", String.class, String.class, (_, flow) -> rent(flow))
+      WorkflowType.resilient("rental", String.class, String.class, (_, flow) -> rent(flow))
           .withMessages(Returned.class)
           .withIndex(CUSTOMER)
           .withKeepTrying(Duration.ofHours(12))
-          .strict();
+          .withKeepTrying(Duration.ZERO);
 
   final ActorType<Station> station =
       ActorType.of("station", Station.class, () -> Actor.stateful(() -> 0, this::handle))

@@ -46,7 +46,7 @@ sealed interface Shelves {
           .withSqlMessages(Add.class);
 
   WorkflowType<Need, String> RESTOCK =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "restock",
               Need.class,
               String.class,

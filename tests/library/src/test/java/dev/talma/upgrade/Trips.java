@@ -31,14 +31,14 @@ final class Trips {
   volatile boolean isBankDown;
 
   final WorkflowType<String, String> hotel =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "hotel",
           String.class,
           String.class,
           (city, flow) -> flow.step("book", String.class, _ -> call("room in " + city)));
 
   final WorkflowType<String, String> trip =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "trip",
               String.class,
               String.class,
@@ -52,7 +52,7 @@ final class Trips {
           .withMessages(Go.class);
 
   final WorkflowType<String, String> payout =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "payout",
           String.class,
           String.class,

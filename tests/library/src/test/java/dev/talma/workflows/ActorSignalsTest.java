@@ -146,37 +146,6 @@ class ActorSignalsTest extends WorkflowTestBase {
 
   @Test
   @Tag("WF-40")
-  @FrozenRules("a child without a declaration")
-  void cancellationAfterThePivotOfAChildInterruptsNoStep() {
-    var mayEnd = new CountDownLatch(1);
-    start(
-        (input, flow) -> {
-          if (input.equals("child")) {
-            flow.pivot("shipped");
-            return flow.receive(Note.class).text();
-          }
-          var child = flow.child(type, "2", "child");
-          flow.run(
-              "pack",
-              _ -> {
-                effect("pack");
-                mayEnd.await();
-              },
-              StepOptions.retry(Retry.standard()).interruptible());
-          return child.get();
-        });
-    await(job("2"), Phase.WAITING, "Note");
-    awaitEffects("pack");
-    inActor(ctx -> type.cancel(ctx, "1"));
-    awaitArrival();
-    mayEnd.countDown();
-    job("2").deliver("id", new Note("delivered"));
-    assertEquals("delivered", job().result(LONG));
-    awaitEffects("pack");
-  }
-
-  @Test
-  @Tag("WF-40")
   void callsForUnknownWorkflowsSurviveACrashAndAreParked() {
     inActor(
         ctx -> {
@@ -212,7 +181,7 @@ class ActorSignalsTest extends WorkflowTestBase {
                 + effect(flow.receive(Note.class).text())
                 + flow.receive(Approved.class));
     await(Phase.WAITING, "Note");
-    var fork = restartable(job()).fork("2", "a");
+    var fork = job().withOverride().fork("2", "a");
     inActor(ctx -> type.deliver(ctx, "1", "id", new Note("b")));
     await(fork, Phase.WAITING, "Approved");
     inActor(ctx -> type.cancel(ctx, "1"));

@@ -41,10 +41,10 @@ class CancelManyChildrenTest {
 
   /// A mail with the input 0 has a child that passes its pivot.
   private final WorkflowType<Integer, String> mails =
-      WorkflowType.of("mail", Integer.class, String.class, this::mail).withMessages(String.class);
+      WorkflowType.resilient("mail", Integer.class, String.class, this::mail).withMessages(String.class);
 
   private final WorkflowType<Integer, String> campaigns =
-      WorkflowType.of("campaign", Integer.class, String.class, this::campaign);
+      WorkflowType.resilient("campaign", Integer.class, String.class, this::campaign);
 
   record Stop() implements Request<Stop, Cancellation> {}
 

@@ -87,46 +87,6 @@ class CancellationTest extends WorkflowTestBase {
   }
 
   @Test
-  @FrozenRules("a function continues after it has caught its cancellation")
-  void secondCancellationEndsWorkflowThatHasWrappedTheFirstOne() {
-    start(
-        (_, flow) -> {
-          bookRoom(flow);
-          try {
-            return flow.receive(Note.class).text();
-          } catch (RuntimeException any) {
-            throw new IllegalStateException("wrapped", any);
-          }
-        });
-    await(Phase.WAITING, "Note");
-    job().cancel();
-    await(Phase.STUCK, "wrapped");
-    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
-    assertEquals(List.of("undo"), effects);
-  }
-
-  @Test
-  @FrozenRules("a function continues after it has caught its cancellation")
-  void callerLearnsThatTheFunctionHasSwallowedIt() {
-    start(
-        (_, flow) -> {
-          try {
-            flow.sleep("first", Duration.ofDays(1));
-          } catch (Exception _) {
-            // goes on
-          }
-          return flow.receive(Note.class).text();
-        });
-    await(Phase.WAITING, "first");
-    job().cancel();
-    await(Phase.WAITING, "Note");
-    assertEquals(Cancellation.SWALLOWED, job().cancel(Duration.ZERO));
-    job().deliver("1", new Note("done"));
-    assertEquals(Cancellation.SWALLOWED, job().cancel(LONG));
-    await(Phase.DONE, "the function has caught its cancellation");
-  }
-
-  @Test
   void callerLearnsThatItCameTooLate() {
     assertContains(
         "was not started", assertThrows(IllegalStateException.class, () -> job().cancel(LONG)));

@@ -37,14 +37,14 @@ class ChildAsStepTest extends WorkflowTestBase {
   private final Gate gate = Gate.closed("step", PATIENCE);
   private volatile Workflow.Body<String, String> child = (_, flow) -> charge(flow);
   private WorkflowType<String, String> payments =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "payment", String.class, String.class, (input, flow) -> child.run(input, flow))
           .withMessages(Note.class)
           .withRetention(Duration.ofHours(1));
 
   @BeforeEach
   void declareChild() {
-    payments = rules.applyTo(payments);
+    payments = payments.withKeepTrying(Duration.ZERO);
     otherTypes.add(payments.actors());
   }
 
@@ -86,28 +86,6 @@ class ChildAsStepTest extends WorkflowTestBase {
   }
 
   @Test
-  @FrozenRules("a child without a declaration")
-  void childThatEndsDuringTheCancellationGivesItsResult() {
-    child =
-        (_, flow) -> {
-          flow.run("charge", _ -> gate.pass());
-          return "17";
-        };
-    start(
-        (_, flow) -> {
-          String paid = pay(flow).get();
-          flow.undo("refund", _ -> refund(paid));
-          return step(flow, "ship");
-        });
-    gate.awaitArrival();
-    job().cancel();
-    await(Phase.WAITING, "the cancellation of");
-    gate.open();
-    await(Phase.CANCELLED, "ship");
-    assertEquals(List.of("refund 17"), effects);
-  }
-
-  @Test
   void tiedUndoGetsTheResultThatTheFunctionHasNot() {
     start(
         (_, flow) -> {
@@ -123,23 +101,7 @@ class ChildAsStepTest extends WorkflowTestBase {
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     assertEquals(List.of("charge", "refund charge"), effects);
     assertContains(
-        "keeps its result", assertThrows(IllegalStateException.class, restartable(job())::restart));
-  }
-
-  @Test
-  @FrozenRules("a child without a declaration")
-  void parentAsksAboutAChildThatNothingUndoes() {
-    start(
-        (_, flow) -> {
-          pay(flow);
-          return failAtNote(flow);
-        });
-    await(payment(), Phase.DONE, "");
-    job().cancel();
-    await(Phase.STUCK, "nobody has received the result");
-    job().skipUndo("what stands");
-    await(Phase.CANCELLED, "skipped");
-    assertEquals(List.of("charge"), effects);
+        "keeps its result", assertThrows(IllegalStateException.class, job().withOverride()::restart));
   }
 
   @Test
@@ -160,45 +122,6 @@ class ChildAsStepTest extends WorkflowTestBase {
     payment().deliver("1", new Note("d"));
     assertEquals("charged", payment().result(LONG));
     await(Phase.FAILED, "no mailbox");
-  }
-
-  @Test
-  @FrozenRules("a child without a declaration")
-  void pivotOfAnEndedChildProtectsOnlyEarlierUndos() {
-    child =
-        (_, flow) -> {
-          flow.pivot("shipped");
-          return "parcel";
-        };
-    start(
-        (_, flow) -> {
-          charge(flow);
-          pay(flow).get();
-          flow.undo("later", _ -> effect("later"));
-          return failAtNote(flow);
-        });
-    await(Phase.WAITING, "Note");
-    job().cancel();
-    await(Phase.STUCK, "point of no return");
-    assertEquals(List.of("charge", "later"), effects);
-  }
-
-  @Test
-  @FrozenRules("a child without a declaration")
-  void tiedUndoDoesNotOverrideThePivotOfAnEndedChild() {
-    child =
-        (_, flow) -> {
-          flow.pivot("shipped");
-          return "parcel";
-        };
-    start(
-        (_, flow) -> {
-          charge(flow);
-          throw new WorkflowFailedException(
-              flow.child(payments, "1-payment", "card", StepOptions.undo((_, _) -> {})).get());
-        });
-    await(Phase.STUCK, "strict()");
-    assertEquals(List.of("charge"), effects);
   }
 
   @Test
@@ -351,31 +274,6 @@ class ChildAsStepTest extends WorkflowTestBase {
   }
 
   @Test
-  @FrozenRules("a child without a declaration")
-  void pivotOfAGrandchildHoldsAfterTheChildHasReturned() {
-    child =
-        (_, flow) -> {
-          flow.child(type, "parcel 1", "ship");
-          return "sent off";
-        };
-    start(
-        (input, flow) -> {
-          if (input.equals("ship")) {
-            flow.pivot("handed over");
-          } else {
-            charge(flow);
-            pay(flow).get();
-          }
-          return failAtNote(flow);
-        });
-    await(job("parcel 1"), Phase.WAITING, "Note");
-    await(Phase.WAITING, "Note");
-    job().cancel();
-    await(Phase.STUCK, "point of no return");
-    assertEquals(List.of("charge"), effects);
-  }
-
-  @Test
   @FrozenRules("restart and fork")
   void restartOfAFailedParentRemembersThePaymentOfItsChild() {
     start(
@@ -417,27 +315,6 @@ class ChildAsStepTest extends WorkflowTestBase {
     code = (_, flow) -> step(flow, "invoice");
     job().restart();
     await(Phase.STUCK, "payment:1-payment");
-  }
-
-  @Test
-  @FrozenRules("a child without a declaration")
-  void grandchildThatCouldStillShipIsCancelledBeforeTheRefund() {
-    child =
-        (_, flow) -> {
-          flow.child(type, "parcel", "ship");
-          return "sent off";
-        };
-    start(
-        (input, flow) -> {
-          if (input.equals("in")) {
-            String paid = pay(flow).get();
-            flow.undo("refund", _ -> refund(paid));
-          }
-          return failAtNote(flow);
-        });
-    await(Phase.WAITING, "Note");
-    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
-    assertEquals(Phase.CANCELLED, job("parcel").status().phase());
   }
 
   @Test

@@ -45,98 +45,6 @@ class ChildrenTest extends WorkflowTestBase {
   }
 
   @Test
-  @FrozenRules("a child without a declaration")
-  void pivotOfOpenGrandchildMakesCancellationTooLate() {
-    start(
-        (input, flow) ->
-            switch (input) {
-              case "in" -> {
-                charge(flow);
-                yield flow.child(type, "child", "middle").get();
-              }
-              case "middle" -> flow.child(type, "grandchild", "ship").get();
-              default -> ship(flow);
-            });
-    await(job("grandchild"), Phase.WAITING, "Note");
-    await(job("child"), Phase.WAITING, "grandchild");
-    assertEquals(Cancellation.TOO_LATE, job().cancel(Duration.ZERO));
-    assertContains("job:grandchild", assertThrows(IllegalStateException.class, job()::cancel));
-    crashAndRestart();
-    job("grandchild").deliver("1", new Note("delivered"));
-    assertEquals("delivered", job().result(LONG));
-    assertEquals(List.of("charge", "ship"), effects);
-  }
-
-  @Test
-  @FrozenRules("a child without a declaration")
-  void childThatShipsDuringTheCancellationMakesItTooLate() {
-    start(
-        (input, flow) -> {
-          if (input.equals("in")) {
-            flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> effect("refund")));
-            return flow.child(type, "child", "ship").get();
-          }
-          flow.run("pack", _ -> gate.pass());
-          return ship(flow);
-        });
-    gate.awaitArrival();
-    await(Phase.WAITING, "child");
-    job().cancel();
-    await(Phase.WAITING, "the cancellation of \"job:child\"");
-    gate.open();
-    advanceUntil("it is too late", () -> job().cancel(Duration.ZERO) == Cancellation.TOO_LATE);
-    job("child").deliver("1", new Note("delivered"));
-    assertEquals("delivered", job().result(LONG));
-    assertEquals(List.of("ship"), effects);
-  }
-
-  @Test
-  @FrozenRules("a child without a declaration")
-  void cancellationThatAChildHasOvertakenCanBeRepeatedAfterThatChild() {
-    start(
-        (input, flow) -> {
-          if (input.equals("in")) {
-            return flow.child(type, "child", "ship").get() + flow.receive(Approved.class);
-          }
-          flow.run("pack", _ -> gate.pass());
-          return ship(flow);
-        });
-    gate.awaitArrival();
-    await(Phase.WAITING, "child");
-    job().cancel();
-    await(Phase.WAITING, "the cancellation of \"job:child\"");
-    gate.open();
-    await(Phase.WAITING, "the wait for \"job:child\"");
-    job("child").deliver("1", new Note("delivered"));
-    await(Phase.WAITING, "Approved");
-    crashAndRestart();
-    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
-  }
-
-  @Test
-  @FrozenRules("a child without a declaration")
-  void failedParentUndoesNothingUntilTheOperatorSkipsItsChildren() {
-    start(
-        (input, flow) -> {
-          if (!input.equals("in")) {
-            return ship(flow);
-          }
-          charge(flow);
-          flow.child(type, "child", "ship");
-          flow.receive(Approved.class);
-          throw new WorkflowFailedException("fraud");
-        });
-    await(job("child"), Phase.WAITING, "Note");
-    job().deliver("1", new Approved("Ada"));
-    await(Phase.STUCK, "Nothing is undone");
-    crashAndRestart();
-    assertEquals(List.of("charge", "ship"), effects);
-    job().skipUndo("children");
-    await(Phase.FAILED, "was not cancelled");
-    assertEquals(List.of("charge", "ship", "refund"), effects);
-  }
-
-  @Test
   void undosOfParentFollowThoseOfItsChildAndEndedChildProtectsNoLaterUndo() {
     start(
         (input, flow) ->
@@ -168,28 +76,6 @@ class ChildrenTest extends WorkflowTestBase {
   private String entries() {
     var id = new ActorId("job", "1");
     return system().settings().store().orElseThrow().entries(id, 0, 99).toString();
-  }
-
-  @Test
-  @FrozenRules("a function continues after it has caught its cancellation")
-  void childGoesOnIfItsParentCatchesTheCancellation() {
-    start(
-        (input, flow) -> {
-          if (!input.equals("in")) {
-            return flow.receive(Note.class).text();
-          }
-          var child = flow.child(type, "child", "part");
-          try {
-            return child.get();
-          } catch (WorkflowCancelledException _) {
-            return step(flow, "caught") + " " + child.get();
-          }
-        });
-    await(Phase.WAITING, "child");
-    job().cancel();
-    awaitEffects("caught");
-    job("child").deliver("1", new Note("and done"));
-    assertEquals("caught and done", job().result(LONG));
   }
 
   @Test

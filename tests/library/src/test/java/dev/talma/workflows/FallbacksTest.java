@@ -39,7 +39,7 @@ class FallbacksTest extends PaymentTestBase {
   }
 
   private final WorkflowType<String, String> payments =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "payment",
               String.class,
               String.class,
@@ -47,7 +47,7 @@ class FallbacksTest extends PaymentTestBase {
                 flow.sleep("bank", Duration.ofSeconds(20));
                 throw new WorkflowFailedException("declined");
               })
-          .strict();
+          .withKeepTrying(Duration.ZERO);
 
   FallbacksTest() {
     otherTypes.add(payments.actors());
@@ -221,14 +221,6 @@ class FallbacksTest extends PaymentTestBase {
     passMinutes(2);
     assertEquals("", detailIn(Phase.DONE));
     assertEquals(List.of("wallet", "refund card"), effects);
-  }
-
-  @Tag("WF-38")
-  @Test
-  void compensateNeedsAStrictType() {
-    type = lenient;
-    start(Workflow::compensate);
-    assertContains("needs a type with WorkflowType.strict()", detailIn(Phase.STUCK));
   }
 
   @Tag("WF-38")

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class FirstChangeTest {
   private final List<String> charged = new CopyOnWriteArrayList<>();
   private final WorkflowType<String, Boolean> type =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "pay",
           String.class,
           Boolean.class,

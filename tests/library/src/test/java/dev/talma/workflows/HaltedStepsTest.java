@@ -163,7 +163,7 @@ class HaltedStepsTest extends WorkflowTestBase {
     Store shared = new MemoryStore();
     stores = () -> shared;
     var fixed =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "job",
             String.class,
             String.class,

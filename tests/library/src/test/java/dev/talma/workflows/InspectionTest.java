@@ -62,19 +62,19 @@ class InspectionTest extends WorkflowTestBase {
           return input;
         });
     await(Phase.WAITING, "rest");
-    assertEquals(List.of("fork #" + (3 + modeEntries()), "restart", "cancel", "abandon"), offers());
+    assertEquals(List.of("fork #" + (4), "restart", "cancel", "abandon"), offers());
     job().cancel();
     await(Phase.STUCK, "no refund");
     assertEquals(List.of("retry", "skip-undo charge", "abandon"), offers());
     job().skipUndo("charge");
     await(Phase.CANCELLED, "");
-    restartable(job()).restart(Set.of(), Set.of("charge"));
+    job().withOverride().restart(Set.of(), Set.of("charge"));
     pass(await(Phase.WAITING, "rest"));
     await(Phase.WAITING, "transport");
-    int transport = 5 + modeEntries();
+    int transport = 6;
     assertEquals(List.of("fork #" + transport, "abandon"), offers());
     assertEquals(List.of(transport), read().offers().forkPoints());
-    restartable(job()).fork("2", "#" + transport);
+    job().withOverride().fork("2", "#" + transport);
     assertEquals(List.of(), offers());
   }
 

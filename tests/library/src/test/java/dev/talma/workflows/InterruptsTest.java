@@ -107,7 +107,7 @@ class InterruptsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-19")
   void closeAnswersCallsAndKeepsActorsWhileStepFinishes() throws InterruptedException {
-    var other = WorkflowType.of("other", String.class, String.class, (input, _) -> input);
+    var other = WorkflowType.resilient("other", String.class, String.class, (input, _) -> input);
     otherTypes.add(other.actors());
     type = type.withStopTimeout(Duration.ofMinutes(10));
     start(

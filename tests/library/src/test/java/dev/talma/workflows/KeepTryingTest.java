@@ -144,7 +144,7 @@ class KeepTryingTest extends PaymentTestBase {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void statusNamesTheMissingOption(boolean isParallel) {
-    type = lenient.strict();
+    type = resilient.withKeepTrying(Duration.ZERO);
     charge(isParallel, ONCE);
     passMinutes(5);
     assertContains("withKeepTrying", detailIn(Phase.STUCK));
@@ -176,7 +176,7 @@ class KeepTryingTest extends PaymentTestBase {
   @ValueSource(booleans = {false, true})
   void typeHasLanesOnlyIfItAsksForThem(boolean asks) {
     type =
-        (asks ? lenient.withRetryLanes(RetryLanes.standard()) : lenient)
+        (asks ? resilient.withRetryLanes(RetryLanes.standard()) : resilient)
             .withKeepTrying(Duration.ofHours(1));
     Gate bank = system().gate("bank");
     code =

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs workflows in real processes on PostgreSQL. `./talma soak` runs 1,000 of them, on three
 /// nodes.
 @Tag("long")
-@Tag("rules")
 @Timeout(value = 1, unit = TimeUnit.HOURS) // each wait has a limit of its own
 class KilledNodesTest {
   private static final boolean IS_FULL = Integer.getInteger("talma.rounds", 1) > 1;

@@ -43,7 +43,7 @@ class LargeWorkflowsTest extends WorkflowTestBase {
 
   /// The undo makes each end two entries in the journal of the parent.
   private WorkflowType<String, String> invoice =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "invoice",
               String.class,
               String.class,
@@ -60,7 +60,7 @@ class LargeWorkflowsTest extends WorkflowTestBase {
 
   @BeforeEach
   void registerChildren() {
-    invoice = rules.applyTo(invoice);
+    invoice = invoice.withKeepTrying(Duration.ZERO);
     otherTypes.add(invoice.actors());
   }
 
@@ -115,9 +115,8 @@ class LargeWorkflowsTest extends WorkflowTestBase {
     assertEquals(0, replays.get());
     invoice.on(system(), "0").deliver("payment", "first");
     awaitEffects("first");
-    if (rules == Rules.STRICT) { // such a parent ends only after its children
+    // such a parent ends only after its children
       List.of("2", "3", "4").forEach(it -> invoice.on(system(), it).deliver("payment", "paid"));
-    }
     assertEquals("first", job().result(LONG));
   }
 
@@ -158,7 +157,7 @@ class LargeWorkflowsTest extends WorkflowTestBase {
     pass(last);
     assertEquals("in", job().result(LONG));
     var store = system().settings().store().orElseThrow();
-    assertEquals(2 + modeEntries(), store.entries(new ActorId("job", "1"), 0, 100).size());
+    assertEquals(3, store.entries(new ActorId("job", "1"), 0, 100).size());
   }
 
   private String pollReport(String id, Workflow flow) {

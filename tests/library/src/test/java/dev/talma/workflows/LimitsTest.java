@@ -376,7 +376,7 @@ class LimitsTest extends WorkflowTestBase {
     start((input, flow) -> call.run(input, flow) + flow.receive(Note.class));
     await(Phase.WAITING, "Note");
     limit.withMaxRunning(0).applyTo(system());
-    restartable(job()).restart();
+    job().withOverride().restart();
     await(Phase.WAITING, "a permit");
     job().cancel();
     await(Phase.WAITING, "for the undo");

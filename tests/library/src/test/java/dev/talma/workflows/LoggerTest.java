@@ -129,7 +129,7 @@ class LoggerTest extends WorkflowTestBase {
     advanceUntil("the bug is logged", () -> !talma.all("job:bolt/1 crashed").isEmpty());
     await(job("bolt/1"), Phase.STUCK, "");
     job("bolt/1").abandon();
-    restartable(job("bolt/1")).restart(Set.of(), Set.of("pay"));
+    job("bolt/1").withOverride().restart(Set.of(), Set.of("pay"));
 
     assertContext(own, "at the start");
     assertContext(own, "in the function");

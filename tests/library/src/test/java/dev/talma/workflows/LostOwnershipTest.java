@@ -18,7 +18,7 @@ class LostOwnershipTest {
     var begun = new AtomicInteger();
     var ended = new AtomicInteger();
     var type =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "job",
             String.class,
             String.class,

@@ -70,7 +70,7 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-27")
   void stepWaitsForHelpThroughRestartsUntilItIsRetried() {
-    type = type.withWaitingForHelp();
+    type = type.withKeepTrying(Duration.ZERO);
     start(this::order);
     await(Phase.STUCK, "waits for help");
     crashAndRestart();
@@ -91,38 +91,8 @@ class OperatorRepairsTest extends WorkflowTestBase {
 
   @Test
   @Tag("WF-27")
-  @FrozenRules("a function continues after it has caught its cancellation")
-  void retryThatMeetsReplayMakesItsAttempt() {
-    type = type.withWaitingForHelp();
-    var mayReplay = new AtomicReference<>(CompletableFuture.completedFuture(true));
-    start(
-        (_, flow) -> {
-          assertTrue(mayReplay.get().join());
-          try {
-            flow.sleep("wait", Duration.ofDays(1));
-            return "slept";
-          } catch (WorkflowCancelledException _) {
-            return flow.step("ship", String.class, ONCE, this::ship);
-          }
-        });
-    await(Phase.WAITING, "wait");
-    job().cancel();
-    await(Phase.STUCK, "waits for help");
-    mayReplay.set(new CompletableFuture<>());
-    crashAndRestart();
-    isDown = false;
-
-    job().retry();
-    mayReplay.get().complete(true);
-
-    assertEquals("ship", job().result(LONG));
-    assertEquals(List.of("ship", "ship"), effects);
-  }
-
-  @Test
-  @Tag("WF-27")
   void stepChoosesItsOwnEndingAndCanBeCancelled() {
-    type = type.withWaitingForHelp();
+    type = type.withKeepTrying(Duration.ZERO);
     start(
         (input, flow) -> {
           try {
@@ -223,7 +193,7 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Tag("WF-27")
   @FrozenRules("restart and fork")
   void forkOfOpenWorkflowKeepsUnknownKeyAndTellsTheParent() {
-    type = type.withWaitingForHelp();
+    type = type.withKeepTrying(Duration.ZERO);
     start(
         (input, flow) ->
             input.equals("in") ? flow.child(type, "child", "part").get() : order(input, flow));
@@ -241,7 +211,7 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Tag("WF-27")
   @FrozenRules("restart and fork")
   void callerThatWaitsForTheResultFollowsTheForks() {
-    type = type.withWaitingForHelp();
+    type = type.withKeepTrying(Duration.ZERO);
     var first = start(this::order);
     await(Phase.STUCK, "waits for help");
     var result = new FutureTask<>(() -> first.result(LONG));
@@ -291,7 +261,7 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Tag("WF-27")
   @FrozenRules("restart and fork")
   void newRunSeesTheNameAndTheChangesOfItsOrigin() {
-    type = type.withWaitingForHelp();
+    type = type.withKeepTrying(Duration.ZERO);
     start(this::order);
     await(Phase.STUCK, "waits for help");
     code =
@@ -327,7 +297,7 @@ class OperatorRepairsTest extends WorkflowTestBase {
   @Tag("WF-27")
   @FrozenRules("restart and fork")
   void stepThatTheNewRunDoesNotReachIsReported() {
-    type = type.withWaitingForHelp();
+    type = type.withKeepTrying(Duration.ZERO);
     start(this::order);
     await(Phase.STUCK, "waits for help");
     code =

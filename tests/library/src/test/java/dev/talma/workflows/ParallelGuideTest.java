@@ -60,10 +60,10 @@ class ParallelGuideTest {
 
   private final WorkflowType<Order, String> orders =
       TestWorkflows.crashing(
-          WorkflowType.of("order", Order.class, String.class, this::order)
+          WorkflowType.resilient("order", Order.class, String.class, this::order)
               .withMessages(Approved.class)
               .withProgress(Stage.class)
-              .withWaitingForHelp());
+              .withKeepTrying(Duration.ZERO));
 
   @Test
   @Tag("WF-20")

@@ -29,8 +29,8 @@ abstract class PaymentTestBase {
   final List<String> effects = new CopyOnWriteArrayList<>();
   final List<ActorType<?>> otherTypes = new ArrayList<>();
   volatile Consumer<Workflow> code = _ -> {};
-  final WorkflowType<String, String> lenient =
-      WorkflowType.of(
+  final WorkflowType<String, String> resilient =
+      WorkflowType.resilient(
           "order",
           String.class,
           String.class,
@@ -38,7 +38,7 @@ abstract class PaymentTestBase {
             code.accept(flow);
             return input;
           });
-  WorkflowType<String, String> type = lenient.strict();
+  WorkflowType<String, String> type = resilient.withKeepTrying(Duration.ZERO);
   private final MemoryStore store = new MemoryStore();
   private volatile Optional<TestSystem> system = Optional.empty();
 

@@ -71,7 +71,7 @@ class QueueTest extends WorkflowTestBase {
     startAll(names(30));
     crash();
     if (!keepsLimit) {
-      type = rules.applyTo(WorkflowType.of("job", String.class, String.class, code));
+      type = WorkflowType.resilient("job", String.class, String.class, code);
     }
     gate.open();
     ActorSystem _ = system();

@@ -39,11 +39,11 @@ class RefundsBesideChildrenTest {
   private volatile boolean isPrinterUp;
 
   private final WorkflowType<String, String> orders =
-      WorkflowType.of("order", String.class, String.class, (input, flow) -> parent.run(input, flow))
-          .withWaitingForHelp();
+      WorkflowType.resilient("order", String.class, String.class, (input, flow) -> parent.run(input, flow))
+          .withKeepTrying(Duration.ZERO);
   private final WorkflowType<String, String> parts =
-      WorkflowType.of("part", String.class, String.class, (input, flow) -> child.run(input, flow))
-          .withWaitingForHelp();
+      WorkflowType.resilient("part", String.class, String.class, (input, flow) -> child.run(input, flow))
+          .withKeepTrying(Duration.ZERO);
   private final TestSystem system =
       TestSystem.create(
           "shop",

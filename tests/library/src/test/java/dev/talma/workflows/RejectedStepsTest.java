@@ -45,10 +45,8 @@ class RejectedStepsTest extends PaymentTestBase {
   }
 
   @Tag("WF-36")
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void rejectionLeavesNoNoteAfterAReplay(boolean isStrict) {
-    type = isStrict ? type : lenient;
+  @Test
+  void rejectionLeavesNoNoteAfterAReplay() {
     start(
         flow -> {
           for (boolean isParallel : List.of(false, true)) {

@@ -38,8 +38,8 @@ class RepeatedAdviceTest {
 
   @Test
   void declinedCardsCauseOneWarningForEachTypeAndANoteInEachStatus() {
-    var orders = WorkflowType.of("order", String.class, String.class, RepeatedAdviceTest::pay);
-    var trips = WorkflowType.of("trip", String.class, String.class, RepeatedAdviceTest::pay);
+    var orders = WorkflowType.resilient("order", String.class, String.class, RepeatedAdviceTest::pay);
+    var trips = WorkflowType.resilient("trip", String.class, String.class, RepeatedAdviceTest::pay);
     try (var log = new LoggedErrors(Level.WARN);
         var system =
             ActorSystem.create(
@@ -59,10 +59,10 @@ class RepeatedAdviceTest {
   @Test
   void sharedChildrenCauseOneWarning() {
     var rates =
-        WorkflowType.of("rate", String.class, String.class, (_, flow) -> flow.receive(String.class))
+        WorkflowType.resilient("rate", String.class, String.class, (_, flow) -> flow.receive(String.class))
             .withMessages(String.class);
     var orders =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "order",
             String.class,
             String.class,

@@ -72,7 +72,7 @@ class RetentionTest extends WorkflowTestBase {
             });
     assertThrows(WorkflowFailedException.class, () -> job().result(LONG));
     code = (input, flow) -> input.equals("in") ? flow.receive(Note.class).text() : input;
-    restartable(job()).restart();
+    job().withOverride().restart();
     var _ = await(Phase.WAITING, "Note");
     assertEquals("other", job("2").start("other").result(LONG));
     passDays(31);

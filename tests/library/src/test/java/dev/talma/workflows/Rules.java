@@ -1,5 +1,6 @@
 package dev.talma.workflows;
 
+import java.time.Duration;
 import dev.talma.workflow.WorkflowType;
 import java.util.Locale;
 
@@ -18,6 +19,6 @@ public enum Rules {
 
   /// {@return the type with these rules}
   public <I, R> WorkflowType<I, R> applyTo(WorkflowType<I, R> type) {
-    return this == STRICT ? type.strict() : type;
+    return this == STRICT ? type.withKeepTrying(Duration.ZERO) : type;
   }
 }

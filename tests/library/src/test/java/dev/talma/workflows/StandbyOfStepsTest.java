@@ -46,7 +46,7 @@ class StandbyOfStepsTest {
   @Test
   void transactionWhoseCommitHasMissedTheStandbyHasNoResultYet() throws Exception {
     var type =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "pay",
             String.class,
             String.class,
@@ -88,7 +88,7 @@ class StandbyOfStepsTest {
     PGSimpleDataSource promoted = TestPostgres.newSchema();
     var failover = new Failover(source, promoted);
     var type =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "pay",
             String.class,
             String.class,

@@ -34,7 +34,7 @@ class StartOverAfterFailedLoadTest {
   private final AtomicInteger shipped = new AtomicInteger();
 
   private final WorkflowType<String, String> orders =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "order",
               String.class,
               String.class,
@@ -46,7 +46,7 @@ class StartOverAfterFailedLoadTest {
                 flow.run("ship", _ -> shipped.incrementAndGet());
                 return input;
               })
-          .strict();
+          .withKeepTrying(Duration.ZERO);
 
   private final Store store =
       Spy.on(

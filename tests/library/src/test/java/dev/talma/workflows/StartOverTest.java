@@ -1,5 +1,6 @@
 package dev.talma.workflows;
 
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -37,7 +38,7 @@ class StartOverTest extends WorkflowTestBase {
 
   @BeforeEach
   void beStrict() {
-    type = type.strict();
+    type = type.withKeepTrying(Duration.ZERO);
   }
 
   private void charge(Workflow flow) {
@@ -152,7 +153,7 @@ class StartOverTest extends WorkflowTestBase {
   }
 
   private WorkflowType<String, String> parts(Workflow.Body<String, String> body) {
-    var parts = WorkflowType.of("part", String.class, String.class, body).strict();
+    var parts = WorkflowType.resilient("part", String.class, String.class, body).withKeepTrying(Duration.ZERO);
     otherTypes.add(parts.actors());
     return parts;
   }
@@ -191,8 +192,8 @@ class StartOverTest extends WorkflowTestBase {
   @Tag("WF-34")
   void doneGrandchildOfAFailedChildNeedsAConfirmation() {
     var payouts =
-        WorkflowType.of("payout", String.class, String.class, (_, flow) -> step(flow, "payout"))
-            .strict();
+        WorkflowType.resilient("payout", String.class, String.class, (_, flow) -> step(flow, "payout"))
+            .withKeepTrying(Duration.ZERO);
     otherTypes.add(payouts.actors());
     StepOptions<String> keep = StepOptions.undo((_, _) -> {});
     failAfter(

@@ -81,7 +81,7 @@ class StepsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-1")
   void equalInputsWithAnotherOrderAreTheSame() {
-    var sets = WorkflowType.of("sets", Room.class, Integer.class, (room, _) -> room.number());
+    var sets = WorkflowType.resilient("sets", Room.class, Integer.class, (room, _) -> room.number());
     otherTypes.add(sets.actors());
     sets.on(system(), "1").start(new Room(7, new LinkedHashSet<>(List.of("bed", "bath"))));
     var again = new Room(7, new LinkedHashSet<>(List.of("bath", "bed")));
@@ -160,7 +160,7 @@ class StepsTest extends WorkflowTestBase {
                   keys.add(key);
                   throw new IOException("attempt " + keys.size());
                 },
-                failingAfter(Retry.standard()));
+                Retry.standard().thenFail());
             return "sent";
           } catch (StepFailedException failed) {
             effect(failed.exception() + " " + failed.reason() + " " + failed.getCause());

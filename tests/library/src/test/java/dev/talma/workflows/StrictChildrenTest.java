@@ -39,14 +39,14 @@ class StrictChildrenTest extends WorkflowTestBase {
       };
 
   private final WorkflowType<String, String> payments =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "payment", String.class, String.class, (input, flow) -> child.run(input, flow))
           .withMessages(Note.class)
-          .strict();
+          .withKeepTrying(Duration.ZERO);
 
   @BeforeEach
   void declareTypes() {
-    type = type.strict();
+    type = type.withKeepTrying(Duration.ZERO);
     otherTypes.add(payments.actors());
   }
 

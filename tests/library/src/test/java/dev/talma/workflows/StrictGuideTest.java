@@ -1,5 +1,6 @@
 package dev.talma.workflows;
 
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.store.MemoryStore;
@@ -29,7 +30,7 @@ class StrictGuideTest {
 
   private static WorkflowType<String, String> type(
       String name, Workflow.Body<String, String> body) {
-    return TestWorkflows.crashing(WorkflowType.of(name, String.class, String.class, body).strict());
+    return TestWorkflows.crashing(WorkflowType.resilient(name, String.class, String.class, body).withKeepTrying(Duration.ZERO));
   }
 
   private void charge(String account, String key) throws IOException {

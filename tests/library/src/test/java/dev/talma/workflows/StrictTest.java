@@ -1,5 +1,6 @@
 package dev.talma.workflows;
 
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -38,7 +39,7 @@ class StrictTest extends WorkflowTestBase {
 
   @BeforeEach
   void beStrict() {
-    type = type.strict();
+    type = type.withKeepTrying(Duration.ZERO);
   }
 
   @AfterEach
@@ -245,7 +246,7 @@ class StrictTest extends WorkflowTestBase {
     job("strict").deliver("1", new Note("go"));
     await(job("strict"), Phase.STUCK, "waits for help");
     crash();
-    type = plain.strict();
+    type = plain.withKeepTrying(Duration.ZERO);
     job("plain").deliver("1", new Note("go"));
     await(job("plain"), Phase.FAILED, "down");
   }

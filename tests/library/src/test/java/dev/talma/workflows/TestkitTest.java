@@ -86,9 +86,9 @@ class TestkitTest {
   private final Trip input = new Trip("4711", "Ada");
 
   final WorkflowType<Trip, Ticket> trips =
-      WorkflowType.of("trip", Trip.class, Ticket.class, this::book)
+      WorkflowType.resilient("trip", Trip.class, Ticket.class, this::book)
           .withMessages(Approved.class)
-          .strict();
+          .withKeepTrying(Duration.ZERO);
 
   Ticket book(Trip trip, Workflow flow) {
     Room room =
@@ -140,7 +140,7 @@ class TestkitTest {
   void crashesShowCodeThatDoesNotReplay() {
     Set<String> seen = ConcurrentHashMap.newKeySet(); // outside the journal, which is the mistake
     var counting =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "counting",
             String.class,
             Done.class,
@@ -166,7 +166,7 @@ class TestkitTest {
   @Tag("WF-20")
   void clockMovesForAwaitedWorkflows() {
     var both =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "both",
             Trip.class,
             Ticket.class,

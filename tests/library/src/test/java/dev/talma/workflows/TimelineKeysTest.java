@@ -1,5 +1,6 @@
 package dev.talma.workflows;
 
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -47,7 +48,7 @@ class TimelineKeysTest extends WorkflowTestBase {
     assertEquals(effects, first);
 
     effects.clear();
-    restartable(job()).restart();
+    job().withOverride().restart();
     List<String> second = shownKeys("1");
     assertEquals(effects, second);
     assertNotEquals(first, second);
@@ -55,7 +56,7 @@ class TimelineKeysTest extends WorkflowTestBase {
 
   @Test
   void forkShowsNoKeyThatTheCodeHasNotGot() {
-    type = type.strict();
+    type = type.withKeepTrying(Duration.ZERO);
     start(
         (_, flow) -> {
           try {

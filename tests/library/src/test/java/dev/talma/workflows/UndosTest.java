@@ -99,7 +99,7 @@ class UndosTest extends WorkflowTestBase {
             accounts,
             "ada",
             new Add(-cents),
-            failingAfter(Retry.standard())
+            Retry.standard().thenFail()
                 .withUndo(
                     (_, reply) -> {
                       effect("undo after " + reply.orElseThrow());
@@ -168,7 +168,7 @@ class UndosTest extends WorkflowTestBase {
                 }
                 gate.pass();
               },
-              failingAfter(Retry.upTo(1)).withUndo((_, done) -> effect("undo b " + done)));
+              Retry.upTo(1).thenFail().withUndo((_, done) -> effect("undo b " + done)));
           return input;
         });
     gate.awaitArrival();
@@ -194,7 +194,7 @@ class UndosTest extends WorkflowTestBase {
                 Integer.class,
                 shop,
                 connection -> sql(connection, "update stock set items = " + change),
-                failingAfter(Retry.upTo(1))
+                Retry.upTo(1).thenFail()
                     .withUndo(
                         (_, left) ->
                             effect(

@@ -157,31 +157,6 @@ class WaitsTest extends WorkflowTestBase {
 
   @Test
   @Tag("WF-9")
-  @FrozenRules("a function continues after it has caught its cancellation")
-  void cancellationEndsWaitAndKeepsItsPlace() {
-    start(
-        (_, flow) -> {
-          try {
-            flow.sleep("first", Duration.ofSeconds(Long.MAX_VALUE));
-            return "not cancelled";
-          } catch (WorkflowCancelledException cancelled) {
-            step(flow, "tidy");
-            flow.sleep("second", Duration.ofDays(1));
-            return cancelled.getMessage();
-          }
-        });
-    await(Phase.WAITING, "first");
-    job().cancel();
-    WorkflowStatus wait = await(Phase.WAITING, "second");
-    crashAndRestart();
-    job().cancel();
-    pass(wait);
-    assertEquals("Cancelled at the sleep \"first\"", job().result(LONG));
-    assertEquals(List.of("tidy"), effects);
-  }
-
-  @Test
-  @Tag("WF-9")
   @Tag("WF-10")
   void cancellationLetsRunningStepFinishAndRunsUndos() {
     start(

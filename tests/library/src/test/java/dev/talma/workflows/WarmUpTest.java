@@ -25,7 +25,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("long")
 class WarmUpTest {
   private static final WorkflowType<String, String> ORDER =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "order",
           String.class,
           String.class,

@@ -51,13 +51,12 @@ final class WorkflowNode implements AutoCloseable {
 
   /// The result has the token of each stored attempt.
   static final WorkflowType<String, List<String>> JOB =
-      Rules.ofThisRun()
-          .applyTo(
-              WorkflowType.of(
+      
+              WorkflowType.resilient(
                   "job",
                   ValueType.of(String.class),
                   ValueType.listOf(String.class),
-                  WorkflowNode::job))
+                  WorkflowNode::job)
           .withMaxRunning(8);
 
   private final Process process;

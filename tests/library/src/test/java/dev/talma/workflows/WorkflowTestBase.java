@@ -45,8 +45,8 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 
-/// The base of tests whose workflows run on virtual time, with a function that the test writes. The
-/// workflows are strict, unless the test has [FrozenRules], or the run has chosen other [Rules].
+/// The base of tests whose workflows run on virtual time, with a function that the test writes. A step
+/// that has used up its attempts waits for an operator at once.
 @Tag("rounds")
 @Tag("rules")
 @FirstSetupIsQuick
@@ -76,9 +76,8 @@ abstract class WorkflowTestBase {
   final List<ActorType<?>> otherTypes = new ArrayList<>();
   volatile Workflow.Body<String, String> code = (input, _) -> input;
   WorkflowType<String, String> type =
-      WorkflowType.of("job", String.class, String.class, (input, flow) -> code.run(input, flow))
-          .withMessages(Approved.class, Note.class);
-  Rules rules;
+      WorkflowType.resilient("job", String.class, String.class, (input, flow) -> code.run(input, flow))
+          .withKeepTrying(Duration.ZERO).withMessages(Approved.class, Note.class);
   UnaryOperator<SystemSettings> settings = UnaryOperator.identity();
   Supplier<Store> stores;
   DevelopmentCluster cluster;
@@ -98,15 +97,6 @@ abstract class WorkflowTestBase {
   static Stream<Setup> eachStore() {
     return Rounds.setups(
         List.of(Setup.SQLITE, Setup.MEMORY_IN_CLUSTER, Setup.POSTGRES), Setup.values());
-  }
-
-  @BeforeEach
-  void chooseRules(TestInfo test) {
-    boolean isFrozen =
-        getClass().isAnnotationPresent(FrozenRules.class)
-            || test.getTestMethod().orElseThrow().isAnnotationPresent(FrozenRules.class);
-    rules = isFrozen ? Rules.FROZEN : Rules.ofThisRun();
-    type = rules.applyTo(type);
   }
 
   @BeforeEach
@@ -205,32 +195,15 @@ abstract class WorkflowTestBase {
     return flow.step(name, String.class, _ -> effect(name));
   }
 
-  /// Starts a child that a failure of its parent cancels. A strict parent has to declare that.
+  /// Starts a child that a failure of its parent cancels.
   Promise<String> child(
       Workflow flow, WorkflowType<String, String> childType, String name, String input) {
-    return rules == Rules.STRICT
-        ? flow.child(childType, name, input, StepOptions.undo((_, _) -> {}))
-        : flow.child(childType, name, input);
-  }
-
-  /// {@return options with which a step fails after its last attempt} A strict step has to say that.
-  <T> StepOptions<T> failingAfter(Retry retry) {
-    return rules == Rules.STRICT ? retry.thenFail() : StepOptions.retry(retry);
-  }
-
-  /// {@return a handle that may restart and fork} A strict workflow needs an override for that.
-  WorkflowHandle<String, String> restartable(WorkflowHandle<String, String> workflow) {
-    return rules == Rules.STRICT ? workflow.withOverride() : workflow;
+    return flow.child(childType, name, input, StepOptions.undo((_, _) -> {}));
   }
 
   Intervention restartOf(ActorId workflow, String by) {
     Intervention restart = Intervention.restart(workflow, by);
-    return rules == Rules.STRICT ? restart.withOverride() : restart;
-  }
-
-  /// {@return the number of entries before a workflow's first call} A strict one stores its mode there.
-  int modeEntries() {
-    return rules == Rules.STRICT ? 1 : 0;
+    return restart.withOverride();
   }
 
   String effect(String name) {

@@ -71,7 +71,7 @@ class DocumentationTest {
     assertEquals(
         List.of(),
         blocks(JAVA_BLOCK, read(documents())).stream()
-            .filter(it -> it.contains("WorkflowType.of("))
+            .filter(it -> it.contains("WorkflowType.resilient("))
             .toList());
   }
 

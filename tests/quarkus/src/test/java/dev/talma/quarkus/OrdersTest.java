@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 @QuarkusTestResource(OrdersTest.Server.class)
-@SuppressWarnings("deprecation") // tests workflows from WorkflowType.of
 class OrdersTest {
   @Inject Orders orders;
   @Inject Careless careless;
@@ -109,7 +108,7 @@ class OrdersTest {
   @Test
   void transactionAroundTheFunctionLeavesItStuckWithAdvice() throws SQLException {
     var order =
-        WorkflowType.of("careless", String.class, String.class, careless::ship)
+        WorkflowType.resilient("careless", String.class, String.class, careless::ship)
             .on(system, "1")
             .start("careless");
     Await.until("the refusal", () -> order.status().phase() == Phase.STUCK);

@@ -243,7 +243,6 @@ public final class NamedActorRegistry {
   public void onTypeCopyIgnored(ActorType<?> copy) {
     ActorType<?> known = types.getOrDefault(copy.name(), copy);
     checkCopy(known, copy);
-    duplicateTypes.warnOfLoss(known, copy);
   }
 
   private static <M> Actor<M> createActor(ActorType<M> type, String name) {

@@ -111,7 +111,7 @@ class PostgresFailoverTest {
 
   /// The workflow that writes a transfer into a table without a unique key.
   private static WorkflowType<Integer, Integer> receipts(DataSource source) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
         "receipt",
         Integer.class,
         Integer.class,

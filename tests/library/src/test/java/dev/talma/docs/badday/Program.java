@@ -156,7 +156,7 @@ enum Program {
           flow.run("mail", key -> shop.mail(key, parcel));
           return parcel;
         };
-    return WorkflowType.of("checkout", String.class, String.class, checkout).strict();
+    return WorkflowType.resilient("checkout", String.class, String.class, checkout).withKeepTrying(Duration.ZERO);
   }
 
   private WorkflowType<String, String> hastyPayment(OldShop shop) {

@@ -136,7 +136,7 @@ class DataPagesTest {
             OrderEvent.class,
             (event, ctx) -> ctx.system().actor(INVOICE, event.name()).send(event.value()));
     WorkflowType<String, Integer> reservations =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "reservation",
             String.class,
             Integer.class,

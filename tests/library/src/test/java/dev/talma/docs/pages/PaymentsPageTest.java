@@ -120,7 +120,7 @@ class PaymentsPageTest {
   }
 
   static WorkflowType<Long, String> subscriptions(WorkflowType<Long, String> payments) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
             "subscription",
             Long.class,
             String.class,
@@ -132,7 +132,7 @@ class PaymentsPageTest {
               }
               return "over";
             })
-        .strict();
+        .withKeepTrying(Duration.ZERO);
   }
 
   static void onWebhook(WorkflowHandle<Long, String> order, String eventId) {

@@ -53,7 +53,7 @@ class UndoPagesTest {
     var hotel = new Hotel();
     List<String> onTheirWay = new CopyOnWriteArrayList<>();
     var trips =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "trip",
             String.class,
             String.class,
@@ -97,7 +97,7 @@ class UndoPagesTest {
 
   private WorkflowHandle<String, String> failedOrder(TestSystem system) {
     var order =
-        WorkflowType.of("order", String.class, String.class, this::order)
+        WorkflowType.resilient("order", String.class, String.class, this::order)
             .on(system, "4711")
             .start("tea");
     assertThrows(WorkflowFailedException.class, () -> TestWorkflows.finish(system, order));

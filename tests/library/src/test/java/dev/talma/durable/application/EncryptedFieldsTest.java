@@ -109,7 +109,7 @@ class EncryptedFieldsTest extends Service {
                         }))
             .withState(Customer.class)
             .durable();
-    var letter = WorkflowType.of("letter", Personal.class, Personal.class, (to, _) -> to);
+    var letter = WorkflowType.resilient("letter", Personal.class, Personal.class, (to, _) -> to);
     try (ActorSystem system = start("first", type, letter.actors())) {
       var customer = system.actor(type, "4711");
       customer.ask(new Show(true));

@@ -32,7 +32,7 @@ class LargeInputTest extends Service {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void encodingStopsAtTheLimit(boolean isInTransaction) throws SQLException {
-    var type = WorkflowType.of("print", Book.class, String.class, (_, _) -> "done");
+    var type = WorkflowType.resilient("print", Book.class, String.class, (_, _) -> "done");
     var print = type.on(start("shop", type.actors()), "1");
     var book = new Book(Collections.nCopies(20, new Page("x".repeat(1_000_000))));
     ENCODED.set(0);

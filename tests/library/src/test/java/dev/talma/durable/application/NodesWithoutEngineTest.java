@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodesWithoutEngineTest extends Service {
   private final List<Cluster> nodes = new ArrayList<>();
   private final WorkflowType<String, String> order =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "order",
               String.class,
               String.class,

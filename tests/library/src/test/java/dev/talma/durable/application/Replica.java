@@ -26,7 +26,7 @@ final class Replica {
 
   /// Each attempt has a row. Its lock, which ends with the process, shows a second attempt at once.
   static WorkflowType<Integer, Integer> orders(DataSource source, int replica) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
             "order",
             Integer.class,
             Integer.class,

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("gate")
 class SecondInstanceTest extends Service {
   private final WorkflowType<String, String> order =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "order",
               String.class,
               String.class,
@@ -87,7 +87,7 @@ class SecondInstanceTest extends Service {
   void cancellationAndStoredMessagesReachTheHolder() {
     startWithSlowOrder(order.actors());
     var parent =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "parent", String.class, String.class, (name, flow) -> flow.await(order, name));
     ActorSystem next = start("new", order.actors(), parent.actors());
     var waiting = parent.on(next, "p").start("1");
@@ -185,7 +185,7 @@ class SecondInstanceTest extends Service {
     ActorSystem old = start("old", order.actors());
     ActorSystem next = start("new", order.actors());
     ActorSystem unrelated =
-        start("third", WorkflowType.of("mail", String.class, String.class, (it, _) -> it).actors());
+        start("third", WorkflowType.resilient("mail", String.class, String.class, (it, _) -> it).actors());
     new ClockDriver(time)
         .jumpUntil(
             Duration.ofSeconds(1),
@@ -221,7 +221,7 @@ class SecondInstanceTest extends Service {
             .withState(Integer.class)
             .durable();
     var payment =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "payment",
             Integer.class,
             Integer.class,
@@ -263,8 +263,8 @@ class SecondInstanceTest extends Service {
           flow.run("pay", _ -> release.await(), StepOptions.limit(limit));
           return input;
         };
-    var payment = WorkflowType.of("payment", String.class, String.class, body);
-    var refund = WorkflowType.of("refund", String.class, String.class, body);
+    var payment = WorkflowType.resilient("payment", String.class, String.class, body);
+    var refund = WorkflowType.resilient("refund", String.class, String.class, body);
     ActorSystem old = start("old", payment.actors(), limit.actors());
     payment.on(old, "1").start("a");
     payment.on(old, "2").start("b");

@@ -41,7 +41,7 @@ class StepResultsTest extends Service {
   private DataSource target;
 
   private final WorkflowType<Integer, Integer> order =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "order",
           Integer.class,
           Integer.class,

@@ -41,7 +41,7 @@ final class Wires {
   private final Set<Integer> mended = ConcurrentHashMap.newKeySet();
 
   final WorkflowType<Transfer, Done> type =
-      WorkflowType.of("wire", Transfer.class, Done.class, this::wire)
+      WorkflowType.resilient("wire", Transfer.class, Done.class, this::wire)
           .withMaxRunning(4)
           .withProgress(Integer.class)
           .withStopTimeout(Duration.ofMillis(200));

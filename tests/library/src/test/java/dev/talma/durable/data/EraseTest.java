@@ -324,7 +324,7 @@ class EraseTest extends DataTestBase {
   @Tag("DA-23")
   void workflowIsErasedInTheMiddleOfItsStep() {
     WorkflowType<String, String> trips =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "trip",
             String.class,
             String.class,

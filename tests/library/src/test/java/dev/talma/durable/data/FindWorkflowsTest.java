@@ -59,7 +59,7 @@ class FindWorkflowsTest extends DataTestBase {
   private WorkflowType<Sale, Integer> sales;
 
   private static WorkflowType<Sale, Integer> type(String name) {
-    return WorkflowType.of(name, Sale.class, Integer.class, FindWorkflowsTest::sale)
+    return WorkflowType.resilient(name, Sale.class, Integer.class, FindWorkflowsTest::sale)
         .withMessages(Paid.class)
         .withRetention(Duration.ofHours(1));
   }

@@ -134,7 +134,7 @@ class MariaDbTest {
     Retry retry =
         Retry.upTo(3).withDelays(Backoff.between(Duration.ofMillis(1), Duration.ofMillis(2)));
     var type =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "job",
             String.class,
             String.class,

@@ -143,7 +143,7 @@ class TransactionsTest extends DataTestBase {
     sql("create table stock (item text)");
     WorkflowType<String, String> reserve =
         TestWorkflows.crashing(
-            WorkflowType.of(
+            WorkflowType.resilient(
                 "reserve",
                 String.class,
                 String.class,

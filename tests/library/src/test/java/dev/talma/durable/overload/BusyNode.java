@@ -67,12 +67,12 @@ final class BusyNode {
           .durable();
 
   private final WorkflowType<String, String> orders =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "order",
               String.class,
               String.class,
               (item, flow) -> flow.step("pack", String.class, _ -> item))
-          .strict();
+          .withKeepTrying(Duration.ZERO);
 
   public static void main(String[] args) throws Exception {
     new BusyNode().run();

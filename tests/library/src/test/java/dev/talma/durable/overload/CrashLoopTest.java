@@ -149,7 +149,7 @@ class CrashLoopTest {
           return "rows";
         };
     var reports =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "order",
             String.class,
             String.class,

@@ -35,7 +35,7 @@ class HealthyWorkTest {
   void deadHostSlowsNoCallToAHealthyOne() {
     Map<Integer, Integer> calls = new ConcurrentHashMap<>();
     var orders =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "order",
             Integer.class,
             Integer.class,
@@ -117,7 +117,7 @@ class HealthyWorkTest {
   void stepWithCheckpointsOutlivesAnyNumberOfKills() {
     var stored = new Semaphore(0);
     var imports =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "import",
             Integer.class,
             Integer.class,
@@ -151,7 +151,7 @@ class HealthyWorkTest {
   void unrelatedKillsDelayNoOtherType() {
     var begun = new Semaphore(0);
     var summaries =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "summary",
             String.class,
             String.class,
@@ -165,7 +165,7 @@ class HealthyWorkTest {
               return text;
             });
     var checkouts =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "checkout",
             String.class,
             String.class,

@@ -79,7 +79,7 @@ final class Jobs {
                         : Actor.<Job>handler(() -> this::handle))
             .withState(Integer.class)
             .durable();
-    this.workflows = WorkflowType.of("order", String.class, Done.class, this::order);
+    this.workflows = WorkflowType.resilient("order", String.class, Done.class, this::order);
   }
 
   private void handle(Job job, Context<Job> ctx) throws Exception {

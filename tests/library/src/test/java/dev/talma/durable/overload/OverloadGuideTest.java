@@ -49,8 +49,8 @@ class OverloadGuideTest {
   void typesWithTheSettingsOfTheManualDoTheirWork() {
     var jobs = new Jobs(Jobs.Source.MESSAGE, false, (_, _) -> {});
     ActorType<Jobs.Job> reports = jobs.actors;
-    var invoices = WorkflowType.of("invoice", String.class, String.class, this::invoice);
-    var webhooks = WorkflowType.of("webhook", String.class, String.class, (url, _) -> url);
+    var invoices = WorkflowType.resilient("invoice", String.class, String.class, this::invoice);
+    var webhooks = WorkflowType.resilient("webhook", String.class, String.class, (url, _) -> url);
 
     var wider = invoices.withRetryLanes(new RetryLanes(10, Duration.ofSeconds(30)));
     var withoutLanes = webhooks.withRetryLanes(RetryLanes.off());

@@ -131,7 +131,7 @@ class OverloadHarmTest {
               }
             });
     var checkouts =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "checkout",
             String.class,
             String.class,

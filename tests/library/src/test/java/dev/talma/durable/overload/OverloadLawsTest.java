@@ -297,7 +297,7 @@ class OverloadLawsTest {
   void stepWithASingleAttemptRunsOnceAlsoInAQueue() {
     var calls = new AtomicInteger();
     var mails =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "mail",
             String.class,
             Done.class,

@@ -262,7 +262,7 @@ class RetryLanesTest {
     length = Duration.ofSeconds(2);
     Limit limit = Limit.of("supplier").withMaxRunning(2);
     var type =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "limited",
             String.class,
             String.class,

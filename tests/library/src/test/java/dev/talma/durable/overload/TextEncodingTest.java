@@ -48,7 +48,7 @@ class TextEncodingTest {
     boolean isNarrow = !encoding.equals("UTF8");
     var calls = new AtomicInteger();
     var prices =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "price",
             String.class,
             String.class,

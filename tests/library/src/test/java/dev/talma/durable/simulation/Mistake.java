@@ -61,7 +61,7 @@ enum Mistake {
       Bank bank = trial.service(Bank.class, fake);
       var charge =
           workflow(flow -> flow.run("charge", key -> bank.charge(key, "a", 10)))
-              .withWaitingForHelp();
+              .withKeepTrying(Duration.ZERO);
       var type =
           account(
               (balance, ctx) -> {
@@ -139,7 +139,7 @@ enum Mistake {
   }
 
   static WorkflowType<Integer, Done> workflow(Consumer<Workflow> body) {
-    return WorkflowType.of(
+    return WorkflowType.resilient(
         "checkout",
         Integer.class,
         Done.class,

@@ -251,7 +251,7 @@ class SimulationTest {
                         int _ = flow.ask("book", ACCOUNT, "a", new Add(2));
                       })
                   .withMessages(String.class)
-                  .withWaitingForHelp()
+                  .withKeepTrying(Duration.ZERO)
                   .withMaxRunning(1);
           trial.start(new MemoryStore(), type.actors(), limit.actors(), ACCOUNT);
           trial.clients(

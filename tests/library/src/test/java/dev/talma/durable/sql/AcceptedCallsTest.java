@@ -46,7 +46,7 @@ class AcceptedCallsTest extends OnPostgres {
   }
 
   private static <I> ActorType<?> billing(Class<I> input) {
-    return WorkflowType.of("bill", input, String.class, (bill, _) -> bill.toString())
+    return WorkflowType.resilient("bill", input, String.class, (bill, _) -> bill.toString())
         .withSqlStart()
         .actors();
   }
@@ -62,7 +62,7 @@ class AcceptedCallsTest extends OnPostgres {
   @Tag("SQ-3")
   void omittedFieldGetsTheDefaultOfItsConstructor() throws SQLException {
     start(
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "cart",
                 Line.class,
                 String.class,

@@ -32,7 +32,7 @@ class AllWorkflowsTest extends OnPostgres {
       "select 1 from pg_views where schemaname = current_schema and viewname = 'talma_all_workflows'";
   private static final Limit TILL = Limit.of("till").withMaxRunning(1);
   private static final WorkflowType<String, String> CHECKOUT =
-      WorkflowType.of(
+      WorkflowType.resilient(
           "checkout",
           String.class,
           String.class,

@@ -52,7 +52,7 @@ class LateCommitsTest extends OnPostgres {
   @Tag("WF-8")
   void onlyMessagesFromBeforeTheTimeoutWinAfterADowntime() throws SQLException {
     var type =
-        WorkflowType.of("order", Boolean.class, Boolean.class, LateCommitsTest::isPaid)
+        WorkflowType.resilient("order", Boolean.class, Boolean.class, LateCommitsTest::isPaid)
             .withMessages(Paid.class)
             .withSqlMessages(Paid.class);
     open(type);
@@ -81,7 +81,7 @@ class LateCommitsTest extends OnPostgres {
     var key = new AtomicReference<String>();
     List<String> undone = new CopyOnWriteArrayList<>();
     var type =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "order",
             String.class,
             String.class,

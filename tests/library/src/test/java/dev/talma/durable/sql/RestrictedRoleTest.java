@@ -121,7 +121,7 @@ class RestrictedRoleTest extends OnPostgres {
             app,
             (event, connection) -> book(connection, event.value()));
     var order =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "order",
                 String.class,
                 String.class,
@@ -182,7 +182,7 @@ class RestrictedRoleTest extends OnPostgres {
   void failedStepNamesTheSmallestRemedy(String damage, String remedy) throws SQLException {
     sql(damage.replace("ROLE", app.getUser()));
     var order =
-        WorkflowType.of(
+        WorkflowType.resilient(
             "order",
             String.class,
             String.class,

@@ -32,9 +32,9 @@ import org.postgresql.ds.PGSimpleDataSource;
 class RolesAndPoolersTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final WorkflowType<String, String> ECHO =
-      WorkflowType.of("echo", String.class, String.class, (input, _) -> input);
+      WorkflowType.resilient("echo", String.class, String.class, (input, _) -> input);
   private static final WorkflowType<String, String> BILLING =
-      WorkflowType.of(
+      WorkflowType.resilient(
               "billing", String.class, String.class, (_, flow) -> flow.receive(String.class))
           .withMessages(String.class);
   private static final Limit BANK = Limit.of("bank").withMaxRunning(3);
@@ -127,7 +127,7 @@ class RolesAndPoolersTest {
   @Tag("SQ-8")
   void failedCastShowsNoHiddenWorkflow() throws SQLException {
     var checkout =
-        WorkflowType.of("checkout", String.class, String.class, (it, _) -> it).withSqlStart();
+        WorkflowType.resilient("checkout", String.class, String.class, (it, _) -> it).withSqlStart();
     try (var shop = open(owner, checkout.actors(), ECHO.actors())) {
       for (int i = 1; i <= 20; i++) {
         assertEquals("" + i, checkout.on(shop, "" + i).start("" + i).result(PATIENCE));

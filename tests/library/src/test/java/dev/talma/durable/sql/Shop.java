@@ -111,8 +111,8 @@ final class Shop {
   record Receipt(String item, String approvedBy) {}
 
   static final WorkflowType<Order, Receipt> CHECKOUT =
-      WorkflowType.of("checkout", Order.class, Receipt.class, Shop::checkout)
-          .strict()
+      WorkflowType.resilient("checkout", Order.class, Receipt.class, Shop::checkout)
+          .withKeepTrying(Duration.ZERO)
           .withMessages(Decision.class)
           .withSqlStart()
           .withSqlMessages(Approved.class);

@@ -114,7 +114,7 @@ class WorkflowCallsTest extends OnPostgres {
   void inputWhoseKeysMergeIsRefused() {
     start(
         impatient(
-            WorkflowType.of("seats", Seats.class, String.class, (_, _) -> "").withSqlStart()));
+            WorkflowType.resilient("seats", Seats.class, String.class, (_, _) -> "").withSqlStart()));
     assertRefused(
         source,
         "select talma_start('seats', 'a', '{\"guests\": {\"1\": \"ada\", \"01\": \"bob\"}}')",
@@ -129,7 +129,7 @@ class WorkflowCallsTest extends OnPostgres {
     var attempts = new AtomicInteger();
     var gate = new CountDownLatch(1);
     var slow =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "checkout",
                 Order.class,
                 Receipt.class,
@@ -160,7 +160,7 @@ class WorkflowCallsTest extends OnPostgres {
   @Tag("SQ-7")
   void messageFollowsAFork() throws SQLException {
     var patient =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 "checkout",
                 Order.class,
                 Receipt.class,
@@ -195,7 +195,7 @@ class WorkflowCallsTest extends OnPostgres {
   @Test
   @Tag("SQ-8")
   void viewShowsFailuresAndOnlyTypesThatSqlMayUse() throws SQLException {
-    var secret = WorkflowType.of("secret", String.class, String.class, (text, _) -> text);
+    var secret = WorkflowType.resilient("secret", String.class, String.class, (text, _) -> text);
     start(CHECKOUT.actors(), secret.actors());
     assertEquals("x", secret.on(system, "s").start("x").result(PATIENCE));
     CHECKOUT.on(system, "a").start(new Order("tea")).deliver("no", new Shop.Rejected());

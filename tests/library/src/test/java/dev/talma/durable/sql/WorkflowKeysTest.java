@@ -40,7 +40,7 @@ class WorkflowKeysTest extends OnPostgres {
   private static final Index<String> CUSTOMER = Index.of("customer", String.class, Set::of);
   private static final WorkflowQuery ANN = WorkflowQuery.all().withKey(CUSTOMER, "ann");
   private static final WorkflowType<String, String> PLAIN =
-      WorkflowType.of("order", String.class, String.class, (customer, _) -> customer);
+      WorkflowType.resilient("order", String.class, String.class, (customer, _) -> customer);
   private static final WorkflowType<String, String> ORDERS = PLAIN.withIndex(CUSTOMER);
 
   private void order(WorkflowType<String, String> type, String name, String customer) {
@@ -100,7 +100,7 @@ class WorkflowKeysTest extends OnPostgres {
   @Test
   @Tag("WQ-7")
   void slowListsLeaveConnectionsForCommits() throws Exception {
-    var mails = WorkflowType.of("mail", String.class, String.class, (to, _) -> to);
+    var mails = WorkflowType.resilient("mail", String.class, String.class, (to, _) -> to);
     start(ORDERS.actors(), mails.actors());
     order(ORDERS, "0", "ann");
     ActionLog actions =

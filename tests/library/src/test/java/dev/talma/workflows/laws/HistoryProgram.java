@@ -67,14 +67,14 @@ final class HistoryProgram {
 
   private WorkflowType<String, String> type(String name, String sample) {
     var type =
-        WorkflowType.of(
+        WorkflowType.resilient(
                 name,
                 String.class,
                 String.class,
                 (child, flow) -> new Execution(this, flow).run(history.bodyOf(child)))
             .withMessages(String.class);
     type = rules.applyTo(type);
-    type = history.has(Option.HELP) ? type.withWaitingForHelp() : type;
+    type = history.has(Option.HELP) ? type.withKeepTrying(Duration.ZERO) : type;
     type = history.has(Option.MAX_RUNNING) ? type.withMaxRunning(1) : type;
     return hasOrderLimit(sample) ? type.withLimit(_ -> ORDERS) : type;
   }

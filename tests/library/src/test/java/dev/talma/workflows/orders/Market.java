@@ -69,9 +69,9 @@ final class Market {
 
   private static WorkflowType<Integer, String> type(
       String name, Workflow.Body<Integer, String> body) {
-    return WorkflowType.of(name, Integer.class, String.class, body)
+    return WorkflowType.resilient(name, Integer.class, String.class, body)
         .withMessages(String.class)
-        .withWaitingForHelp();
+        .withKeepTrying(Duration.ZERO);
   }
 
   private Program program(Workflow flow) {

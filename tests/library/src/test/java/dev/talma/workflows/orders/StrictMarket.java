@@ -36,7 +36,7 @@ final class StrictMarket {
   }
 
   private WorkflowType<Integer, String> type(String name, Workflow.Body<Integer, String> body) {
-    var type = WorkflowType.of(name, Integer.class, String.class, body).strict();
+    var type = WorkflowType.resilient(name, Integer.class, String.class, body).withKeepTrying(Duration.ZERO);
     return keepsTrying ? type.withKeepTrying(Duration.ofDays(30)) : type;
   }
 
