@@ -72,16 +72,6 @@ groups:
         annotations:
           summary: "Workflows of {{ $labels.type }} wait for an operator or for fixed code: {{ $value }}"
           runbook: docs/reference/problems.md#stuck_workflows
-      - alert: WorkflowFailedAfterPivot
-        # The second part finds a failure before the first scrape of a new process.
-        expr: |
-          sum by (job, type) (
-            increase(talma_workflows_failed_after_pivot_total[1h]) > 0
-            or (talma_workflows_failed_after_pivot_total > 0
-              unless last_over_time(talma_workflows_failed_after_pivot_total[1d] offset 1h)))
-        labels: {severity: ticket}
-        annotations:
-          summary: "A workflow of {{ $labels.type }} has failed after its pivot, and its earlier steps were not undone"
       - alert: ProjectionLags
         expr: max by (job, projection) (talma_projection_lag_seconds) > 60
         for: 5m

@@ -139,26 +139,6 @@ tests:
               summary: "Workflows of trip wait for an operator or for fixed code: 1"
               runbook: docs/reference/problems.md#stuck_workflows
       - {alertname: WorkflowIsStuck, eval_time: 28m}
-  - name: "WorkflowFailedAfterPivot: before the first scrape, and again later"
-    interval: 1m
-    input_series:
-      - series: 'talma_workflows_failed_after_pivot_total{job="shop",type="order",system="a"}'
-        values: '1x80 2x80'
-      - series: 'talma_workflows_failed_after_pivot_total{job="shop",type="trip",system="a"}'
-        values: '0x160'
-    alert_rule_test:
-      - alertname: WorkflowFailedAfterPivot
-        eval_time: 2m
-        exp_alerts:
-          - exp_labels: {job: shop, type: order, severity: ticket}
-            exp_annotations: {summary: "A workflow of order has failed after its pivot, and its earlier steps were not undone"}
-      - {alertname: WorkflowFailedAfterPivot, eval_time: 70m}
-      - alertname: WorkflowFailedAfterPivot
-        eval_time: 85m
-        exp_alerts:
-          - exp_labels: {job: shop, type: order, severity: ticket}
-            exp_annotations: {summary: "A workflow of order has failed after its pivot, and its earlier steps were not undone"}
-      - {alertname: WorkflowFailedAfterPivot, eval_time: 150m}
   - name: "ProjectionLags: a small lag, then a large one"
     interval: 1m
     input_series:

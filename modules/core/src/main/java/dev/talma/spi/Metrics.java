@@ -78,12 +78,6 @@ public interface Metrics {
     ///   class; otherwise `none`
     default void workflow(String type, String event, String cause) {}
 
-    /// Called when the uncaught failure of a step has ended a workflow whose pivot has dropped an
-    /// undo, such as a paid order that cannot be shipped. Does nothing by default.
-    ///
-    /// @param type the name of the workflow's type
-    default void failedAfterPivot(String type) {}
-
     /// Called when an attempt of a workflow's step has ended. Does nothing by default.
     ///
     /// @param type the name of the workflow's type

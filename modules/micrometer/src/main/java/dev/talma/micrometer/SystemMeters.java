@@ -56,7 +56,6 @@ final class SystemMeters implements Metrics.Recorder {
 
   private final Map<WorkflowEvent, LongAdder> workflows = new ConcurrentHashMap<>();
 
-  private final Map<String, LongAdder> failedAfterPivot = new ConcurrentHashMap<>();
 
   /// The values of the published gauges. Only [#OTHER] has several values.
   private final Map<Series, List<DoubleSupplier>> gauges = new ConcurrentHashMap<>();
@@ -257,26 +256,7 @@ final class SystemMeters implements Metrics.Recorder {
     workflows.computeIfAbsent(new WorkflowEvent(tag(type), event, cause), this::count).increment();
   }
 
-  @Override
-  public void failedAfterPivot(String type) {
-    failedAfterPivot.computeIfAbsent(tag(type), this::failedAfterPivotOf).increment();
-  }
-
-  private LongAdder failedAfterPivotOf(String tag) {
-    LongAdder count = new LongAdder();
-    meters.counter(
-        "talma.workflows.failed.after.pivot",
-        "Workflows that a failed step has ended after a pivot had dropped an undo",
-        count,
-        LongAdder::sum,
-        "type",
-        tag);
-    return count;
-  }
-
   private LongAdder count(WorkflowEvent key) {
-    // A series has to begin at 0, or its first failure would be no increase.
-    var _ = failedAfterPivot.computeIfAbsent(key.type(), this::failedAfterPivotOf);
     LongAdder count = new LongAdder();
     meters.counter(
         "talma.workflows",

@@ -269,36 +269,4 @@ class TalmaMetricsTest {
   private Set<String> systems() {
     return Scrape.of(registry).labels("talma_actors_live", "system");
   }
-
-  @Test
-  @Tag("WF-43")
-  void eachFailureAfterAPivotIsCounted() {
-    var paid =
-        WorkflowType.resilient(
-            "paid",
-            String.class,
-            String.class,
-            (_, flow) -> {
-              flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));
-              flow.pivot("shipping");
-              return flow.step(
-                  "ship",
-                  String.class,
-                  _ -> {
-                    throw new StepRejectedException("no such address");
-                  });
-            });
-    try (ActorSystem system =
-        ActorSystem.create(
-            "shop", s -> s.withStore(new MemoryStore()).withMetrics(new TalmaMetrics(registry)))) {
-      paid.on(system, "1").start("tea");
-      paid.on(system, "2").start("tea");
-      Await.untilPasses(
-          () ->
-              assertEquals(
-                  2, Scrape.of(registry).value("talma_workflows_total", "event", "failed")));
-      assertEquals(
-          2, Scrape.of(registry).value("talma_workflows_failed_after_pivot_total", "type", "paid"));
-    }
-  }
 }

@@ -8,10 +8,9 @@ public enum Cancellation {
   /// not finished. Repeat the call to wait longer.
   PENDING,
   /// The workflow had ended, failed, or passed its [point of no return][Workflow#pivot] before its
-  /// function got the cancellation. A workflow that is not strict also gives this answer while an
-  /// open [child][Workflow#child] is past its own point of no return.
+  /// function got the cancellation.
   TOO_LATE,
-  /// The function has caught the [WorkflowCancelledException], and has continued. A
-  /// [strict][WorkflowType#strict()] workflow cannot do that.
+  /// The function has caught the [WorkflowCancelledException], and has continued. Only a
+  /// workflow that an earlier release of Talma has run can have done that.
   SWALLOWED;
 }

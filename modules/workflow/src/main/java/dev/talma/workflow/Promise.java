@@ -20,7 +20,7 @@ public interface Promise<T> {
   /// Cancels a parallel step or a child, unless it has ended. A running attempt is interrupted.
   /// Does not wait. Messages and timers need no cancellation.
   ///
-  /// In a [strict][WorkflowType#strict()] workflow, the call's undo runs at the next
+  /// The call's undo runs at the next
   /// [Workflow#compensate()], pivot or return, even if the call succeeds after all. [#get()] of a
   /// cancelled call with an undo throws, so the function cannot use a payment that is about to be
   /// refunded. If the function has already seen the end of the call, this method does nothing.

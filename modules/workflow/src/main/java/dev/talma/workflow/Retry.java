@@ -70,8 +70,7 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
   }
 
   /// {@return the options of a step that throws a [StepFailedException] after these attempts} This
-  /// option overrides the defaults of [WorkflowType#strict()], [WorkflowType#withWaitingForHelp()],
-  /// [WorkflowType#withKeepTrying] and [Workflow#pivot].
+  /// option overrides the defaults of [WorkflowType#withKeepTrying] and [Workflow#pivot].
   ///
   /// @param <T> the type of the step's result
   public <T> StepOptions<T> thenFail() {

@@ -6,9 +6,8 @@ import dev.talma.workflow.internal.model.Call;
 /// Tells the function that its workflow was [cancelled][WorkflowHandle#cancel()]. If the function
 /// does not catch it, the workflow ends after its undos.
 ///
-/// In a [strict][WorkflowType#strict()] workflow, catching the exception does not help: each later
-/// step, wait or pivot throws it again, and the workflow ends as cancelled. In other workflows,
-/// later steps and waits work as usual.
+/// Catching the exception does not help: each later step, wait or pivot throws it again, and the
+/// workflow ends as cancelled.
 public final class WorkflowCancelledException extends TalmaException {
   private static final long serialVersionUID = 1L;
 

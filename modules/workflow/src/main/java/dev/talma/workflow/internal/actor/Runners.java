@@ -11,7 +11,7 @@ import dev.talma.admission.WorkGate;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.decide.MachineAction;
 import dev.talma.workflow.internal.decide.MachineEvent;
-import dev.talma.workflow.internal.frozen.Frozen;
+import dev.talma.workflow.internal.legacy.LineageReader;
 import dev.talma.workflow.internal.limit.RunQueue;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Cancels;
@@ -183,7 +183,7 @@ final class Runners {
         runs.gate.loaded(
             RUNNER_BYTES
                 + journal.stream().mapToLong(it -> 300 + 6L * it.value().json().length()).sum());
-        var start = new RunStart(self, state, journal, runs, new Frozen(state));
+        var start = new RunStart(self, state, journal, runs, new LineageReader(state));
         start(MachineEvent.FUNCTION, next, run -> new Runner<>(self, start, run));
       }
       case MachineAction.StartStep step -> startStep(step);
@@ -218,7 +218,7 @@ final class Runners {
   }
 
   private void startStep(MachineAction.StartStep step) {
-    var start = new RunStart(self, step.state(), List.of(), runs, new Frozen(step.state()));
+    var start = new RunStart(self, step.state(), List.of(), runs, new LineageReader(step.state()));
     var code = (ParallelCode) step.code();
     start(
         step.slot(), step.next(), run -> code.runner(start, run, step.label(), step.isPastPivot()));

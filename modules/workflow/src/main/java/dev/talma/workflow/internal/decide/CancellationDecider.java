@@ -51,8 +51,9 @@ record CancellationDecider(
       function.arrive(Entry.endOfRefusal());
     }
     Optional<String> refusal = pivot();
+    Cancels open = !isDeadline && isSpent() ? new Cancels(0, before.byDeadline(), before.isForced()) : before;
     Cancels after =
-        refusal.isPresent() ? before : before.and(isDeadline, state.journalCache.cancellations());
+        refusal.isPresent() ? before : open.and(isDeadline, state.journalCache.cancellations());
     if (before.isCancelled() && (isDeadline || !after.equals(before))) {
       state.changeExtras(it -> it.withCancels(Optional.of(after.forced(false))));
     }
@@ -64,17 +65,15 @@ record CancellationDecider(
       }
       bringToFunction();
     }
-    if (refusal.isEmpty()
-        && !isDeadline
-        && !isStuck
-        && !isAgain
-        && after.equals(before)
-        && outcome() == Cancellation.SWALLOWED) {
-      state.emit(
-          new MachineAction.Notice.CancelIgnored(
-              "its function has caught an earlier cancellation"));
-    }
     return refusal.map(why -> "The workflow " + state.rules.name() + " was not cancelled: " + why);
+  }
+
+  /// Whether the function has caught a cancellation under release 12, and has continued. The next
+  /// cancellation then counts as a new one.
+  private boolean isSpent() {
+    return !state.journalCache.has(Encoded.STRICT)
+        && !state.journalCache.hasEnding()
+        && outcome() == Cancellation.SWALLOWED;
   }
 
   private boolean hasStaleRefusal() {
@@ -133,6 +132,6 @@ record CancellationDecider(
         && (hasStaleRefusal()
             || (pivot().isEmpty()
                 && !state.journalCache.hasEnding()
-                && (state.phase() == Phase.STUCK || state.cancels().byCaller() == 0)));
+                && (state.phase() == Phase.STUCK || state.cancels().byCaller() == 0 || isSpent())));
   }
 }

@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
+import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Call;
@@ -272,6 +273,9 @@ final class FunctionScheduler {
           && known == Next.NOT_BEGUN
           && state.environment().beginsWithStep()) {
         state.changeFrontier(it -> it.with(Next.BEGUN));
+      }
+      if (!state.journalCache.has(Encoded.STRICT) && state.extras().legacyCalls().isEmpty()) {
+        state.changeExtras(it -> it.withLegacyCalls(state.journalCache.calls()));
       }
       run = new CurrentRunState();
       state.emit(

@@ -57,7 +57,7 @@ public sealed interface Command extends Pinned {
   ///
   /// @param id see `Workflow.id()`
   /// @param isRepeat whether an earlier run has made this start, so that it must not start anything
-  /// @param isSole whether the caller compensates the child, which therefore must have no other parent
+  /// @param isSole whether the child must have no other parent
   record Caller(String workflow, String id, boolean isParent, boolean isRepeat, boolean isSole) {}
 
   /// Brings a message.

@@ -32,15 +32,6 @@ public record End(WorkflowStatus status, Optional<Encoded> result, Optional<Rema
         : "The workflow " + workflow + " has ended as " + status;
   }
 
-  /// {@return this end, with a further text in its status, unless that text is empty}
-  public End noting(String note) {
-    String separator = note.isEmpty() || status.detail().isEmpty() ? "" : "; ";
-    return new End(
-        new WorkflowStatus(status.phase(), status.detail() + separator + note, status.until()),
-        result,
-        remains);
-  }
-
   public End leaving(Remains value) {
     return new End(status, result, Optional.of(value).filter(it -> !it.equals(Remains.NONE)));
   }

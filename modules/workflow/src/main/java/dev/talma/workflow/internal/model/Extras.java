@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 /// @param cancels present if both a caller and the deadline have cancelled the workflow
 /// @param deadlock the advice for a workflow that waits in a deadlock
 /// @param uncompensated tells an operator which side effects an ended workflow may have left
+/// @param legacyCalls how many calls an earlier release has stored, if the journal lacks [Entry#STRICT]
 @KnownAs("dev.talma.workflow.Extras")
 public record Extras(
     Optional<WorkflowStatus> own,
@@ -36,7 +37,8 @@ public record Extras(
     Optional<Cancels> cancels,
     Optional<String> deadlock,
     Optional<String> child,
-    Optional<String> uncompensated) {
+    Optional<String> uncompensated,
+    Optional<Long> legacyCalls) {
   public static final Extras NONE =
       new Extras(
           Optional.empty(),
@@ -47,6 +49,7 @@ public record Extras(
           Optional.empty(),
           Optional.empty(),
           Lineage.NONE,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -107,6 +110,10 @@ public record Extras(
     return copy(next -> next.uncompensated = value);
   }
 
+  public Extras withLegacyCalls(long value) {
+    return copy(next -> next.legacyCalls = Optional.of(value));
+  }
+
   /// {@return these parts, for a function that has gone on}
   public Extras withoutWait() {
     return withTicket(Optional.empty()).withBug(Optional.empty()).withChild(Optional.empty());
@@ -136,7 +143,8 @@ public record Extras(
         next.cancels,
         next.deadlock,
         next.child,
-        next.uncompensated);
+        next.uncompensated,
+        next.legacyCalls);
   }
 
   /// The components that a copy can change.
@@ -154,5 +162,6 @@ public record Extras(
     Optional<String> deadlock = deadlock();
     Optional<String> child = child();
     Optional<String> uncompensated = uncompensated();
+    Optional<Long> legacyCalls = legacyCalls();
   }
 }

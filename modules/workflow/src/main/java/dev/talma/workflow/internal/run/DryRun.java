@@ -25,7 +25,7 @@ import java.util.function.Function;
 /// [CallRecorder#stored] ends the execution at the first call without a stored result, so no step
 /// runs.
 public record DryRun<I, R>(
-    WorkflowRef<I, R> self, LocalRuns runs, Function<Progress, NonStrictAndRerunHooks> frozen) {
+    WorkflowRef<I, R> self, LocalRuns runs, Function<Progress, LegacyReader> legacy) {
 
   /// Throws the exception that would make the workflow stuck, or that the reader of a value would
   /// get.
@@ -43,7 +43,7 @@ public record DryRun<I, R>(
         next = each.next(next);
       }
       Progress state = stored.ofFunction().knowing(Entry.callsIn(journal), next);
-      replay(new RunStart(self, state, journal, runs, frozen.apply(state)));
+      replay(new RunStart(self, state, journal, runs, legacy.apply(state)));
       extras.checkpoints().values().forEach(this::readCheckpoint);
       for (Entry message : WorkflowInbox.unread(journal)) {
         self.type()

@@ -30,6 +30,10 @@ final class ParallelPromise<T> extends BasePromise<T> implements CallOutcome {
   /// Whether the function has cancelled it before a wait has shown its end.
   private boolean wasCancelled;
 
+  // Up to release 12, some functions could use the result of a call after they had cancelled it.
+  private boolean isSeenByLegacyCall;
+  private boolean isCancelledByLegacyCall;
+
   /// Present if [FailedCallCompensator] watches it.
   private Optional<Runnable> beforeEndIsSeen = Optional.empty();
 
@@ -69,7 +73,12 @@ final class ParallelPromise<T> extends BasePromise<T> implements CallOutcome {
 
   /// The undo of a cancelled call will run, so the function must not use its result.
   boolean isGivenUp() {
-    return hasWatchedUndo() && wasCancelled;
+    return hasWatchedUndo() && wasCancelled && !isSeenByLegacyCall;
+  }
+
+  /// Whether a [legacy call][CallRecorder#isLegacy] has cancelled this promise, or has shown its end.
+  boolean isHandledByLegacyCall() {
+    return isSeenByLegacyCall || isCancelledByLegacyCall;
   }
 
   /// Whether the function can no longer expect anything of this call.
@@ -119,6 +128,7 @@ final class ParallelPromise<T> extends BasePromise<T> implements CallOutcome {
   @Override
   void resolve() {
     super.resolve();
+    isSeenByLegacyCall = calls.isLegacy(calls.replay.made());
     seen =
         value()
             .orElseThrow(() -> calls.mismatch("a wait for other promises", "one for the " + call));
@@ -151,6 +161,7 @@ final class ParallelPromise<T> extends BasePromise<T> implements CallOutcome {
     markHandled();
     if (!isResolved()) {
       Encoded _ = calls.stored(calls.call(Kind.CANCEL, target), () -> Encoded.plain(interrupts));
+      isCancelledByLegacyCall |= calls.isLegacy(calls.replay.made());
       wasCancelled |= !calls.cancellationScope.isRollingBack();
     }
   }

@@ -64,10 +64,6 @@ public record RegisteredUndo(
     return options.undo().isPresent();
   }
 
-  public boolean isOfFailedOrCancelledCall() {
-    return callOutcome.isCancelled() || callOutcome.value().filter(Encoded::isMark).isPresent();
-  }
-
   Optional<Encoded> resultOfCall() {
     return callOutcome.value().filter(it -> !it.isMark());
   }

@@ -13,4 +13,4 @@ public record RunStart(
     Progress progress,
     List<Entry> journal,
     LocalRuns runs,
-    NonStrictAndRerunHooks frozen) {}
+    LegacyReader legacy) {}

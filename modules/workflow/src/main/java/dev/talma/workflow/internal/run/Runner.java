@@ -8,7 +8,6 @@ import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.LimitUse;
 import dev.talma.workflow.internal.model.RunReport;
-import dev.talma.workflow.internal.model.Uncompensated;
 import dev.talma.workflow.internal.type.StepTelemetry;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.Map;
@@ -29,7 +28,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
           RunReport.Finished end =
               isAdmitted(context)
                   ? executeUntilEnd(context, telemetry)
-                  : new RunReport.Finished(End.CANCELLED_IN_QUEUE, Map.of(), Uncompensated.NONE);
+                  : new RunReport.Finished(End.CANCELLED_IN_QUEUE, Map.of(), Optional.empty());
           context.requireLive();
           run.leave(end);
         });
@@ -44,7 +43,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
         Entry.callsIn(start.journal()) > 0
             || start.progress().pending().isPresent()
             || run.next() != Frontier.Next.NOT_BEGUN
-            || start.frozen().reruns().hasBegunAnyStep();
+            || start.legacy().reruns().hasBegunAnyStep();
     if (context.cancel().isCancelled() && !hasBegun) {
       return false;
     }

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 public final class UndoRegistry {
   private static final String LEFT_WORK =
       "This child has failed past its point of no return, or was abandoned, so nobody has undone its work. To continue, take that work back by hand, and skip this undo. To keep that work, abandon this workflow";
+  private static final String RELIED_ON =
+      "This call has failed or was cancelled before the upgrade of Talma, and the function has continued. Its undo has not run, because the function may rely on the side effect, as on a charge that it has looked up. If so, skip this undo. Otherwise, take the side effect back by hand, and skip this undo";
 
   final CallsInUndo inUndo;
   final UndoResults results;
@@ -87,14 +89,9 @@ public final class UndoRegistry {
     var undo =
         new RegisteredUndo(
             call, replay.occurrences(call), replay.made(), callOutcome, options, code, false);
-    add(undo);
+    registered.add(undo);
     results.namedUndoFinder.addUndo(call.name());
     return undo;
-  }
-
-  /// Adds an undo at the place of the last call.
-  public void add(RegisteredUndo undo) {
-    registered.add(undo);
   }
 
   public List<RegisteredUndo> all() {
@@ -149,15 +146,26 @@ public final class UndoRegistry {
   // --- running
 
   /// Deals with the undo of a failed call, which the rollback then no longer has.
-  void compensate(RegisteredUndo undo) {
-    registered.removeIf(it -> it.place() == undo.place());
+  ///
+  /// @param mayBeReliedOn whether an operator has to decide. If the side effect may stay, a later rollback
+  ///   still runs the undo
+  void compensate(RegisteredUndo undo, boolean mayBeReliedOn) {
     switch (UndoPlan.actionFor(undo.outcome())) {
-      case RUN -> results.addOfFailedCall(undo, perform(undo));
-      case ASK_OPERATOR ->
-          results.addOfFailedCall(
-              undo, perform(RegisteredUndo.manual(undo.name(), undo.place(), LEFT_WORK)));
+      case RUN -> {
+        Undone undone = mayBeReliedOn ? ask(undo, RELIED_ON) : perform(undo);
+        if (mayBeReliedOn && undone == Undone.SKIPPED) {
+          return;
+        }
+        results.addOfFailedCall(undo, undone);
+      }
+      case ASK_OPERATOR -> results.addOfFailedCall(undo, ask(undo, LEFT_WORK));
       case DROP -> {}
     }
+    registered.removeIf(it -> it.place() == undo.place());
+  }
+
+  private Undone ask(RegisteredUndo undo, String advice) {
+    return perform(RegisteredUndo.manual(undo.name(), undo.place(), advice));
   }
 
   /// Runs an undo of the rollback.

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 ///
 /// *Threading*: the runner.
 final class UndoResults {
-  private static final int MAX_NAMES = 10;
 
   final UnrunNamedUndoFinder namedUndoFinder;
   private final Replay replay;
@@ -86,24 +85,5 @@ final class UndoResults {
         .map(names -> names.stream().map(name -> byName.getOrDefault(name, Undone.NO)))
         .map(all -> all.reduce(Undone.NO, Undone::and))
         .orElse(Undone.UNDECLARED);
-  }
-
-  /// {@return the note about the steps that a pivot has protected; empty if there are none} For example,
-  /// a paid order fails at the shipping. An operator then has to learn that the charge remains.
-  static String protectedBy(int pivot, List<RegisteredUndo> undos) {
-    List<String> names =
-        undos.stream()
-            .filter(it -> it.place() <= pivot && it.isNeeded())
-            .map(RegisteredUndo::name)
-            .distinct()
-            .toList();
-    String rest = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "";
-    return names.isEmpty()
-        ? ""
-        : names.stream()
-            .limit(MAX_NAMES)
-            .map(it -> "\"" + PlainText.of(it) + "\"")
-            .collect(
-                Collectors.joining(", ", "the steps before the pivot were not undone: ", rest));
   }
 }

@@ -1,5 +1,7 @@
 package dev.talma.workflow.internal.run;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.StepRules;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ import java.util.function.IntPredicate;
 ///
 /// For example, a capture declares `undoneBy("authorize")`, loses its answer, and the wallet pays
 /// instead. The authorization has succeeded, so its undo does not run. Talma cannot know whether the
-/// function still needs that authorization, so it only names the capture.
+/// function still needs that authorization, so an operator has to deal with the capture.
 ///
 /// *Threading*: the runner.
 final class UnrunNamedUndoFinder {
@@ -48,18 +50,30 @@ final class UnrunNamedUndoFinder {
     }
   }
 
-  /// {@return the note for the final status; usually the empty text}
-  String uncompensated() {
-    List<Call> left =
-        steps.stream()
-            .filter(it -> it.hasFailed.getAsBoolean())
-            .filter(it -> it.undos.stream().noneMatch(undo -> covers(undo, it)))
-            .map(Step::call)
-            .toList();
+  /// {@return the name of the first step that an operator has to deal with}
+  Optional<String> firstUncompensated() {
+    return uncompensated().findFirst().map(it -> it.call.name());
+  }
+
+  /// Called when an operator is asked about the first such step with a name.
+  void settle(String name) {
+    uncompensated().filter(it -> it.call.name().equals(name)).findFirst().ifPresent(steps::remove);
+  }
+
+  /// {@return the note for the operators of a workflow that has run its undos; usually empty}
+  Optional<String> note() {
+    List<Call> left = uncompensated().map(Step::call).toList();
     return left.isEmpty()
-        ? ""
-        : "these steps have failed or were cancelled, and the undo that their undoneBy names has not run: "
-            + Call.inWords(left);
+        ? Optional.empty()
+        : Optional.of(
+            "these steps have failed or were cancelled, and the undo that their undoneBy names has not run: "
+                + Call.inWords(left));
+  }
+
+  private Stream<Step> uncompensated() {
+    return steps.stream()
+        .filter(it -> it.hasFailed.getAsBoolean())
+        .filter(it -> it.undos.stream().noneMatch(undo -> covers(undo, it)));
   }
 
   /// In a loop, a name means the undo of the same round: the last one before the step, if there is one.

@@ -8,6 +8,7 @@
 /// | a failure that the function catches | `FailedCallCompensator` |
 /// | an undo that finds nothing | `AttemptExecutor.foundNothing` |
 /// | a pivot (point of no return) | `WorkflowFacade.passPivot`, then `UndoRegistry` |
+/// | a message outside of a step | `MessageGuard` |
 /// | a cancellation | `CancellationScope` |
 /// | parallel steps and children | `ParallelPromise`, `OpenPromises`, `PromiseCoordinator`, `StartWorkflowCalls` |
 /// | the way of a result to the store | `RunContext`, then `Run` |
@@ -17,9 +18,9 @@
 /// that execution, from 1. A call that has failed or was cancelled stores a *mark* instead of a
 /// result.
 ///
-/// This package describes a strict workflow. The calls of `mode`, `reruns` and `checks` go to the
-/// `NonStrictAndRerunHooks`. For a strict workflow that nobody restarts or forks, their answers are
-/// the default methods there, and `checks.forEach` is a plain loop.
+/// The calls of `reruns` and `checks` go to the `LegacyReader`. For a workflow that this release has
+/// started, and that is no fork, their answers are the default methods there, and `checks.forEach` is a
+/// plain loop.
 @NullMarked
 package dev.talma.workflow.internal.run;
 

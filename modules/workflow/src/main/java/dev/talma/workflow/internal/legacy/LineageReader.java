@@ -1,16 +1,17 @@
-package dev.talma.workflow.internal.frozen;
+package dev.talma.workflow.internal.legacy;
 
+import java.util.List;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.run.CallRecorder;
-import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
+import dev.talma.workflow.internal.run.LegacyReader;
 import dev.talma.workflow.internal.run.UndoRegistry;
 
-/// Chooses the frozen rules for one run.
-public final class Frozen implements NonStrictAndRerunHooks {
+/// Chooses the readers for one run, by what the workflow has stored of its earlier runs.
+public final class LineageReader implements LegacyReader {
   private final Lineage lineage;
 
-  public Frozen(Progress state) {
+  public LineageReader(Progress state) {
     this.lineage = state.parts().lineage();
   }
 
@@ -19,6 +20,11 @@ public final class Frozen implements NonStrictAndRerunHooks {
     return lineage.past().isEmpty() && lineage.keys().isEmpty()
         ? Reruns.NONE
         : new EarlierRuns(lineage);
+  }
+
+  @Override
+  public List<String> origins() {
+    return lineage.origins();
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.talma.workflow.internal.frozen;
+package dev.talma.workflow.internal.legacy;
 
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.internal.model.Basis;
@@ -10,7 +10,7 @@ import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Misuse;
 import dev.talma.workflow.internal.run.CallRecorder;
-import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
+import dev.talma.workflow.internal.run.LegacyReader;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Replay;
 import dev.talma.workflow.internal.run.RunContext;
@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// What the calls of a restarted or forked workflow take over from its earlier runs.
-record EarlierRuns(Lineage lineage) implements NonStrictAndRerunHooks.Reruns {
+record EarlierRuns(Lineage lineage) implements LegacyReader.Reruns {
   @Override
   public String key(String firstKey) {
     return lineage.keys().getOrDefault(firstKey, firstKey);
@@ -69,12 +69,17 @@ record EarlierRuns(Lineage lineage) implements NonStrictAndRerunHooks.Reruns {
     return lineage.result(key);
   }
 
+  @Override
+  public boolean hasPassed(Replay replay) {
+    return lineage.past().filter(it -> replay.made() < it.calls()).isPresent();
+  }
+
   /// With another answer of `flow.changed`, the function could pay in a second way.
   @Override
   public Optional<Boolean> keptAnswer(Call change, Replay replay) {
     return lineage
         .past()
-        .filter(it -> replay.made() < it.calls())
+        .filter(_ -> hasPassed(replay))
         .map(it -> it.changes().contains(change.name()));
   }
 
@@ -99,7 +104,7 @@ record EarlierRuns(Lineage lineage) implements NonStrictAndRerunHooks.Reruns {
 
   @Override
   public void afterRepeatedStart(
-      CallRecorder calls, NonStrictAndRerunHooks.Start start, Command.Answer answer) {
+      CallRecorder calls, LegacyReader.Start start, Command.Answer answer) {
     if (answer.reason().isPresent()) {
       if (!takeEarlierEnd(calls.context, start.end()) && start.isChild()) {
         throw new Misuse(
@@ -130,7 +135,7 @@ record EarlierRuns(Lineage lineage) implements NonStrictAndRerunHooks.Reruns {
   }
 
   /// Whether an earlier run of this workflow has started a workflow as its child.
-  private static boolean isOwn(CallRecorder calls, NonStrictAndRerunHooks.Start start) {
+  private static boolean isOwn(CallRecorder calls, LegacyReader.Start start) {
     return start
         .other()
         .ask(new Command.ShowPivot(Optional.empty()), "its parents")

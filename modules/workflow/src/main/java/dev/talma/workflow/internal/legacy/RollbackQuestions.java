@@ -1,4 +1,4 @@
-package dev.talma.workflow.internal.frozen;
+package dev.talma.workflow.internal.legacy;
 
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.internal.model.Basis;
@@ -8,7 +8,7 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.run.CallRecorder;
 import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
-import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
+import dev.talma.workflow.internal.run.LegacyReader;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Rollback;
 import dev.talma.workflow.internal.run.UndoRegistry;
@@ -24,11 +24,13 @@ import java.util.function.Function;
 /// belongs to no call has the place 0.
 ///
 /// *Threading*: the runner.
-final class RollbackQuestions implements NonStrictAndRerunHooks.RollbackChecks {
+final class RollbackQuestions implements LegacyReader.RollbackChecks {
   private static final String OTHER_RESULTS =
       "Its step stands from an earlier run, whose results differ from those of this run. So the undo could miss it, for example by another id. Take it back by hand, and skip this undo";
   private static final String ABOUT_CHILD =
-      "A child has passed a point of no return, or has left a side effect. To keep the earlier steps, abandon the workflow. To run their undos, skip this undo";
+      "A child, or a workflow that it has started, may have passed a point of no return. To keep the earlier steps, abandon the workflow. To run their undos, skip this undo";
+  private static final String UNRECEIVED_RESULT =
+      "Nobody has received the result of a finished child. If its side effect is left, take it back by hand, and skip this undo";
 
   private final UndoChecks checks;
   private final CallRecorder calls;
@@ -108,14 +110,15 @@ final class RollbackQuestions implements NonStrictAndRerunHooks.RollbackChecks {
       Optional<Call> stored =
           calls
               .replay
-              .expected()
+              .earlierCall()
               .filter(it -> it.equals(Call.UNDO_OF_CHILDREN) || isAboutChild(it) || isOfUnseenChild(it))
               .filter(it -> plan.stream().noneMatch(undo -> undo.name().equals(it.name())));
       if (stored.isEmpty()) {
         return;
       }
-      ask(stored.get(), ABOUT_CHILD);
-      hasAskedAboutChild = true;
+      boolean isAboutPivot = stored.get().equals(Call.UNDO_OF_CHILDREN);
+      ask(stored.get(), isAboutPivot ? ABOUT_CHILD : UNRECEIVED_RESULT);
+      hasAskedAboutChild |= isAboutPivot;
     }
   }
 
@@ -133,23 +136,33 @@ final class RollbackQuestions implements NonStrictAndRerunHooks.RollbackChecks {
             .anyMatch(it -> it.isStart() && it.call().name().equals(call.name()));
   }
 
-  /// Up to release 12, a workflow without the entry `STRICT` was promised that the pivot of a child
-  /// protects its undos.
+  /// A workflow without the entry `STRICT` has started with the promise that the pivot of a child protects
+  /// its undos. For example, an order has shipped in a child, and is cancelled. Its refund has to wait.
   private void askAboutPivotOfChild(int place) {
     if (!hasAskedAboutChild
         && !calls.context.has(Encoded.STRICT)
         && calls.replay.isAtNewPlace()
         && children.stream()
-            .filter(it -> place <= calls.children.seenAt(it).orElse(it.place()))
-            .anyMatch(it -> checks.remains(it).hasPivot())) {
+            .filter(it -> place <= lastProtectedBy(it))
+            .anyMatch(checks::mayHavePivot)) {
       ask(Call.UNDO_OF_CHILDREN, ABOUT_CHILD);
       hasAskedAboutChild = true;
     }
   }
 
+  /// {@return the place of the child's start, or of the wait that has got its end} A workflow that the child
+  /// has left open also protects the `flow.undo` after that wait.
+  private int lastProtectedBy(Child child) {
+    return calls
+        .children
+        .seenAt(child)
+        .map(wait -> checks.remains(child).running().isEmpty() ? wait : wait + 1)
+        .orElse(child.place());
+  }
+
   private void askAboutRestartedChild(int place) {
     children.stream()
-        .filter(it -> !hasAskedAboutChild && it.place() <= place && calls.replay.isAtEnd())
+        .filter(it -> !hasAskedAboutChild && it.place() <= place && calls.replay.isAtNewPlace())
         .filter(it -> checks.remains(it).isDoubtful() && !checks.remains(it).hasOtherTime())
         .findFirst()
         .ifPresent(

@@ -1,5 +1,6 @@
-package dev.talma.workflow.internal.frozen;
+package dev.talma.workflow.internal.legacy;
 
+import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.End;
@@ -8,7 +9,7 @@ import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.model.Remains;
 import dev.talma.workflow.internal.run.CallRecorder;
 import dev.talma.workflow.internal.run.ChildWorkflowTracker.Child;
-import dev.talma.workflow.internal.run.NonStrictAndRerunHooks;
+import dev.talma.workflow.internal.run.LegacyReader;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Rollback;
 import dev.talma.workflow.internal.run.UndoRegistry;
@@ -25,7 +26,7 @@ import java.util.stream.IntStream;
 /// Finds the side effects that the undos of one execution could miss, because an earlier run has made them.
 ///
 /// *Threading*: the runner.
-final class UndoChecks implements NonStrictAndRerunHooks.Checks {
+final class UndoChecks implements LegacyReader.Checks {
   final CallRecorder calls;
   final UndoRegistry undos;
   final Lineage lineage;
@@ -57,7 +58,7 @@ final class UndoChecks implements NonStrictAndRerunHooks.Checks {
   }
 
   @Override
-  public NonStrictAndRerunHooks.RollbackChecks ofRollback(Rollback rollback) {
+  public LegacyReader.RollbackChecks ofRollback(Rollback rollback) {
     return new RollbackQuestions(this, rollback);
   }
 
@@ -131,8 +132,16 @@ final class UndoChecks implements NonStrictAndRerunHooks.Checks {
         isDoubtful
             && differing(Basis::agreesButForTime).isEmpty()
             && doubts.stream().allMatch(Remains::hasOtherTime);
+    boolean hasPivotBelow =
+        !calls.context.has(Encoded.STRICT)
+            && calls.children.after(0).stream().anyMatch(this::mayHavePivot);
     return new Remains(
-        false, false, isDoubtful, List.of(), Optional.of(true).filter(_ -> isOnlyTime));
+        hasPivotBelow, false, isDoubtful, List.of(), Optional.of(true).filter(_ -> isOnlyTime));
+  }
+
+  /// Up to release 12, a child could return, and leave a child of its own open.
+  boolean mayHavePivot(Child child) {
+    return remains(child).hasPivot() || !remains(child).running().isEmpty();
   }
 
   Remains remains(Child child) {

@@ -12,9 +12,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// The only way from this package to the readers of what earlier releases have stored: restarted or
-/// forked runs, and questions to an operator. Each run has one such object, from the package `frozen`.
-public interface NonStrictAndRerunHooks {
+/// forked runs, and questions to an operator. Each run has one such object, from the package `legacy`.
+public interface LegacyReader {
   Reruns reruns();
+
+  /// {@return the names of the workflows whose place this one has taken, by forks or by starting over}
+  List<String> origins();
 
   Checks checks(CallRecorder calls, UndoRegistry undos);
 
@@ -59,6 +62,10 @@ public interface NonStrictAndRerunHooks {
       return Optional.empty();
     }
 
+    default boolean hasPassed(Replay replay) {
+      return false;
+    }
+
     default Optional<Boolean> keptAnswer(Call change, Replay replay) {
       return Optional.empty();
     }
@@ -81,7 +88,7 @@ public interface NonStrictAndRerunHooks {
   record Start(
       WorkflowRef<?, ?> other, String key, String end, boolean isChild, boolean mayKeepInput) {}
 
-  /// Stops for an operator where a frozen feature could make an undo wrong, or could lose one.
+  /// Stops for an operator where an earlier run or release could make an undo wrong, or could lose one.
   interface Checks {
     void beforePivot(String name);
 

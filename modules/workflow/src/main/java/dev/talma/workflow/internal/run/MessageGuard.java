@@ -1,0 +1,63 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.LimitCommand;
+import dev.talma.workflow.internal.model.Misuse;
+
+/// Makes the workflow stuck before its function sends or asks outside of a step.
+///
+/// For example, a function debits a wallet with `ref.ask`, and then sleeps twice. Each wake-up replays
+/// the function, so the wallet would be debited three times.
+///
+/// *Threading*: the runner.
+final class MessageGuard {
+  private final CallRecorder calls;
+  private boolean isInFunction;
+  private boolean hasRejected;
+
+  MessageGuard(CallRecorder calls) {
+    this.calls = calls;
+  }
+
+  /// Runs the function, and checks each message that its thread is about to send.
+  <T> T around(WrapperInvoker.Code<T> function) throws Throwable {
+    calls.context.beforeMessage(this::check);
+    isInFunction = true;
+    try {
+      return function.run();
+    } finally {
+      isInFunction = false;
+    }
+  }
+
+  boolean hasRejected() {
+    return hasRejected;
+  }
+
+  private void check(Object message) {
+    boolean isOfHandle = message instanceof Command || message instanceof LimitCommand;
+    if (!isInFunction || isOfHandle || calls.inside().isPresent()) {
+      return;
+    }
+    calls.context.requireLive(); // a finally block sends nothing when a wait frees the thread
+    if (!hasPassedThisPlace()) {
+      hasRejected = true;
+      throw calls.context.fault(
+          new Misuse(
+              "The function sends a %s outside of a step, so each replay would send it again. Nothing was sent. Use flow.ask, or send it inside flow.run. If workflows are open, put that step behind flow.changed"
+                  .formatted(message.getClass().getName())));
+    }
+  }
+
+  /// Whether an earlier run has continued after this place, so that `flow.changed` would choose the old
+  /// code here. A workflow that was cancelled while it was stuck here has not.
+  private boolean hasPassedThisPlace() {
+    Replay replay = calls.replay;
+    return replay.isAtEnd()
+        ? calls.context.run.next() != Frontier.Next.NOT_BEGUN || calls.reruns.hasPassed(replay)
+        : !replay.isNext(Call.ending(Phase.CANCELLED));
+  }
+}
