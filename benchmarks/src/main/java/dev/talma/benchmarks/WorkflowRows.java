@@ -9,7 +9,6 @@ import dev.talma.benchmarks.durable.CpuProbe;
 import dev.talma.benchmarks.durable.DistanceProbe;
 import dev.talma.benchmarks.durable.FirstMinutesProbe;
 import dev.talma.benchmarks.durable.LimitProbe;
-import dev.talma.benchmarks.durable.ResilientCostProbe;
 import dev.talma.benchmarks.durable.ShopProbe;
 import dev.talma.benchmarks.durable.SignalsProbe;
 import dev.talma.benchmarks.durable.WorkflowProbe;
@@ -27,7 +26,6 @@ final class WorkflowRows {
   static Stream<Row> all() {
     return Stream.of(
         rates(),
-        resilientCost(),
         firstMinutes(),
         shop(),
         cpu(),
@@ -69,23 +67,6 @@ final class WorkflowRows {
         new Target.AtLeastRatio(DBOS, ratio),
         new Target.AtLeastRatio(Side.DBOS_25, ratio),
         new Target.AtLeastRatio(DBOS_50, ratio));
-  }
-
-  private static Row resilientCost() {
-    String name = "workflows-resilient";
-    var job =
-        new Job.Probe(
-            ResilientCostProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(6));
-    var limit = new Target.AtMost(110);
-    return new Row(
-        name,
-        "the time of a resilient workflow, in percent of one that is not strict",
-        Row.Group.WORKFLOWS,
-        Row.Processes.ONE,
-        List.of(
-            DurableRows.line(name, job, "many", "resilient ÷ not strict, 200 callers", "%")
-                .target(EVENTS, limit),
-            DurableRows.line(name, job, "one", "  one caller", "%").target(EVENTS, limit)));
   }
 
   private static Row shop() {

@@ -1,6 +1,5 @@
 package dev.talma.benchmarks.durable;
 
-import java.time.Duration;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -38,7 +37,7 @@ select type, name, %d, 'STEP java.lang.String a', to_json(name || '+'), repeat('
               + " select nextval('talma_epoch'), (select body from floor_state as s where s.type = 'three' and s.name = r.name) from r",
           NAMES
               + ", e as (insert into floor_entry (type, name, number, tag, body, times) select 'three', name, 0, 'INPUT java.lang.String input', to_json(name), repeat('1', 17) from r"
-              + " union all select 'three', name, 1, 'MESSAGE !strict WorkflowType.withKeepTrying(Duration.ZERO) ', 'null'::json, repeat('1', 17) from r)"
+              + " union all select 'three', name, 1, 'MESSAGE !strict WorkflowType.strict() ', 'null'::json, repeat('1', 17) from r)"
               + " insert into floor_state (type, name, epoch, revision, wake, changed, body, label, has_work) select 'three', name, 1, 1, now(), now(), %s, 'RUNNING', true from r"
                   .formatted(STATE.formatted(300)),
           STEP.formatted("", "", 2),

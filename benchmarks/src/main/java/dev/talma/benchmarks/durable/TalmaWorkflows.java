@@ -9,25 +9,13 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Workflows of Talma, with the default settings.
 final class TalmaWorkflows implements WorkflowEngine {
-  private final WorkflowType<String, String> type;
+  private final WorkflowType<String, String> type =
+      WorkflowType.resilient("three", String.class, String.class, TalmaWorkflows::three);
   private final ActorSystem system;
 
-  /// Runs `resilient` workflows.
   TalmaWorkflows(Store store) {
-    this(store, WorkflowType.resilient("three", String.class, String.class, TalmaWorkflows::three));
-  }
-
-  private TalmaWorkflows(Store store, WorkflowType<String, String> type) {
-    this.type = type;
     system = ActorSystem.create("workflows", s -> s.withStore(store).withTypes(type.actors()));
     var _ = type.on(system, "none").status(); // returns when the tables exist
-  }
-
-  /// {@return an engine whose workflows are not strict, and do not keep trying}
-  @SuppressWarnings("deprecation") // the baseline for the cost of resilient workflows
-  static TalmaWorkflows nonStrict(Store store) {
-    return new TalmaWorkflows(
-        store, WorkflowType.resilient("three", String.class, String.class, TalmaWorkflows::three));
   }
 
   private static String three(String input, Workflow flow) {

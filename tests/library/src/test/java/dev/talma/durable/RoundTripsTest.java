@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import dev.talma.workflow.StepOptions;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -98,7 +99,7 @@ class RoundTripsTest {
           String.class,
           String.class,
           (input, flow) -> {
-            String result = flow.child(STEPS, "child of " + flow.name(), input).get();
+            String result = flow.child(STEPS, "child of " + flow.name(), input, StepOptions.undo((_, _) -> {})).get();
             tripsAtReturnOfParent = tripsOfActors();
             return result;
           });

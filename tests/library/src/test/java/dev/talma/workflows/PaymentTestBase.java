@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 
-/// The base of tests that let a strict order pay, in memory and on virtual time.
+/// The base of tests that let an order pay, in memory and on virtual time.
 abstract class PaymentTestBase {
   final VirtualTime time = new VirtualTime();
   final List<String> effects = new CopyOnWriteArrayList<>();

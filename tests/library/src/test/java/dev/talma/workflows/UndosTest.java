@@ -444,7 +444,7 @@ class UndosTest extends WorkflowTestBase {
     Map<String, Consumer<Workflow>> misuses =
         Map.of(
             "The name of a step", flow -> flow.run("x".repeat(256), _ -> {}),
-            "The name of a workflow", flow -> flow.child(type, "", "input"),
+            "The name of a workflow", flow -> child(flow, type, "", "input"),
             "no promise", flow -> flow.any(List.of()),
             "time", flow -> flow.sleep("pause", null),
             "withProgress", flow -> flow.progress(1));

@@ -36,7 +36,7 @@ record Deployer(HistoryProgram shop, Database database) {
   }
 
   private void replaceCode() {
-    var next = new HistoryProgram(shop.rules, shop.history, shop.trial); // its judge does not count
+    var next = new HistoryProgram(shop.history, shop.trial); // its judge does not count
     next.isDeployed = true;
     next.renamesField = shop.history.has(Option.RENAMED_FIELD) && database.rehearsals().isPresent();
     next.repair = shop.repair;

@@ -14,6 +14,9 @@ sealed interface Desk {
 
   record GiveBack() implements Desk, Request<Desk, Integer> {}
 
+  /// Is sent outside of a step, and must not arrive.
+  record Stray() implements Desk {}
+
   static ActorType<Desk> type(HistoryProgram shop) {
     return ActorType.of("desk", Desk.class, (String name) -> actor(shop, name))
         .withState(Integer.class)
@@ -38,6 +41,10 @@ sealed interface Desk {
                   take, shop.ledger.apply(key, place, Optional.empty(), shop.ledger.undos(place)));
               shop.judge.applied(place);
             }
+            // A crash can hide whether the first step has begun, and the function then counts as past it.
+            case Stray _ ->
+                shop.judge.require(
+                    !shop.trial.faults().isEmpty(), 3, "%s was sent outside of a step", place);
             case GiveBack back -> {
               shop.ledger.undo(key, place);
               ctx.reply(back, 0);

@@ -1,5 +1,6 @@
 package dev.talma.workflows.laws;
 
+import java.util.stream.Stream;
 import static dev.talma.workflows.laws.Trait.*;
 
 import dev.talma.Backoff;
@@ -43,7 +44,9 @@ final class Execution {
   private final Set<String> freeUndos = new HashSet<>();
   private Optional<Set<String>> beforePivot = Optional.empty();
   private int swallowed;
+  private int received;
   private boolean hasReturned;
+  private boolean hasLetStepFail;
 
   Execution(HistoryProgram shop, Workflow flow) {
     this.shop = shop;
@@ -61,6 +64,10 @@ final class Execution {
     } catch (WorkflowFailedException | WorkflowCancelledException end) {
       own.last = Optional.of(this);
       own.owed.addAll(freeUndos);
+      hasLetStepFail = end instanceof StepFailedException && !own.catchesFailures;
+      if (end instanceof StepFailedException failure && own.catchesFailures) {
+        throw new WorkflowFailedException(failure.reason());
+      }
       throw end;
     }
   }
@@ -74,16 +81,30 @@ final class Execution {
     return hasReturned;
   }
 
+  /// {@return the steps before a pivot that have undos, if the failure of a step has left the function}
+  Stream<String> protectedSteps() {
+    return beforePivot.filter(_ -> hasLetStepFail).stream()
+        .flatMap(Set::stream)
+        .filter(it -> used.containsKey(it) && steps.get(it).is(UNDO));
+  }
+
+  /// {@return the failed steps that rely on the undo of another step}
+  Stream<String> uncompensatedSteps() {
+    return steps.values().stream()
+        .filter(it -> it.is(DECLARED) && !it.is(ASYNC) && !it.hasUndo())
+        .filter(it -> used.containsKey(it.base()) && !used.containsKey(it.name()))
+        .map(Step::name);
+  }
+
   /// Whether the function has never waited for a parallel step that can fail.
   boolean mayFailAfterReturn() {
     return forgotten.stream().anyMatch(step -> shop.service.hasFailed(flow.name(), step));
   }
 
-  /// Whether a strict workflow undoes the step although the workflow does not fail: the step has
+  /// Whether the workflow undoes the step although it does not fail: the step has
   /// failed, or the function has cancelled its promise, and so has not used its result.
   boolean hasGivenUp(String step) {
-    return shop.isStrict()
-        && !used.containsKey(step)
+    return !used.containsKey(step)
         && (cancelled.contains(step) || shop.service.mayHaveEndedAsFailed(flow.name(), step));
   }
 
@@ -98,7 +119,12 @@ final class Execution {
         own.maybeKept.addAll(steps.keySet());
       }
       case Op.Sleep(int seconds) -> sleep(seconds);
-      case Op.Plain.RECEIVE -> listening(true, () -> flow.receive(String.class));
+      case Op.Plain.RECEIVE -> use("", listening(true, () -> flow.receive(String.class)));
+      case Op.Plain.SEND -> {
+        if (!shop.isRepaired()) {
+          flow.system().actor(shop.desks, own.name + " stray").send(new Desk.Stray());
+        }
+      }
       case Op.Plain.FAIL -> {
         if (flow.now().isBefore(shop.repair)) {
           throw new WorkflowFailedException("sold out");
@@ -113,9 +139,7 @@ final class Execution {
 
   private Promise<String> child(String name) {
     String workflow = flow.name() + "." + name;
-    return shop.isStrict()
-        ? flow.child(shop.parts, workflow, name, StepOptions.undo((_, _) -> {}))
-        : flow.child(shop.parts, workflow, name);
+    return flow.child(shop.parts, workflow, name, StepOptions.undo((_, _) -> {}));
   }
 
   private <T> T listening(boolean hasMessage, Supplier<T> wait) {
@@ -216,6 +240,8 @@ final class Execution {
   private void use(String step, Object result) {
     if (result instanceof Integer effect) { // else a child, a message or a timer
       used.put(step, effect);
+    } else if (result.equals(Operator.MESSAGE)) {
+      own.received.accumulateAndGet(++received, Math::max);
     }
   }
 
@@ -244,7 +270,7 @@ final class Execution {
     StepOptions<Object> options = StepOptions.retry(retry);
     if (step.is(WAITS_FOR_HELP)) {
       options = retry.thenWaitForHelp();
-    } else if (shop.isStrict() && !shop.history.has(History.Option.HELP)) {
+    } else if (!shop.history.has(History.Option.HELP)) {
       options = retry.thenFail();
     }
     if (step.is(UNDO)) {
@@ -252,7 +278,7 @@ final class Execution {
     } else if (step.is(DECLARED)) {
       Optional<Step> undone =
           step.hasFreeUndo() ? Optional.of(step) : visit.base().map(_ -> steps.get(step.base()));
-      options = Rerun.declare(options, undone.map(Execution::undoName));
+      options = options.withUndoneBy(undone.stream().map(Execution::undoName).toArray(String[]::new));
     }
     if (step.is(NARROWED) && !shop.isRepaired()) {
       options = options.withLimit(shop.bank().withMaxRunning(1));

@@ -1,5 +1,9 @@
 package dev.talma.workflows.laws;
 
+import static dev.talma.workflows.laws.Op.Plain.SEND;
+import static dev.talma.workflows.laws.Op.catchFailure;
+import static dev.talma.workflows.laws.Trait.LOSES_ANSWER;
+import static dev.talma.workflows.laws.Trait.REFUSED;
 import static dev.talma.workflows.laws.History.Option.*;
 import static dev.talma.workflows.laws.History.Verb.*;
 import static dev.talma.workflows.laws.History.order;
@@ -8,43 +12,31 @@ import static dev.talma.workflows.laws.Op.Plain.*;
 import static dev.talma.workflows.laws.Trait.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.talma.workflows.Rules;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Short histories that have broken a law. Each runs with both kinds of rules. A failure of [LawsTest]
+/// Short histories that have broken a law. A failure of [LawsTest]
 /// prints such a test.
 @Tag("WF-31")
 @Tag("gate")
 class FoundHistoriesTest {
   private static void holds(History history) {
-    for (Rules rules : Rules.values()) {
-      new Laws(rules, Database::memory)
+      new Laws(Database::memory)
           .breach(history)
           .ifPresent(
               breach -> {
-                throw new AssertionError(rules + ": " + history, breach);
+                throw new AssertionError(history.toString(), breach);
               });
-    }
   }
 
   @Test
-  void restartedOrderThatIsCancelledInTheQueueIsRefunded() {
+  void forkedOrderThatIsCancelledInTheQueueIsRefunded() {
     holds(
         order(step("charge", UNDO), RECEIVE)
             .with(ORDER_LIMIT)
             .after(1, PAUSE)
             .after(0, FORK, "", "charge")
-            .after(1, CANCEL));
-  }
-
-  @Test
-  void freeUndoOfEarlierRunIsNotForgotten() {
-    holds(
-        order(step("charge", UNDO_AFTER, LIMITED), step("mail"), RECEIVE)
-            .after(1, PAUSE)
-            .after(0, RESTART)
             .after(1, CANCEL));
   }
 
@@ -66,22 +58,19 @@ class FoundHistoriesTest {
   }
 
   @Test
-  void restartRepeatsStepThatRestsOnAnUndoneOne() {
-    for (Step capture : List.of(step("capture"), step("capture", DECLARED))) {
-      holds(
-          order(step("authorize", UNDO), capture.restingOn("authorize"), FAIL)
-              .after(4, REPAIR)
-              .after(4, RESTART));
-    }
+  void stepThatFailsAfterAPivotWaitsForAnOperator() {
+    holds(order(step("charge", UNDO), pivot("p"), step("ship", REFUSED)).after(4, RETRY));
   }
 
   @Test
-  void restartAfterSkippedUndoPaysOnce() {
-    holds(
-        order(step("charge", UNDO, UNDO_IS_DOWN), FAIL)
-            .after(4, SKIP)
-            .after(1, REPAIR)
-            .after(4, RESTART));
+  void failedStepThatReliesOnAnotherUndoWaitsForAnOperator() {
+    Step capture = step("capture", DECLARED, LOSES_ANSWER).restingOn("authorize");
+    holds(order(step("authorize", UNDO), catchFailure(capture), step("wallet")).after(15, RETRY));
+  }
+
+  @Test
+  void messageOutsideOfAStepIsNotSentByTheReplayOfARollback() {
+    holds(order(step("charge", UNDO, UNDO_IS_DOWN), SEND).after(2, CANCEL).after(15, RETRY));
   }
 
   @Test

@@ -32,7 +32,7 @@ final class Histories {
     this.traits = some(Trait.class, pick(List.of(15, 25, 45)));
     this.verbs = new ArrayList<>(some(Verb.class, 30));
     this.hasChildren = chance(45);
-    verbs.add(pick(List.of(Verb.CANCEL, Verb.RESTART, Verb.FORK)));
+    verbs.add(pick(List.of(Verb.CANCEL, Verb.CANCEL, Verb.FORK)));
     Stream.of(ASYNC, SLOW, LIMITED, DOWN).filter(_ -> chance(30)).forEach(traits::add);
   }
 
@@ -101,7 +101,7 @@ final class Histories {
     } else if (dice < 72) {
       return Op.sleep(pick(List.of(0, 5, 20, 20, Execution.LONG_SLEEP)));
     } else if (dice < 76) {
-      return Op.Plain.RECEIVE;
+      return chance(75) ? Op.Plain.RECEIVE : Op.Plain.SEND;
     } else if (dice < 82) {
       return Op.Plain.FAIL;
     } else if (dice < 86) {
@@ -189,7 +189,7 @@ final class Histories {
               .map(op -> op instanceof Step step ? step.name() : "#" + random.nextInt(2, 8))
               .toList();
       actions.add(new Action(pick(DELAYS), verb, child, verb == Verb.FORK ? pick(steps) : ""));
-      if ((verb == Verb.RESTART || verb == Verb.FORK) && chance(50)) {
+      if (verb == Verb.FORK && chance(50)) {
         actions.add(new Action(random.nextInt(3), Verb.CANCEL, child, ""));
       }
     }
@@ -199,7 +199,7 @@ final class Histories {
     }
     if (chance(35)) {
       actions.add(new Action(pick(DELAYS), Verb.REPAIR, "", ""));
-      actions.add(new Action(pick(DELAYS), Verb.RESTART, "", ""));
+      actions.add(new Action(pick(DELAYS), Verb.FORK, "", "#" + random.nextInt(3, 8)));
     }
     return actions;
   }

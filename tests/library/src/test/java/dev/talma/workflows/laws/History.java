@@ -31,7 +31,6 @@ record History(List<Op> body, Set<Option> options, List<Action> actions, long se
   enum Verb {
     CANCEL,
     RETRY,
-    RESTART,
     FORK,
     SKIP,
     DELIVER,

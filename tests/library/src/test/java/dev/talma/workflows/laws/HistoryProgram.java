@@ -4,7 +4,6 @@ import dev.talma.ActorType;
 import dev.talma.testkit.Trial;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.WorkflowType;
-import dev.talma.workflows.Rules;
 import dev.talma.workflows.laws.History.Option;
 import dev.talma.workflows.laws.History.Verb;
 import java.time.Duration;
@@ -24,7 +23,6 @@ final class HistoryProgram {
   private static final Limit NEW_BANK = Limit.of("new-bank").withMaxRunning(2);
   static final Limit ORDERS = Limit.of("orders").withMaxRunning(1);
 
-  final Rules rules;
   final History history;
   final Trial trial;
   final Ledger ledger = new Ledger();
@@ -55,8 +53,7 @@ final class HistoryProgram {
   final AtomicInteger orderBound = new AtomicInteger(1);
   volatile boolean isOver;
 
-  HistoryProgram(Rules rules, History history, Trial trial) {
-    this.rules = rules;
+  HistoryProgram(History history, Trial trial) {
     this.history = history;
     this.trial = trial;
     this.service = new Service(this, trial);
@@ -72,9 +69,7 @@ final class HistoryProgram {
                 String.class,
                 String.class,
                 (child, flow) -> new Execution(this, flow).run(history.bodyOf(child)))
-            .withMessages(String.class);
-    type = rules.applyTo(type);
-    type = history.has(Option.HELP) ? type.withKeepTrying(Duration.ZERO) : type;
+            .withKeepTrying(Duration.ZERO).withMessages(String.class);
     type = history.has(Option.MAX_RUNNING) ? type.withMaxRunning(1) : type;
     return hasOrderLimit(sample) ? type.withLimit(_ -> ORDERS) : type;
   }
@@ -102,7 +97,7 @@ final class HistoryProgram {
     List<ActorType<?>> types = new ArrayList<>();
     workflowTypes().forEach(it -> types.add(it.actors()));
     limits().forEach(it -> types.add(it.actors()));
-    if (uses(Trait.ASK)) {
+    if (uses(Trait.ASK) || Op.all(history.body()).anyMatch(Op.Plain.SEND::equals)) {
       types.add(desks);
     }
     return types;
@@ -132,10 +127,6 @@ final class HistoryProgram {
     return workflow.contains(".") ? parts : orders;
   }
 
-  boolean isStrict() {
-    return rules == Rules.STRICT;
-  }
-
   boolean isRepaired() {
     return !repair.equals(Instant.MAX);
   }
@@ -161,7 +152,7 @@ final class HistoryProgram {
   boolean mustMeetDeadline(Judge.Case own) {
     return history.has(Option.DEADLINE)
         && !own.name.contains(".")
-        && !own.isRestarted
+        && !own.isForked
         && Op.all(history.body()).noneMatch(Op.Pivot.class::isInstance);
   }
 

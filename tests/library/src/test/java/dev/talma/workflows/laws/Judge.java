@@ -1,5 +1,6 @@
 package dev.talma.workflows.laws;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflows.laws.Ledger.Place;
 import java.util.ArrayList;
@@ -39,15 +40,22 @@ final class Judge {
     /// The steps whose undo the operator has given up.
     final Set<String> waived = ConcurrentHashMap.newKeySet();
 
+    /// How many messages the workflow has confirmed, and how many its function has received.
+    final AtomicInteger confirmed = new AtomicInteger();
+
+    final AtomicInteger received = new AtomicInteger();
+
     volatile boolean isPastPivot;
     volatile boolean hasUndone;
-    volatile boolean hasRunFreeUndo;
 
     /// Whether the operator has let the undos run in spite of a child.
     volatile boolean ignoresChildren;
 
     volatile boolean isCancelled;
-    volatile boolean isRestarted;
+    volatile boolean isForked;
+
+    /// Whether a deploy lets the function turn the failure of a step into its own.
+    volatile boolean catchesFailures;
 
     Case(String name) {
       this.name = name;
@@ -100,9 +108,7 @@ final class Judge {
       require(
           !own.isChildOf(parent)
               || !parent.hasUndone
-              || parent.ignoresChildren
-              || parent.isRestarted
-              || own.isRestarted,
+              || parent.ignoresChildren,
           4,
           "%s goes on past its pivot, after its parent has undone a step",
           own.name);
@@ -126,7 +132,6 @@ final class Judge {
           !child.isChildOf(own)
               || !child.isPastPivot
               || child.last.isPresent()
-              || child.isRestarted
               || own.ignoresChildren,
           4,
           "%s of %s is undone while its child %s is past its pivot",
@@ -172,7 +177,24 @@ final class Judge {
   /// @param excused the steps that are outside of the laws
   void ended(String workflow, Phase phase, Set<String> excused) {
     Case own = of(workflow);
+    if (phase == Phase.FAILED) {
+      List<String> kept = own.last.stream().flatMap(Execution::protectedSteps).toList();
+      require(
+          kept.stream().allMatch(it -> ledger.standingAt(new Place(workflow, it)) == 0),
+          2,
+          "a step has made %s fail, although a pivot protects %s",
+          workflow,
+          kept);
+    }
     if (phase == Phase.DONE) {
+      for (String step : own.last.orElseThrow().uncompensatedSteps().toList()) {
+        require(
+            ledger.standingAt(new Place(workflow, step)) == 0 || own.waived.contains(step),
+            1,
+            "%s is DONE, and no operator has heard of the effect of the failed %s",
+            workflow,
+            step);
+      }
       own.last
           .orElseThrow()
           .used()

@@ -3,7 +3,6 @@ package dev.talma.workflows.laws;
 import dev.talma.testkit.ExpectationError;
 import dev.talma.testkit.Fault;
 import dev.talma.testkit.Simulation;
-import dev.talma.workflows.Rules;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -11,7 +10,7 @@ import java.util.concurrent.Callable;
 /// Runs histories on a kind of store.
 ///
 /// @param stores makes an empty store
-record Laws(Rules rules, Callable<Database> stores) {
+record Laws(Callable<Database> stores) {
   Laws {
     Deployer.compileReleases();
   }
@@ -22,7 +21,7 @@ record Laws(Rules rules, Callable<Database> stores) {
         Simulation.defaults().withSeed(history.seed()).withPatience(Duration.ofSeconds(50));
     try {
       (history.seed() == 0 ? simulation.without(Fault.values()) : simulation)
-          .check(trial -> new HistoryProgram(rules, history, trial).run(stores.call()));
+          .check(trial -> new HistoryProgram(history, trial).run(stores.call()));
       return Optional.empty();
     } catch (ExpectationError failure) {
       return Optional.of(failure);

@@ -2,7 +2,6 @@ package dev.talma.workflows.laws;
 
 import dev.talma.support.Rounds;
 import dev.talma.support.TestPostgres;
-import dev.talma.workflows.Rules;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
@@ -35,7 +34,7 @@ class LawsTest {
 
   @Test
   void lawsHoldForAFewHistories() {
-    var laws = new Laws(Rules.ofThisRun(), Database::memory);
+    var laws = new Laws(Database::memory);
     LongStream.range(FIRST, FIRST + 10).forEach(seed -> laws.check(Histories.of(seed)));
   }
 
@@ -66,7 +65,7 @@ class LawsTest {
   }
 
   private static void check(String store, long first, int count, Callable<Database> stores) {
-    var laws = new Laws(Rules.ofThisRun(), stores);
+    var laws = new Laws(stores);
     long end = System.nanoTime() + TIME.toNanos();
     long histories =
         LongStream.iterate(

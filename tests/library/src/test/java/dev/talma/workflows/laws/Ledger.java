@@ -72,13 +72,4 @@ final class Ledger {
   synchronized long standingAt(Place place) {
     return standing.stream().filter(it -> effects.get(it).place.equals(place)).count();
   }
-
-  /// {@return the steps of a workflow that have had an effect}
-  synchronized List<Place> placesOf(String workflow) {
-    return effects.stream()
-        .map(Effect::place)
-        .filter(it -> it.workflow.equals(workflow))
-        .distinct()
-        .toList();
-  }
 }

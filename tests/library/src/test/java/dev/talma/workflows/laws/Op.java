@@ -85,6 +85,8 @@ sealed interface Op {
 
   enum Plain implements Op {
     RECEIVE,
+    /// Sends a message outside of a step until the repair.
+    SEND,
     /// Throws a `WorkflowFailedException` in the first run.
     FAIL
   }

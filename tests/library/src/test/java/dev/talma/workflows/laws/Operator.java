@@ -1,5 +1,7 @@
 package dev.talma.workflows.laws;
 
+import java.util.Set;
+import dev.talma.durable.ParkedWork;
 import dev.talma.ActorSystem;
 import dev.talma.testkit.Trial;
 import dev.talma.workflow.Limit;
@@ -22,6 +24,8 @@ import java.util.regex.Pattern;
 /// Carries out the actions of a history. Then it does what each stuck workflow advises, until all
 /// have ended.
 final class Operator {
+  static final String MESSAGE = "go";
+
   private static final Pattern UNDO =
       Pattern.compile("the undo \"([^\"]+)\" (?:keeps failing|waits for help)");
   private static final Duration LOOK = Duration.ofSeconds(15);
@@ -69,25 +73,16 @@ final class Operator {
     judge.check();
     String workflow = action.child().isEmpty() ? "1" : nameOf(action.child());
     Judge.Case own = judge.of(workflow);
-    // The laws of strict workflows do not cover a restart or a fork.
-    boolean isBeyondLaws =
-        shop.isStrict() && (action.verb() == Verb.RESTART || action.verb() == Verb.FORK);
-    switch (isBeyondLaws ? Verb.RETRY : action.verb()) {
+    switch (action.verb()) {
       case CANCEL -> {
         own.isCancelled = true;
         ask(workflow, WorkflowHandle::cancel);
       }
       case RETRY -> ask(workflow, WorkflowHandle::retry);
-      case RESTART -> {
-        own.isRestarted = true;
-        ask(system -> new Rerun(shop, own, system, handle(system, workflow)).restart());
-      }
       case FORK -> {
-        own.isRestarted = true;
+        own.isForked = true;
         String name = forks.getOrDefault(workflow, workflow) + "+";
-        ask(
-            system ->
-                new Rerun(shop, own, system, handle(system, workflow)).fork(name, action.step()));
+        ask(workflow, it -> it.withOverride().fork(name, action.step()));
         if (trial.request(it -> shop.typeOf(name).on(it, name).status()).phase()
             != Phase.NOT_STARTED) {
           forks.put(workflow, name);
@@ -122,7 +117,9 @@ final class Operator {
 
   private void deliver(String workflow) {
     String id = "message " + ++messages;
-    ask(workflow, it -> it.deliver(id, "go"));
+    if (ask(workflow, it -> it.deliver(id, MESSAGE))) {
+      judge.of(workflow).confirmed.incrementAndGet();
+    }
   }
 
   private void pause(boolean isPaused) {
@@ -146,6 +143,7 @@ final class Operator {
     }
     Judge.Case own = judge.of(workflow);
     own.ignoresChildren |= detail.contains("part:");
+    own.waived.add(undo.group(1));
     for (String step : own.owed) {
       if (detail.matches("(?s).*\"(free )?" + step + "\".*") || detail.contains("may have begun")) {
         own.waived.add(step);
@@ -174,6 +172,7 @@ final class Operator {
         phases.keySet().stream()
             .filter(name -> phases.get(name) == Phase.FAILED)
             .forEach(name -> judge.failedAt(name, detailOf(name)));
+        discardUnreadMessages(phases.keySet());
         return phases;
       }
       phases.forEach(
@@ -192,6 +191,28 @@ final class Operator {
     }
   }
 
+  /// Each confirmed message was received, or is parked. An outage can delay the parking.
+  private void discardUnreadMessages(Set<String> workflows) {
+    Instant end = trial.clock().instant().plus(PATIENCE);
+    for (String workflow : workflows) {
+      Judge.Case own = judge.of(workflow);
+      int unread = own.confirmed.get() - own.received.get();
+      while (parkedFor(workflow).size() < unread && trial.clock().instant().isBefore(end)) {
+        trial.sleep(LOOK);
+      }
+      List<ParkedWork.Item> parked = parkedFor(workflow);
+      judge.require(parked.size() >= unread, 6, "%s has lost a confirmed message", workflow);
+      parked.forEach(it -> trial.submit(system -> system.parkedWork().discard(it.id())));
+    }
+  }
+
+  private List<ParkedWork.Item> parkedFor(String workflow) {
+    return trial.request(system -> system.parkedWork().list(1_000)).stream()
+        .filter(it -> it.receiver().name().replace("+", "").equals(workflow))
+        .filter(it -> it.error().contains("has not read"))
+        .toList();
+  }
+
   private Map<String, Phase> phases(ActorSystem system) {
     Map<String, Phase> phases = new TreeMap<>();
     for (var type : shop.workflowTypes()) {
@@ -207,11 +228,21 @@ final class Operator {
     return phases;
   }
 
+  /// A function cannot catch the failure of a parallel step that it never awaits.
+  private void endAfterPivot(String workflow) {
+    Judge.Case own = judge.of(workflow);
+    own.catchesFailures = true;
+    boolean hasReturned = own.last.orElseThrow().hasReturned();
+    ask(workflow, hasReturned ? WorkflowHandle::abandon : WorkflowHandle::retry);
+  }
+
   private void help(String workflow) {
     String detail = detailOf(workflow);
-    if (detail.contains("\"earlier run\"")
-        || detail.contains("point of no return")
-        || detail.contains("by hand, and skip")) {
+    if (detail.contains("has failed after the point of no return")) {
+      endAfterPivot(workflow);
+      return;
+    }
+    if (detail.contains("by hand, and skip")) {
       skip(workflow, detail);
       return;
     }

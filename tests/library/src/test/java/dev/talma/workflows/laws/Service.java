@@ -28,14 +28,12 @@ final class Service {
   private final HistoryProgram shop;
   private final Trial trial;
   private final Network network;
-  private final Map<Place, String> lastKeys = new ConcurrentHashMap<>();
   private final Set<Place> hung = ConcurrentHashMap.newKeySet();
   private final Set<Place> failed = ConcurrentHashMap.newKeySet();
 
   /// The latest attempt of each step, until it has succeeded in time.
   private final Map<Place, Object> unsettled = new ConcurrentHashMap<>();
 
-  private final Set<Place> undeclared = ConcurrentHashMap.newKeySet();
 
   /// The simulation puts its faults in front of this call.
   public interface Network {
@@ -80,18 +78,6 @@ final class Service {
         && (unsettled.containsKey(new Place(workflow, step)) || !trial.faults().isEmpty());
   }
 
-  /// Whether a step rests on another one without saying so, and may have no stored result.
-  boolean mayHaveHiddenBase(Place place) {
-    return undeclared.contains(place) && (failed.contains(place) || !trial.faults().isEmpty());
-  }
-
-  /// Whether the key of a step has had its effect, and that effect is gone. An attempt that is
-  /// still on its way has had none yet.
-  boolean isTakenBack(Place place) {
-    return shop.ledger.standingAt(place) == 0
-        && Optional.ofNullable(lastKeys.get(place)).map(shop.ledger::knows).orElse(true);
-  }
-
   void mayAsk(Visit visit) {
     if (visit.step.is(UNDO)) {
       visit.own.owed.add(visit.step.name());
@@ -101,12 +87,8 @@ final class Service {
   Workflow.Step<Integer> code(Visit visit) {
     return key -> {
       mayAsk(visit);
-      lastKeys.put(visit.place(), key);
       visit.own.owed.addAll(visit.freeUndos);
       visit.beforePivot.ifPresent(before -> shop.judge.pivotIsStored(visit.own, before));
-      if (visit.base.isPresent() && !visit.step.is(DECLARED)) {
-        undeclared.add(visit.place());
-      }
       Object attempt = new Object();
       unsettled.put(visit.place(), attempt);
       boolean hangs = visit.step.is(HANGS) && !hung.contains(visit.place());
@@ -152,9 +134,6 @@ final class Service {
   void undo(Visit visit, Execution execution, String key) throws IOException {
     Step step = visit.step;
     shop.judge.undoBegins(visit.own, execution, step.name());
-    if (step.hasFreeUndo()) {
-      visit.own.hasRunFreeUndo = true;
-    }
     work(visit, step.is(UNDO), false);
     if (step.is(UNDO_IS_DOWN) && !shop.isRepaired()) {
       throw new WorkflowFailedException("the undo is down");

@@ -1,56 +1,61 @@
 package dev.talma.workflows.orders;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// One generated history: the order pays its items, waits, checks the stock, and ships.
+/// One generated history of a program: the order pays its items, waits, checks the stock, and
+/// ships.
 ///
-/// @param cancelledAt the item during whose payment the customer cancels; -1 for none
+/// @param pivotAt the order passes a pivot before the item with this number, if there is one
+/// @param hasMail whether the order starts an independent child, which has a pivot and may fail
+/// @param swallows whether a library catches the cancellation
+/// @param startsOver whether the operator lets the order start over if it fails or is cancelled
+/// @param rejects whether a declined card throws a `StepRejectedException`
+/// @param refundsByKey whether an undo finds its payment by the key of its step
+/// @param compensates whether `flow.compensate()` follows each fallback
 record Order(
     String name,
-    Origin origin,
-    List<Item> items,
+    List<Payment> items,
+    int pivotAt,
     Stock stock,
-    Place shipping,
+    boolean shipsInChild,
     boolean hasBadAddress,
-    int cancelledAt,
-    List<Action> actions) {
-  enum Origin {
-    HANDLE,
-    ACTOR,
-    SQL
+    boolean hasMail,
+    boolean swallows,
+    boolean startsOver,
+    List<Action> actions,
+    boolean rejects,
+    boolean refundsByKey,
+    boolean compensates) {
+
+  /// How an item is paid.
+  ///
+  /// @param child what the child does; empty for a step
+  record Payment(Card card, Use use, Optional<Child> child) {}
+
+  /// What the bank does with the card, or how the child ends.
+  enum Card {
+    ACCEPTED,
+    DECLINED,
+    /// The money has moved, and the call fails nevertheless.
+    LOST
   }
 
-  enum Way {
-    PLAIN,
+  /// What the function does with the call. After a failure or a timeout, it pays from the wallet.
+  enum Use {
+    AT_ONCE,
     PARALLEL,
-    /// The card is declined until the repair, and the function falls back on an invoice.
-    FALLBACK,
-    /// As `FALLBACK`, but the card's provider is down.
-    FAILOVER,
-    /// A loop tries the card. The first try is declined until the repair.
-    LOOP,
-    /// The result of a step chooses the provider, and changes with the repair.
-    BRANCH,
-    /// A step draws the id by which the undo names the payment.
-    DRAWN_ID,
-    /// The customer pays only the first checkout, and a message says so.
-    WEBHOOK,
-    TRANSACTION
+    /// Awaited after the later items, and after a pivot between them.
+    LATE,
+    /// Cancelled if a timer wins.
+    TIMED,
+    NEVER_AWAITED
   }
 
-  enum Place {
-    INLINE,
-    /// In an awaited child, with a `flow.undo` after it.
-    CHILD,
-    GRANDCHILD,
-    /// In a child with a tied undo, which is awaited after the wait.
-    TIED_CHILD,
-    /// As `CHILD`, but awaited after the wait.
-    LATE_CHILD
-  }
+  record Child(Payment payment, Pivot pivot) {}
 
   /// What the check of the stock finds until the repair.
   enum Stock {
@@ -62,66 +67,62 @@ record Order(
   enum Verb {
     CANCEL,
     RETRY,
-    RESTART,
-    FORK,
     START_AGAIN,
-    RESTART_CHILD,
-    FORK_CHILD
+    FORK
   }
 
-  record Item(Way way, Place place) {}
-
   /// @param delay the seconds since the action before
-  /// @param choice chooses the entry of a fork, and the child
-  record Action(int delay, Verb verb, int choice) {}
+  record Action(int delay, Verb verb) {}
+
+  enum Pivot {
+    NONE,
+    BEFORE,
+    AFTER
+  }
 
   static Order of(long seed) {
     var random = new SplittableRandom(seed);
-    boolean hasChildren = random.nextInt(3) > 0;
-    List<Item> items =
-        Stream.generate(() -> pick(random, Way.values()))
-            .distinct()
-            .limit(random.nextInt(1, 4))
-            .map(way -> new Item(way, hasChildren ? pick(random, Place.values()) : Place.INLINE))
-            .toList();
+    List<Payment> items =
+        Stream.generate(() -> payment(random, 0)).limit(random.nextInt(1, 4)).toList();
+    Verb[] verbs = {Verb.CANCEL, Verb.CANCEL, Verb.RETRY, Verb.START_AGAIN, Verb.FORK};
     List<Action> actions =
         Stream.generate(
                 () ->
                     new Action(
-                        1 << random.nextInt(6),
-                        pick(
-                            random,
-                            random.nextBoolean()
-                                ? Verb.values()
-                                : new Verb[] {Verb.CANCEL, Verb.RESTART}),
-                        random.nextInt(6)))
-            .limit(random.nextInt(5))
+                        1 << random.nextInt(6), pick(random, verbs)))
+            .limit(random.nextInt(4))
             .toList();
     return new Order(
-        "o" + seed,
-        pick(random, Origin.values()),
+        "s" + seed,
         items,
+        random.nextInt(3) == 0 ? random.nextInt(items.size() + 1) : Integer.MAX_VALUE,
         pick(random, Stock.values()),
-        Place.values()[hasChildren ? random.nextInt(3) : 0],
+        random.nextBoolean(),
         random.nextInt(4) == 0,
-        random.nextInt(5) == 0 ? random.nextInt(items.size()) : -1,
-        actions);
+        random.nextInt(3) == 0,
+        random.nextInt(3) == 0,
+        random.nextBoolean(),
+        actions,
+        random.nextBoolean(),
+        random.nextBoolean(),
+        random.nextBoolean());
+  }
+
+  private static Payment payment(RandomGenerator random, int depth) {
+    Use use = pick(random, Use.values());
+    Card card =
+        use == Use.NEVER_AWAITED || random.nextBoolean()
+            ? Card.ACCEPTED
+            : pick(random, Card.values());
+    return new Payment(
+        card,
+        use,
+        depth < 2 && random.nextInt(2 + depth) == 0
+            ? Optional.of(new Child(payment(random, depth + 1), pick(random, Pivot.values())))
+            : Optional.empty());
   }
 
   private static <T> T pick(RandomGenerator random, T[] values) {
     return values[random.nextInt(values.length)];
-  }
-
-  /// {@return this order without actions, and with all its steps at one place}
-  Order movedTo(Place place) {
-    return new Order(
-        name + place,
-        origin,
-        items.stream().map(it -> new Item(it.way, place)).toList(),
-        stock,
-        place,
-        hasBadAddress,
-        cancelledAt,
-        List.of());
   }
 }

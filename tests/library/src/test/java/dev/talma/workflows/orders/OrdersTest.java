@@ -1,5 +1,6 @@
 package dev.talma.workflows.orders;
 
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
@@ -14,7 +15,6 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Fault;
 import dev.talma.testkit.Simulation;
 import dev.talma.testkit.Trial;
-import dev.talma.workflows.orders.StrictOrdersTest.AfterRetries;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,9 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.sqlite.SQLiteDataSource;
 
-/// Runs generated orders. `-Dtalma.rounds=25` runs 5,000 of each mode in memory. So does, in less time,
+/// Runs generated orders. `-Dtalma.rounds=25` runs 5,000 in memory. So does, in less time,
 /// `-Dtalma.rounds=5 -Dtalma.orders=100`, where more orders share each fault.
 @Tag("WF-31")
 @Tag("long")
@@ -43,56 +42,60 @@ class OrdersTest {
   private static final long FIRST = (Long.getLong("talma.seed", 1) - 1) * 1_000_000 + 1;
   private static final int ROUNDS = Integer.getInteger("talma.rounds", 1);
 
-  static final int AT_ONCE = Integer.getInteger("talma.orders", 20);
+  private static final int AT_ONCE = Integer.getInteger("talma.orders", 20);
 
-  @TempDir Path folder;
+  /// What a step does after its last regular attempt.
+  enum AfterRetries {
+    WAITS_FOR_HELP,
+    KEEPS_TRYING
+  }
 
   /// A single round runs a sample of its ten seeds.
-  static LongStream trials() {
+  private static LongStream seeds() {
     return ROUNDS == 1
         ? LongStream.of(FIRST, FIRST + 3, FIRST + 6)
         : LongStream.range(FIRST, FIRST + 10L * ROUNDS);
   }
 
-  static LongStream fewTrials() {
-    return trials().limit(ROUNDS);
+  /// The set-ups take turns, whatever the seeds are.
+  static Stream<Arguments> trials() {
+    long[] seeds = seeds().toArray();
+    AfterRetries[] setups = AfterRetries.values();
+    return IntStream.range(0, seeds.length)
+        .mapToObj(i -> Arguments.of(setups[i % setups.length], seeds[i]));
   }
 
-  static Stream<Arguments> fewStrictTrials() {
-    return StrictOrdersTest.strictTrials().limit(ROUNDS);
+  static Stream<Arguments> fewTrials() {
+    return trials().limit(ROUNDS);
   }
 
   private static List<Order> orders(long trial, int count) {
     return LongStream.range(0, count).mapToObj(i -> Order.of(trial * 100 + i)).toList();
   }
 
-  static Simulation simulation(long seed) {
+  private static Simulation simulation(long seed) {
     return Simulation.defaults().withSeed(seed).withPatience(Duration.ofMinutes(5));
-  }
-
-  private List<Books.Balance> runInMemory(Trial trial, List<Order> orders) {
-    var accounts = new SQLiteDataSource();
-    accounts.setUrl(
-        "jdbc:sqlite:"
-            + folder.resolve(UUID.randomUUID() + ".db")
-            + "?synchronous=OFF&transaction_mode=IMMEDIATE&busy_timeout=30000");
-    var market = new Market(trial, orders, accounts, false);
-    trial.start(new MemoryStore(), market.types());
-    return market.run();
   }
 
   @ParameterizedTest
   @MethodSource("trials")
-  void customerPaysForWhatShipsInMemory(long seed) {
+  @Tag("WF-33")
+  void orderIsPaidRightWithoutNeedlessHelp(AfterRetries afterRetries, long seed) {
     simulation(seed)
         .withFaults(8, 3 * AT_ONCE)
-        .check(trial -> runInMemory(trial, orders(seed, AT_ONCE)));
+        .check(
+            trial -> {
+              var market =
+                  new Market(trial, orders(seed, AT_ONCE), afterRetries == AfterRetries.KEEPS_TRYING);
+              trial.start(new MemoryStore(), market.types());
+              market.run();
+            });
   }
 
   @ParameterizedTest
-  @MethodSource("fewStrictTrials")
+  @MethodSource("fewTrials")
   @Tag("WF-33")
-  void strictOrderIsPaidRightOnTwoNodes(AfterRetries afterRetries, long seed) throws SQLException {
+  void orderIsPaidRightOnTwoNodes(AfterRetries afterRetries, long seed) throws SQLException {
     var _ = TestPostgres.newSchema(); // skips the test if there is no PostgreSQL
     simulation(seed)
         .withFaults(4, 150)
@@ -100,9 +103,9 @@ class OrdersTest {
             trial -> {
               DataSource source = TestPostgres.newSchema();
               var market =
-                  new StrictMarket(
+                  new Market(
                       trial,
-                      StrictOrdersTest.strictOrders(seed + 500_000, 30),
+                      orders(seed + 500_000, 30),
                       afterRetries == AfterRetries.KEEPS_TRYING);
               startNodes(trial, source, market.types());
               market.run();
@@ -119,43 +122,5 @@ class OrdersTest {
                 types,
                 Optional.of(Nodes.Engine.POSTGRES),
                 2));
-  }
-
-  @ParameterizedTest
-  @MethodSource("fewTrials")
-  void movingStepsIntoChildrenLeavesTheBalance(long seed) {
-    List<Order> all =
-        Stream.of(Order.Place.INLINE, Order.Place.CHILD)
-            .flatMap(place -> orders(seed, 30).stream().map(it -> it.movedTo(place)))
-            .toList();
-    simulation(seed)
-        .without(Fault.values())
-        .check(
-            trial -> {
-              List<Books.Balance> balances = runInMemory(trial, all);
-              assertEquals(balances.subList(0, 30), balances.subList(30, 60));
-            });
-  }
-
-  @ParameterizedTest
-  @MethodSource("fewTrials")
-  void customerPaysForWhatShipsOnTwoNodes(long seed) throws SQLException {
-    var _ = TestPostgres.newSchema(); // skips the test if there is no PostgreSQL
-    simulation(seed)
-        .withFaults(4, 150)
-        .check(
-            trial -> {
-              DataSource source = TestPostgres.newSchema();
-              var market = new Market(trial, orders(seed + 500_000, 50), source, true);
-              // SQL can start orders even if a fault hits the first nodes at once.
-              try (var _ =
-                  ActorSystem.create(
-                      "setup",
-                      it -> it.withStore(Stores.postgres(source)).withTypes(market.types()))) {
-                Await.until("SQL knows the type", Nodes.LONG, market.accounts::takesCalls);
-              }
-              startNodes(trial, source, market.types());
-              market.run();
-            });
   }
 }

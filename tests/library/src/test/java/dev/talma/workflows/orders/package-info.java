@@ -2,8 +2,7 @@
 /// did it ship?
 ///
 /// An [Order] is a generated program with the actions of its [Clerk]. A [Market] runs many orders
-/// under the faults of a simulation. The [Books] count over all children, runs and forks. The classes
-/// whose names begin with `Strict` do the same for strict workflows.
+/// under the faults of a simulation. The [Books] count over all children and new starts.
 @NullMarked
 package dev.talma.workflows.orders;
 

@@ -139,6 +139,13 @@ public final class Run {
     }
   }
 
+  /// Says that no attempt of the current call has had an effect, so that new code may make another call.
+  synchronized void retractCall() {
+    if (!isCutOff()) {
+      updateBuffer.markNextNotBegun();
+    }
+  }
+
   synchronized void publish(Encoded progress) {
     if (!isCutOff()) {
       updateBuffer.publish(progress);

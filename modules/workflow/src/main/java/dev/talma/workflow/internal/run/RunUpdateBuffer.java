@@ -42,10 +42,14 @@ final class RunUpdateBuffer {
   void add(Entry entry) {
     entries.add(entry);
     if (entry.call().kind().isOfFunction()) {
-      next = Next.NOT_BEGUN;
-      begun = Optional.empty();
-      endStep();
+      markNextNotBegun();
     }
+  }
+
+  void markNextNotBegun() {
+    next = Next.NOT_BEGUN;
+    begun = Optional.empty();
+    endStep();
   }
 
   void publish(Encoded progress) {

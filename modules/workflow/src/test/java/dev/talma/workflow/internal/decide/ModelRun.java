@@ -16,7 +16,6 @@ import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.RunReport;
 import dev.talma.workflow.internal.model.RunUpdate;
-import dev.talma.workflow.internal.model.Uncompensated;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -99,7 +98,7 @@ final class ModelRun implements RunUpdate.StepCode {
       beginAttempt(pending.orElseThrow().toCall());
     } else if (cancels.isCancelled() || place == world.script.size()) {
       End end = End.without(cancels.isCancelled() ? Phase.CANCELLED : Phase.DONE, "");
-      endWith(new RunReport.Finished(end, Map.of(), Uncompensated.NONE));
+      endWith(new RunReport.Finished(end, Map.of(), Optional.empty()));
     } else if (world.script.get(place).kind() == Kind.ASYNC) {
       add(world.script.get(place));
       openSteps().forEach(it -> codes.put(it, this));

@@ -100,7 +100,6 @@ final class ModelWorld implements WorkflowTypeRules.Values {
             Optional.empty(),
             Duration.ofDays(30),
             Duration.ofSeconds(10),
-            false,
             this);
     List<Kind> kinds =
         List.of(Kind.STEP, Kind.STEP, Kind.SLEEP, Kind.RECEIVE, Kind.ASYNC, Kind.ASYNC, Kind.JOIN);

@@ -28,19 +28,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The rules of strict workflows for steps, cancellations and modes.
+/// The rules of workflows for steps and cancellations.
 @ParameterizedClass
 @MethodSource("setups")
 @Tag("WF-33")
-class StrictTest extends WorkflowTestBase {
+class FiveRulesTest extends WorkflowTestBase {
   private final Gate gate = Gate.closed("step", PATIENCE);
-  private final WorkflowType<String, String> plain = type;
   private volatile boolean isDown = true;
-
-  @BeforeEach
-  void beStrict() {
-    type = type.withKeepTrying(Duration.ZERO);
-  }
 
   @AfterEach
   void openGate() {
@@ -185,7 +179,11 @@ class StrictTest extends WorkflowTestBase {
                   },
                   refund());
           flow.pivot("accepted");
-          return card.get();
+          try {
+            return card.get();
+          } catch (StepFailedException failure) {
+            throw new WorkflowFailedException(failure.reason());
+          }
         });
     gate.awaitArrival();
     gate.open();
@@ -230,54 +228,6 @@ class StrictTest extends WorkflowTestBase {
         });
     await(Phase.WAITING, "Note");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
-  }
-
-  @Test
-  void workflowKeepsTheModeOfItsStart() {
-    code =
-        (_, flow) -> {
-          flow.receive(Note.class);
-          return flow.step("ship", String.class, Retry.upTo(1), _ -> call("ship"));
-        };
-    job("strict").start("in");
-    crash();
-    type = plain;
-    job("plain").start("in");
-    job("strict").deliver("1", new Note("go"));
-    await(job("strict"), Phase.STUCK, "waits for help");
-    crash();
-    type = plain.withKeepTrying(Duration.ZERO);
-    job("plain").deliver("1", new Note("go"));
-    await(job("plain"), Phase.FAILED, "down");
-  }
-
-  @Test
-  void restartAndForkNeedAnOverrideAndKeepTheMode() {
-    start((_, flow) -> flow.step("ship", String.class, Retry.upTo(1), _ -> call("ship")));
-    await(Phase.STUCK, "waits for help");
-    assertContains(
-        "laws of workflows do not cover",
-        assertThrows(IllegalStateException.class, job()::restart));
-    assertThrows(IllegalStateException.class, () -> job().restart(Set.of(), Set.of("ship")));
-    assertThrows(IllegalStateException.class, () -> job().fork("2", "ship"));
-    var restart = Intervention.restart(new ActorId("job", "1"), "test");
-    assertFalse(restart.carryOut(system()));
-
-    assertEquals(Optional.empty(), restart.withOverride().attempt(system()));
-    await(Phase.STUCK, "waits for help");
-    await(job().withOverride().fork("2", "ship"), Phase.STUCK, "waits for help");
-  }
-
-  @Test
-  void otherWorkflowNamesTheFailedCallWhoseUndoIsUnused() {
-    type = plain;
-    start(
-        (_, flow) -> {
-          payWithFallback(flow, refund());
-          return "paid";
-        });
-    await(Phase.DONE, "their undos have not run: the step \"card\"");
-    assertEquals(List.of("card", "wallet"), effects);
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs the code of the guides to fallbacks and children, with a crash at each step and undo.
 @Tag("WF-33")
-class StrictGuideTest {
+class FallbackGuideTest {
   private final Set<String> keys = ConcurrentHashMap.newKeySet();
   private final List<String> effects = new CopyOnWriteArrayList<>();
 

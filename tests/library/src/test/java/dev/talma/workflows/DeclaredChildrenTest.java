@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The three meanings of the child of a strict workflow.
+/// The three meanings of a child.
 @ParameterizedClass
 @MethodSource("setups")
 @Tag("WF-33")
-class StrictChildrenTest extends WorkflowTestBase {
+class DeclaredChildrenTest extends WorkflowTestBase {
   private volatile Workflow.Body<String, String> child =
       (_, flow) -> {
         flow.pivot("captured");
@@ -46,7 +46,6 @@ class StrictChildrenTest extends WorkflowTestBase {
 
   @BeforeEach
   void declareTypes() {
-    type = type.withKeepTrying(Duration.ZERO);
     otherTypes.add(payments.actors());
   }
 
