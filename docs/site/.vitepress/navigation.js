@@ -70,7 +70,6 @@ const PARTS = {
       Limits: 'docs/reference/limits.md',
       'Workflow queries': 'docs/reference/workflow-queries.md',
       'Restarts and forks': 'docs/reference/restarts.md',
-      'Workflows that are not strict': 'docs/reference/non-strict-workflows.md',
       'Indexes, transactions, projections': 'docs/reference/data.md',
       'Call Talma from SQL': 'docs/reference/sql.md',
       Classes: 'docs/reference/classes.md',

@@ -162,7 +162,7 @@ class GeneratedUpgradeTest {
             .toList();
     boolean shouldShip = status.phase() == Phase.DONE || status.phase() == Phase.ABANDONED;
     boolean isRight =
-        parcels == (shouldShip ? 1 : 0) && paid.stream().allMatch(it -> it.size() == parcels);
+        parcels == (shouldShip ? 1 : 0) && paid.stream().allMatch(it -> it.size() == parcels) && !service.ledger().hasRefundedTwice(order);
     return isRight
         ? Optional.empty()
         : Optional.of("%s is %s, with %d parcels and %s%n".formatted(order, status, parcels, paid));

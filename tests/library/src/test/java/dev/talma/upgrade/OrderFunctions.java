@@ -1,5 +1,6 @@
 package dev.talma.upgrade;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.talma.Backoff;
 import dev.talma.upgrade.GeneratedOrder.Item;
 import dev.talma.upgrade.GeneratedOrder.Shipping;
@@ -111,16 +112,18 @@ record OrderFunctions(OrderService service, GeneratedOrder order, Workflow flow)
   /// Starts a child. {@return what waits for its payment}
   private Supplier<String> payInChild(int item) {
     boolean hadFreeUndo = order.isOld() && !order.items().get(item).isTied();
+    var hasFreeUndo = new AtomicBoolean();
     Promise<String> child =
         child(
             item,
             hadFreeUndo && isOldCode()
                 ? StepOptions.retry(Retry.standard())
-                : StepOptions.undo((_, payment) -> payment.ifPresent(this::refund)));
+                : StepOptions.undo((key, payment) -> payment.filter(_ -> !hasFreeUndo.get()).ifPresent(it -> refund(it, key))));
     return () -> {
       String payment = child.get();
-      if (hadFreeUndo && (isOldCode() || !flow.changed("tied " + item))) {
-        flow.undo("refund " + item, _ -> refund(payment));
+      if (hadFreeUndo) {
+        flow.undo("refund " + item, key -> refund(payment, key));
+        hasFreeUndo.set(true);
       }
       return payment;
     };
@@ -193,7 +196,7 @@ record OrderFunctions(OrderService service, GeneratedOrder order, Workflow flow)
   }
 
   private StepOptions<String> refunding(String payment, StepOptions<String> options) {
-    return options.withUndo((_, _) -> refund(payment));
+    return options.withUndo((key, _) -> refund(payment, key));
   }
 
   private static String lose(String why) throws IOException {
@@ -210,8 +213,8 @@ record OrderFunctions(OrderService service, GeneratedOrder order, Workflow flow)
     return payment;
   }
 
-  private void refund(String payment) {
-    service.call(flow, "refund " + payment, () -> service.ledger().refund(payment));
+  private void refund(String payment, String key) {
+    service.call(flow, "refund " + payment, () -> service.ledger().refund(payment, key));
   }
 
   private String ship() {

@@ -51,6 +51,17 @@ final class OrderLedger {
     add("charged " + payment + " " + key);
   }
 
+  void refund(String payment, String key) {
+    add("refund " + payment + " " + key);
+    refund(payment);
+  }
+
+  boolean hasRefundedTwice(GeneratedOrder order) {
+    List<String> refunds = beginningWith("refund " + order.name() + "/");
+    return refunds.stream().map(it -> it.split(" ", -1)[1]).distinct().count() < refunds.size();
+  }
+
+  /// Refunds by hand.
   void refund(String payment) {
     add("refunded " + payment);
   }
