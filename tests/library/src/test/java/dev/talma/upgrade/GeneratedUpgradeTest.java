@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("rounds")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class GeneratedUpgradeTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final Pattern QUESTION = Pattern.compile("the undo \"([^\"]+)\" waits for help");
 
   /// A version of the service before the last one.
@@ -120,12 +120,23 @@ class GeneratedUpgradeTest {
         if (status.phase() == Phase.STUCK && order.isOld() && question.lookingAt()) {
           answer(service, workflow, question.group(1), status.detail());
         }
+        if (status.phase() == Phase.STUCK && hasCancelledItsParcel(order, workflow, status)) {
+          service.ledger().payments(order.name() + "/").forEach(service.ledger()::refund);
+          service.handle(workflow).abandon();
+        }
         if (!status.phase().isEnded()) {
           open.add(workflow + " is " + status + " in " + order + "\n");
         }
       }
     }
     return open;
+  }
+
+  /// The old code was cancelling the shipment when the new code made that child its point of no return.
+  private static boolean hasCancelledItsParcel(GeneratedOrder order, String workflow, WorkflowStatus status) {
+    return order.isOld()
+        && workflow.equals(order.name())
+        && status.detail().matches("(?s).*after the point of no return.*has ended as CANCELLED.*");
   }
 
   private static void answer(OrderService service, String workflow, String undo, String advice) {
@@ -135,6 +146,10 @@ class GeneratedUpgradeTest {
     if (undo.equals("children")) {
       if (service.handle(order.name() + ".9").status().phase().isEnded()) {
         if (ledger.parcels(order) > 0) {
+          // An abandoned order runs no undo, and its status names the cards that were not undone.
+          ledger.payments(order.name() + "/").stream()
+              .filter(it -> it.endsWith("wallet"))
+              .forEach(it -> ledger.refund(it.replace("wallet", "card")));
           handle.abandon();
         } else {
           handle.skipUndo(undo);
@@ -160,7 +175,7 @@ class GeneratedUpgradeTest {
         IntStream.range(0, order.items().size())
             .mapToObj(i -> service.ledger().payments(order.name() + "/" + i + "/"))
             .toList();
-    boolean shouldShip = status.phase() == Phase.DONE || status.phase() == Phase.ABANDONED;
+    boolean shouldShip = status.phase() == Phase.DONE || (status.phase() == Phase.ABANDONED && parcels > 0);
     boolean isRight =
         parcels == (shouldShip ? 1 : 0) && paid.stream().allMatch(it -> it.size() == parcels) && !service.ledger().hasRefundedTwice(order);
     return isRight
