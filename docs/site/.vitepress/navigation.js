@@ -69,7 +69,7 @@ const PARTS = {
       Workflows: 'docs/reference/workflows.md',
       Limits: 'docs/reference/limits.md',
       'Workflow queries': 'docs/reference/workflow-queries.md',
-      'Restarts and forks': 'docs/reference/restarts.md',
+      Forks: 'docs/reference/forks.md',
       'Workflows that are not strict': 'docs/reference/non-strict-workflows.md',
       'Indexes, transactions, projections': 'docs/reference/data.md',
       'Call Talma from SQL': 'docs/reference/sql.md',
@@ -123,7 +123,7 @@ const PARTS = {
   },
   Contributors: {
     Architecture: 'docs/contributors/architecture.md',
-    'Restarts and forks': 'docs/contributors/restarts.md',
+    Forks: 'docs/contributors/forks.md',
     'Admission control': 'docs/contributors/admission.md',
     'Instances without a cluster': 'docs/contributors/instances.md',
     'Inside the cluster': 'docs/contributors/cluster.md',

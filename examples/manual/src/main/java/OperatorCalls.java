@@ -12,7 +12,6 @@ import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowType;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
 
 /// The fragments of the pages about running Talma that are no part of a whole program.
 final class OperatorCalls {
@@ -31,12 +30,6 @@ final class OperatorCalls {
   static void startOver(WorkflowHandle<String, String> order) {
     var again = order.startOver("4711-b", true); // true confirms, as --confirm does
     IO.println(again.result(Duration.ofMinutes(1)));
-  }
-
-  static void restart(WorkflowHandle<String, String> order) {
-    order
-        .withOverride()
-        .restart(Set.of("capture"), Set.of()); // the undone steps, the standing steps
   }
 
   static void retryWithRecord(ActorSystem system) {

@@ -17,8 +17,8 @@ import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
-import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.sql.SQLException;
@@ -87,10 +87,6 @@ class MendingCommandsTest {
       WorkflowType.resilient("order", String.class, String.class, this::order)
           .withProgress(String.class)
           .withKeepTrying(Duration.ZERO);
-  private final WorkflowType<String, String> strictOrders =
-      WorkflowType.resilient("strict", String.class, String.class, this::order)
-          .withProgress(String.class)
-          .withKeepTrying(Duration.ZERO);
   private final String store;
   private final Projection sums;
   private final ActorSystem shop;
@@ -106,12 +102,7 @@ class MendingCommandsTest {
                 s.withStore(Stores.postgres(source))
                     .withTimeSource(time)
                     .withAskTimeout(DAY)
-                    .withTypes(
-                        mails,
-                        orders.actors(),
-                        strictOrders.actors(),
-                        DEPOT.actors(),
-                        sums.actors()));
+                    .withTypes(mails, orders.actors(), DEPOT.actors(), sums.actors()));
     // The system creates its tables in the background, and a query waits for them.
     assertEquals(List.of(), shop.names(mails, "", 1));
   }
@@ -160,61 +151,47 @@ class MendingCommandsTest {
         .prints("tea is paid", "ATTEMPTS", "trace of ship:", "callSupplier(");
     run("workflows retry order x").fails(3, "no workflow order:x");
     run("workflows fork order b b2 $hip").fails(1, "it has no step \"$hip\"");
-    run("workflows fork order b c ship").fails(1, "is taken");
+    run("workflows fork order b c ship --override").fails(1, "is taken");
+    run("workflows fork order b b2 ship").fails(1, "with an override");
     await(Phase.STUCK, "b", "c");
-    run("workflows fork order b b2 #3").prints("Done: fork the workflow order:b as \"b2\"");
+    run("workflows fork order b b2 #4 --override")
+        .prints("Done: fork the workflow order:b as \"b2\"", "with an override");
     run("workflows retry order a/ü%").prints("Done: retry");
-    run("workflows restart order c").prints("Done: restart");
-    await(Phase.DONE, "a/ü%", "b2", "c");
+    run("workflows fork order c c2 charge --override").prints("Done: fork");
+    await(Phase.DONE, "a/ü%", "b2", "c2");
     assertEquals(4, charges.get());
-    run("workflows restart order c").fails(1, "it is done");
     run("workflows show order b2 --json").prints("\"origin\":\"b\"", "\"attempts\":1");
   }
 
   @Test
-  void operatorLetsStrictWorkflowsStartOverOrOverridesTheirLaws() {
+  void operatorLetsCancelledWorkflowsStartOver() {
     for (String name : List.of("a", "b", "c")) {
-      var order = strictOrders.on(shop, name).start("tea");
+      var order = orders.on(shop, name).start("tea");
       Await.until(name + " is stuck", () -> order.status().phase() == Phase.STUCK);
       assertEquals(Cancellation.CANCELLED, order.cancel(DAY));
     }
     isDown = false;
-    run("workflows start-over strict a a2").fails(1, "the step \"charge\", the step \"ship\"");
-    run("workflows start-over strict a a2 --confirm")
-        .prints("Done: let the workflow strict:a start over as \"a2\"");
-    run("workflows start-over strict a a3 --confirm").fails(1, "has taken its place");
-    run("workflows all start-over strict --name b --suffix +").fails(1, "with a confirmation");
-    run("workflows all start-over strict --name b --suffix + --confirm").prints("Done: 1.");
-    run("workflows all retry strict --name b --confirm").fails(2, "only for start-over");
-    run("workflows restart strict c").fails(1, "do not cover a restart");
-    run("workflows restart strict c --override").prints("Done: restart", "with an override");
-    for (String name : List.of("a2", "b+", "c")) {
-      Await.until(
-          name + " is done", () -> strictOrders.on(shop, name).status().phase() == Phase.DONE);
+    run("workflows start-over order a a2").fails(1, "the step \"charge\", the step \"ship\"");
+    run("workflows start-over order a a2 --confirm")
+        .prints("Done: let the workflow order:a start over as \"a2\"");
+    run("workflows start-over order a a3 --confirm").fails(1, "has taken its place");
+    run("workflows all start-over order --name b --suffix +").fails(1, "with a confirmation");
+    run("workflows all start-over order --name b --suffix + --confirm").prints("Done: 1.");
+    run("workflows all retry order --name b --confirm").fails(2, "only for start-over");
+    run("workflows fork order c c2 ship --override").fails(1, "let it start over");
+    for (String name : List.of("a2", "b+")) {
+      Await.until(name + " is done", () -> orders.on(shop, name).status().phase() == Phase.DONE);
     }
-    assertEquals(6, charges.get());
+    assertEquals(5, charges.get());
   }
 
   @Test
-  void operatorSeesTheKeysBeforehandAndSaysWhatStands() {
-    for (String name : List.of("a", "b", "c")) {
-      var order = orders.on(shop, name).start("piano");
-      await(Phase.STUCK, name);
-      order.cancel();
-      await(Phase.CANCELLED, name);
-    }
-    isDown = false;
-    run("workflows restart order a").fails(1, "the step \"charge\" has succeeded after");
-    run("workflows restart order a --dry-run")
-        .prints("cannot be restarted", "new key ", "open question ", "same key ");
-    run("workflows fork order b b2 authorize --undone charge --dry-run --json")
-        .prints("would run again", "was taken back, as you say");
-    run("workflows all retry order --name a --undone charge").fails(2, "only for restart and fork");
-    await(Phase.CANCELLED, "a", "b", "c");
-    run("workflows restart order a --standing charge").prints("Done: restart", "as standing");
-    run("workflows fork order b b2 authorize --undone charge").prints("Done: fork");
-    run("workflows all restart order --name c --undone charge").prints("Done: 1.");
-    await(Phase.DONE, "a", "b2", "c");
+  void overrideTakesNoForkBackOverAnUndo() {
+    var _ = orders.on(shop, "a").start("piano");
+    await(Phase.STUCK, "a");
+    run("workflows fork order a a2 authorize --override").fails(1, "which has an undo");
+    run("workflows all retry order --name a --override").fails(2, "only for fork");
+    run("workflows all restart order --name a").fails(2, "only up to release 12");
   }
 
   @Test
@@ -243,17 +220,17 @@ class MendingCommandsTest {
     run("workflows all abandon order --name * --dry-run").prints("order to abandon: 6.");
     run("workflows all skip-undo order --name b --step charge").fails(1, "to skip-undo: 2.");
     for (int i = 0; i < 2; i++) { // a repeat forks no fork
-      run("workflows all fork order --name a --step ship --suffix=-2")
+      run("workflows all fork order --name a --step ship --suffix=-2 --override")
           .prints("Done: 2. Not done: 0.");
       await(Phase.DONE, "a-2", "a1-2-2");
     }
     run("workflows all cancel order --name c").prints("Done: 1.");
     await(Phase.CANCELLED, "c");
-    run("workflows all restart order --name * --dry-run").prints("Cancelled among them: 1.");
+    run("workflows all start-over order --name * --suffix + --dry-run")
+        .prints("Cancelled among them: 1.");
     run("workflows all abandon order --name d").prints("Done: 1.");
     run("workflows all retry order --phase stuck --json").prints("{\"done\":2,\"notDone\":0}");
-    run("workflows all restart order --phase abandoned --name d").prints("Done: 1.");
-    await(Phase.DONE, "b1", "b2", "d");
+    await(Phase.DONE, "b1", "b2");
   }
 
   @Test
@@ -316,12 +293,7 @@ class MendingCommandsTest {
             (_, flow) -> {
               flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));
               flow.pivot("shipping");
-              return flow.step(
-                  "ship",
-                  String.class,
-                  _ -> {
-                    throw new StepRejectedException("no such address");
-                  });
+              throw new WorkflowFailedException("no such address");
             });
     var order = paid.on(shop, "a").start("tea");
     Await.until("the order has failed", () -> order.status().phase() == Phase.FAILED);

@@ -63,9 +63,6 @@ class RehearsalAfterCommandsTest {
           .withOperatorMessages(Approved.class)
           .withSqlStart()
           .withSqlMessages(Approved.class);
-  private final WorkflowType<String, String> strictOrders =
-      WorkflowType.resilient("strict", String.class, String.class, RehearsalAfterCommandsTest::order)
-          .withKeepTrying(Duration.ZERO);
 
   /// A rehearsal compares the ages of workflows with the real time.
   private final VirtualTime time = new VirtualTime(Instant.now());
@@ -88,7 +85,6 @@ class RehearsalAfterCommandsTest {
         new ActorType<?>[] {
           mails,
           orders.actors(),
-          strictOrders.actors(),
           sums.actors(),
           Limit.of("depot").withMaxRunning(10).actors(),
           Cron.of("30 2 1 1 *", ZoneOffset.UTC).job("report", (_, _) -> {})
@@ -179,12 +175,9 @@ class RehearsalAfterCommandsTest {
     for (String name : List.of("a", "b", "c", "d", "e")) {
       startStuck(orders, name, name.equals("e") ? "piano" : "tea");
     }
-    startStuck(strictOrders, "a", "tea");
     run("workflows signal", "order a Approved");
     run("workflows retry", "order a");
-    run("workflows fork", "order b b2 ship");
-    run("workflows restart", "order c --dry-run");
-    run("workflows restart", "order c");
+    run("workflows fork", "order b b2 ship --override");
     run("workflows abandon", "order d");
     run("workflows cancel", "order e");
     Await.until(
@@ -194,8 +187,8 @@ class RehearsalAfterCommandsTest {
           return status.phase() == Phase.STUCK && status.detail().contains("undo");
         });
     run("workflows skip-undo", "order e reserve");
-    var _ = strictOrders.on(shop, "a").cancel(DAY);
-    run("workflows start-over", "strict a a2 --confirm");
+    var _ = orders.on(shop, "c").cancel(DAY);
+    run("workflows start-over", "order c c2 --confirm");
     run("workflows all", "cancel order --name a");
   }
 

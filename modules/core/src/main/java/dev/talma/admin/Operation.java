@@ -22,6 +22,13 @@ public record Operation(Verb verb, List<String> arguments) {
   /// The first line of a successful answer to [Verb#LIST_SIGNALS].
   public static final String SIGNALS = "These signals are allowed:";
 
+  /// The rejection of each request that [only earlier releases carry out][#isRetired()].
+  public static final String NO_RESTART =
+      "Restarts, previews, and the answers \"undone\" and \"standing\" exist only up to release 12. Retry the workflow, let it start over, or fork it with a current tool";
+
+  /// Release 12 expects the undone steps, the standing steps, and whether a request is a preview.
+  private static final List<String> NO_ANSWERS = List.of("", "", "false");
+
   /// The names of the constants are stored.
   public enum Verb {
     ERASE(1, "erase the actor %s:%s"),
@@ -29,11 +36,12 @@ public record Operation(Verb verb, List<String> arguments) {
     CANCEL(1, "cancel the workflow %s:%s"),
     ABANDON(1, "abandon the workflow %s:%s"),
     RETRY(1, "retry the workflow %s:%s"),
+    /// See [Operation#isRetired()].
     RESTART(1, "restart the workflow %s:%s"),
     FORK(3, "fork the workflow %s:%s as \"%s\", from the step \"%s\""),
-    /// A restart or a fork with more arguments: see [Rerun].
+    /// See [Operation#isRetired()]. The arguments are those of [#OVERRIDE].
     RERUN(6, ""),
-    /// As [#RERUN], also for a strict workflow.
+    /// A [#FORK] with an override. Its arguments end with `NO_ANSWERS`.
     OVERRIDE(6, ""),
     /// The last argument says whether the operator has confirmed it.
     START_OVER(3, "let the workflow %s:%s start over as \"%s\""),
@@ -91,9 +99,37 @@ public record Operation(Verb verb, List<String> arguments) {
   }
 
   /// Whether the operation only asks a question, and so is not recorded.
-  public boolean isPreview() {
-    return verb == Verb.LIST_SIGNALS
-        || ((verb == Verb.RERUN || verb == Verb.OVERRIDE) && Rerun.of(this).isPreview());
+  public boolean isQuestion() {
+    return verb == Verb.LIST_SIGNALS;
+  }
+
+  /// Whether a tool of release 12 or earlier asks for a restart or a preview, or has answers about steps.
+  public boolean isRetired() {
+    return verb == Verb.RESTART
+        || verb == Verb.RERUN
+        || (verb == Verb.OVERRIDE
+            && (plainVerb() == Verb.RESTART || !arguments.subList(3, 6).equals(NO_ANSWERS)));
+  }
+
+  /// {@return this erasure or fork, without the check that would reject it; empty for other operations}
+  public Optional<Operation> withOverride() {
+    return switch (verb) {
+      case ERASE, ERASE_WITH_MESSAGES ->
+          Optional.of(new Operation(Verb.ERASE_WITH_MESSAGES, arguments));
+      case FORK ->
+          Optional.of(
+              new Operation(
+                  Verb.OVERRIDE, Stream.concat(arguments.stream(), NO_ANSWERS.stream()).toList()));
+      case OVERRIDE -> Optional.of(this);
+      default -> Optional.empty();
+    };
+  }
+
+  private Verb plainVerb() {
+    if (verb != Verb.RERUN && verb != Verb.OVERRIDE) {
+      return verb;
+    }
+    return (arguments.get(1) + arguments.get(2)).isEmpty() ? Verb.RESTART : Verb.FORK;
   }
 
   /// Whether this operation erases an actor.
@@ -113,21 +149,15 @@ public record Operation(Verb verb, List<String> arguments) {
   }
 
   public String describe(String type) {
-    if (verb == Verb.RERUN || verb == Verb.OVERRIDE) {
-      return Rerun.of(this).describe(type);
-    }
     boolean isConfirmed = verb == Verb.START_OVER && Boolean.parseBoolean(arguments.getLast());
-    return verb.words.formatted(Stream.concat(Stream.of(type), arguments.stream()).toArray())
+    return plainVerb().words.formatted(Stream.concat(Stream.of(type), arguments.stream()).toArray())
+        + (verb == Verb.OVERRIDE ? ", with an override" : "")
         + (isConfirmed ? ", with a confirmation" : "");
   }
 
   /// {@return one word for the change, such as `skip-undo`}
   public String word() {
-    Verb plain = verb;
-    if (verb == Verb.RERUN || verb == Verb.OVERRIDE) {
-      plain = Rerun.of(this).isFork() ? Verb.FORK : Verb.RESTART;
-    }
-    return plain.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return plainVerb().name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /// {@return the exception for a type that does not have this operation}

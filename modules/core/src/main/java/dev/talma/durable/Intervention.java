@@ -4,12 +4,10 @@ import dev.talma.ActorSystem;
 import dev.talma.admin.JobType;
 import dev.talma.admin.Operation;
 import dev.talma.admin.Operator;
-import dev.talma.admin.Rerun;
 import dev.talma.internal.stored.Interventions;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /// A change of stored work that an operator wants. The observer and `talma-cli` make their changes
 /// in this way, so the log of the program and the [ActionLog] have each change.
@@ -112,15 +110,8 @@ public record Intervention(Action action, String type, String name, String by) {
         workflow.type(), by, workflow.name(), name, Boolean.toString(isConfirmed));
   }
 
-  /// {@return a change that runs a workflow again from its input}
-  ///
-  /// @param workflow the workflow
-  /// @param by the operator and the tool, for the log
-  public static Intervention restart(ActorId workflow, String by) {
-    return Operation.Verb.RESTART.of(workflow.type(), by, workflow.name());
-  }
-
-  /// {@return a change that lets a new workflow continue from a step of another one}
+  /// {@return a change that lets a new workflow continue from a step of another one} The change is
+  /// rejected unless you add [#withOverride()].
   ///
   /// @param workflow the workflow
   /// @param name the name of the new workflow
@@ -179,35 +170,20 @@ public record Intervention(Action action, String type, String name, String by) {
     return Operation.Verb.RUN_JOB.of(job, by, JobType.ACTOR);
   }
 
-  /// {@return this restart or fork, with what the operator knows of the workflow's steps} A name
-  /// means all steps with this name, and an idempotency key means one step.
-  ///
-  /// @param undone the steps whose side effects were reversed; they get new keys
-  /// @param standing the steps whose side effects remain; they keep their keys
-  /// @throws IllegalStateException if this is no restart and no fork
-  public Intervention withSteps(Set<String> undone, Set<String> standing) {
-    return Rerun.of(this).withSteps(undone, standing).toIntervention(type, by);
-  }
-
   /// {@return this change, without the check that would reject it} An erasure then also deletes the
-  /// undelivered messages from its actor. A restart or a fork then also applies to a strict workflow;
-  /// the laws of workflows do not cover that.
+  /// undelivered messages from its actor. A fork then runs steps again with their old idempotency keys,
+  /// even if their data have changed.
   ///
-  /// @throws IllegalStateException if this is no erasure, no restart and no fork
+  /// @throws IllegalStateException if this is no erasure and no fork
   public Intervention withOverride() {
-    Operation erasure = Operation.of(this).filter(Operation::isErasure).orElse(null);
-    if (erasure != null) {
-      return Operation.Verb.ERASE_WITH_MESSAGES.of(type, by, erasure.arguments().getFirst());
-    }
-    return Rerun.of(this).withOverride().toIntervention(type, by);
-  }
-
-  /// {@return a request that changes nothing} Its [#attempt] says what this restart or fork would
-  /// do: a first line, and a line for each step that would run again, with its idempotency key.
-  ///
-  /// @throws IllegalStateException if this is no restart and no fork
-  public Intervention asPreview() {
-    return Rerun.of(this).asPreview().toIntervention(type, by);
+    Operation changed =
+        Operation.of(this)
+            .flatMap(Operation::withOverride)
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "Only an erasure or a fork takes an override, and this is: " + this));
+    return changed.verb().of(type, by, changed.arguments().toArray(String[]::new));
   }
 
   /// {@return this change, with a reason for the log and the [ActionLog]} It becomes a part of [#by()].

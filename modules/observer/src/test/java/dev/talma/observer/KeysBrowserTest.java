@@ -1,6 +1,5 @@
 package dev.talma.observer;
 
-import java.time.Duration;
 import static dev.talma.support.Browsers.errors;
 import static dev.talma.support.Browsers.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,6 +16,7 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,7 +71,7 @@ class KeysBrowserTest extends OperatorDesk {
     return browser.findElements(By.cssSelector(".workflow section button")).stream()
         .filter(WebElement::isDisplayed)
         .map(WebElement::getText)
-        .filter(it -> it.matches("Fork.*|Restart"))
+        .filter(it -> it.matches("Fork.*"))
         .distinct()
         .toList();
   }
@@ -105,14 +105,14 @@ class KeysBrowserTest extends OperatorDesk {
       fill("//summary[.='Journal']");
       shows(".workflow", keys);
       assertEquals(List.of(), visibleButtons());
-      fill("//article//summary[.='Fork or restart']");
-      assertEquals(List.of("Fork", "Restart", "Fork from here"), visibleButtons());
+      fill("//article//summary[.='More actions']");
+      assertEquals(List.of("Fork", "Fork from here"), visibleButtons());
       picture("workflow-keys");
 
       fill("//article//a[.='tenant=" + ODD + "']");
       shows("main", "Cancel 2", "bolt/s1-55", "bolt/s2");
       assertFalse(text(browser, "main").contains("volt/s3"));
-      fill("//summary[.='More actions']");
+      fill("//main//div[contains(@class,'bulk')]//summary[.='More actions']");
       fill("//main//button[.='Abandon 2']");
       confirm("with the key tenant=" + ODD, "This changes 2 workflows");
       shows(".notice", "2 done, 0 not done.");

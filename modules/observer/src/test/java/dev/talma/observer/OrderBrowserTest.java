@@ -33,13 +33,14 @@ class OrderBrowserTest extends OperatorDesk {
   private final WorkflowType<String, String> labels =
       WorkflowType.resilient("label", String.class, String.class, (item, _) -> "label of " + item);
   private final WorkflowType<Order, String> orders =
-      WorkflowType.resilient("order", Order.class, String.class, this::order).withKeepTrying(Duration.ZERO);
+      WorkflowType.resilient("order", Order.class, String.class, this::order)
+          .withKeepTrying(Duration.ZERO);
 
   private String order(Order order, Workflow flow) {
     flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));
     switch (order.item()) {
       case "piano" -> {
-        String _ = flow.child(labels, flow.name(), order.item()).get();
+        String _ = flow.child(labels, flow.name(), order.item(), StepOptions.independent()).get();
         flow.run("invoice", Retry.upTo(1), _ -> refuse("unknown tax number"));
       }
       case "sofa" ->
@@ -112,7 +113,7 @@ class OrderBrowserTest extends OperatorDesk {
     fill("//main//a[@title='/order:4711']");
     shows(".head", "stuck", "unknown tax number");
     assertEquals(
-        List.of("Retry now", "Fork", "Restart", "Cancel workflow", "Abandon"),
+        List.of("Retry now", "Cancel workflow", "Abandon", "More actions"),
         text(browser, ".workflow .actions").lines().toList());
     fill("//article//button[.='Cancel workflow']", "the customer has withdrawn, ticket 815");
     shows(".head", "cancelled");
@@ -127,9 +128,7 @@ class OrderBrowserTest extends OperatorDesk {
     shows(".action", "from 127.0.0.1", "ticket 815", "STUCK", "unknown tax number");
     shows(".head", "Undone: charge");
     shows(".values", "\"customer\": 9007199254740993");
-    assertEquals(
-        List.of("Start over", "Fork", "Restart"),
-        text(browser, ".workflow .actions").lines().toList());
+    assertEquals(List.of("Start over"), text(browser, ".workflow .actions").lines().toList());
     picture("refunded-order");
     fill("//article//a[@title='/label:4711']");
     shows(".head", "done", "Parent /order:4711");

@@ -1,6 +1,5 @@
 package dev.talma.observer;
 
-import java.time.Duration;
 import static dev.talma.support.Browsers.errors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +11,7 @@ import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowType;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,8 @@ class StartOverBrowserTest extends OperatorDesk {
   private volatile boolean isSoldOut = true;
 
   private final WorkflowType<String, String> orders =
-      WorkflowType.resilient("order", String.class, String.class, this::order).withKeepTrying(Duration.ZERO);
+      WorkflowType.resilient("order", String.class, String.class, this::order)
+          .withKeepTrying(Duration.ZERO);
 
   private String order(String item, Workflow flow) {
     if (item.equals("piano")) {
@@ -41,7 +42,7 @@ class StartOverBrowserTest extends OperatorDesk {
 
   @Test
   @Timeout(300)
-  void operatorConfirmsANewStartAndOverridesARestart() {
+  void operatorConfirmsANewStartAndAFork() {
     try (ActorSystem shop =
         ActorSystem.create(
             "shop",
@@ -61,13 +62,10 @@ class StartOverBrowserTest extends OperatorDesk {
 
       go("#workflows/shop/%2Forder:B");
       shows(".workflow", "order:B");
-      fill("//article//summary[.='Fork or restart']");
-      fill("//article//button[.='Restart']");
-      shows("dialog", "it is strict");
-      fill("//dialog//input[@name='override']");
-      fill("//dialog//button[.='Restart' and not(@disabled)]");
-      shows(".notice", "Done: Restart, for order:B");
-      assertEquals("tea", orders.on(shop, "B").result(SOON));
+      fill("//article//summary[.='More actions']");
+      fill("//article//button[.='Fork']", "B2", "in stock again");
+      shows(".notice", "Done: Fork order:B from \"reserve\" as B2");
+      assertEquals("tea", orders.on(shop, "B2").result(SOON));
 
       go("#workflows?name=C");
       fill("//main//button[.='Start over 1']", "-again");

@@ -14,7 +14,6 @@ import dev.talma.store.Projection;
 import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
-import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
@@ -35,13 +34,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
-import org.openqa.selenium.Keys;
 
 /// An operator repairs a shop on the page.
 @Tag("long")
 class WorkflowsBrowserTest extends OperatorDesk {
-  private static final String GO = "//dialog//button[not(@disabled) and . != 'Close']";
   private static final Limit DEPOT =
       Limit.of("depot").withMaxRunning(10).withRate(100, Duration.ofMinutes(1));
 
@@ -201,7 +197,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
 
   @Test
   @Timeout(300)
-  void operatorReadsTimelineForksRestartsAndChangesLimit() throws IOException, SQLException {
+  void operatorReadsTimelineForksAndChangesLimit() throws IOException, SQLException {
     try (ActorSystem shop = shop()) {
       for (String name : List.of("A1", "A2", "B1", "B2")) {
         var _ = orders.on(shop, name).start(name.equals("A1") ? "piano" : "book");
@@ -226,64 +222,39 @@ class WorkflowsBrowserTest extends OperatorDesk {
       assertEquals("25 at once, 100 in PT1M", DEPOT.status(shop).bounds());
       picture("workflows");
       isDown = false;
-      go("#workflows/shop/%2Forder:A1");
+      go("#workflows/shop/%2Forder:A2");
+      shows(".workflow", "order:A2");
       fill("//summary[.='Journal']");
       repairsSingleOrders();
       go("#workflows");
       filter("name", "B");
       shows(".listing", "2 workflows of all types named B*");
-      fill("//summary[.='More actions']");
-      fill("//main//button[.='Fork 2']", "ship", "-2");
+      fill("//main//button[.='Retry 2']");
       confirm();
       shows(".notice", "named B*", "2 done, 0 not done.");
       Await.until("all orders are done", SOON, () -> inPhase(shop, Phase.DONE) == 4);
-      assertEquals(List.of(5, 0), List.of(charges.get(), refunds.get()));
+      assertEquals(List.of(4, 0), List.of(charges.get(), refunds.get()));
       removeTimes();
-      go("#workflows/shop/%2Forder:B1-2");
-      shows(".workflow", "Comes from /order:B1", "have no times");
-      assertEquals(List.of(), errors(browser));
-    }
-  }
-
-  @Test
-  @Timeout(300)
-  void operatorAnswersWhatTalmaCannotKnowAndSeesTheKeys() throws IOException {
-    try (ActorSystem shop = shop()) {
-      var order = orders.on(shop, "A1").start("piano");
-      passOutage(shop);
-      assertEquals(Cancellation.CANCELLED, order.cancel(Duration.ofDays(1)));
-      open(shop, "#workflows/shop/%2Forder:A1");
-      fill("//article//button[.='Restart']");
-      shows("dialog", "1 question is open", "\"insure\" has succeeded after");
-      picture("open-question");
-      fill("//dialog//label[.='standing']");
-      shows(
-          "dialog", "new key ", "the step \"charge\" was undone", "\"insure\" stands, as you say");
-      fill(GO);
-      shows(".notice", "Done: Restart, for order:A1");
-      Await.until("it is charged again", SOON, () -> charges.get() == 2);
+      go("#workflows/shop/%2Forder:A2-b");
+      shows(".workflow", "Comes from /order:A2", "have no times");
       assertEquals(List.of(), errors(browser));
     }
   }
 
   private void forkAs(String name) {
-    fill("//li[strong='reserve']/button");
-    shows("dialog", "would run again");
-    browser
-        .findElement(By.cssSelector("dialog [name=name]"))
-        .sendKeys(Keys.chord(Keys.CONTROL, "a"), name);
-    fill(GO);
+    fill("//li[strong='ship']/button", name, "");
   }
 
   private void repairsSingleOrders() {
+    fill("//article//summary[.='More actions']");
     forkAs("B1");
     shows(".notice", "Not done", "is taken");
-    forkAs("A1-b");
-    shows(".workflow", "Goes on as /order:A1-b");
-    go("#workflows/shop/%2Forder:A2");
-    fill("//article//button[.='Restart']");
-    fill(GO);
-    shows(".notice", "Done: Restart, for order:A2");
+    forkAs("A2-b");
+    shows(".workflow", "Goes on as /order:A2-b");
+    go("#workflows/shop/%2Forder:A1");
+    shows(".workflow", "order:A1");
+    fill("//article//button[.='Retry now']", "");
+    shows(".notice", "Done: Retry now, for order:A1");
   }
 
   /// Removes the times of the entries, which data of format 2 lack.

@@ -79,7 +79,8 @@ class TransactionalWorkflowTest {
   private volatile Workflow.Body<String, String> code = (input, _) -> input;
 
   private WorkflowType<String, String> type =
-      WorkflowType.resilient("order", String.class, String.class, (input, flow) -> code.run(input, flow))
+      WorkflowType.resilient(
+              "order", String.class, String.class, (input, flow) -> code.run(input, flow))
           .withProgress(String.class);
 
   private void inTransaction(Workflow.Body<String, String> body, Scenario scenario)
@@ -315,7 +316,7 @@ class TransactionalWorkflowTest {
               PATIENCE,
               () -> order.status().detail().contains("waits for help"));
           assertEquals(Optional.of("begun"), order.progress(String.class));
-          var fork = order.fork("2", "b");
+          var fork = order.withOverride().fork("2", "b");
           Await.until(
               "the fork waits", PATIENCE, () -> fork.status().detail().contains("waits for help"));
           fork.retry();

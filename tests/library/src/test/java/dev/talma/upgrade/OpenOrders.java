@@ -39,7 +39,7 @@ final class OpenOrders {
     if (FAILING.contains(call) || (isRefusing && call.equals("origin ship"))) {
       throw new IOException("the service is down");
     }
-    if (isRefusing && Set.of("declined ship", "restarted ship").contains(call)) {
+    if (isRefusing && call.equals("declined ship")) {
       throw new WorkflowFailedException("no such address");
     }
     return "old";
@@ -84,13 +84,10 @@ final class OpenOrders {
     start(system, "helpless", Plan.SHIP, Phase.STUCK);
     start(system, "origin", Plan.SHIP, Phase.STUCK);
     start(system, "declined", Plan.SHIP, Phase.FAILED);
-    start(system, "restarted", Plan.SHIP, Phase.FAILED);
 
     isRefusing = false;
-    await(orders.type.on(system, "origin").fork("fork", "ship"), Phase.WAITING);
+    await(orders.type.on(system, "origin").withOverride().fork("fork", "ship"), Phase.WAITING);
     await(orders.type.on(system, "origin"), Phase.ABANDONED);
-    orders.type.on(system, "restarted").restart();
-    await(orders.type.on(system, "restarted"), Phase.WAITING);
   }
 
   private void writeBacklogs(ActorSystem system) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.talma.upgrade.Jobs.Approved;
 import dev.talma.upgrade.Jobs.Attempt;
@@ -172,7 +173,7 @@ class ReleasedFormat3Test extends ReleasedDatabase {
   @Test
   void newForkKeepsTheKeyOfAFailedStep() {
     start(MINUTE);
-    WorkflowHandle<?, ?> _ = order("helpless").fork("second", "ship");
+    WorkflowHandle<?, ?> _ = order("helpless").withOverride().fork("second", "ship");
     approve("second");
     awaitResult("second", "charge by old", "ship by new", "approved by Ada");
     assertNewSteps("helpless", "ship");
@@ -180,18 +181,39 @@ class ReleasedFormat3Test extends ReleasedDatabase {
   }
 
   @Test
-  void restartGivesUndoneAndRefusedStepsNewKeys() {
+  void refundedWorkflowCannotBeForkedButStartsOverWithNewKeys() {
     start(MINUTE);
-    order("declined").restart();
-    approve("declined");
-    awaitResult("declined", "charge by new", "ship by new", "approved by Ada");
-    assertNewSteps("declined", "charge", "ship");
-    assertUnusedKey("declined", "charge");
-    assertUnusedKey("declined", "ship");
+    assertThrows(
+        IllegalStateException.class, () -> order("declined").withOverride().fork("second", "ship"));
+    WorkflowHandle<?, ?> _ = order("declined").startOver("second", true);
+    approve("second");
+    awaitResult("second", "charge by new", "ship by new", "approved by Ada");
+  }
+
+  @Test
+  void restartedWorkflowContinuesAndItsForkKeepsItsKeys() {
+    assumeRestarted();
+    start(MINUTE);
+    WorkflowHandle<?, ?> _ = order("restarted").withOverride().fork("second", "ship");
+    approve("restarted");
+    awaitResult("second", "charge by old", "ship by new", "approved by Ada");
+    assertNewSteps("restarted", "ship");
+    Attempt last =
+        oldAttempts.stream()
+            .filter(it -> it.workflow().equals("restarted") && it.step().equals("ship"))
+            .toList()
+            .getLast();
+    assertEquals(Set.of(last.key()), keys(attempts, "restarted", "ship"));
+  }
+
+  /// Only release 12 and earlier restart workflows.
+  private void assumeRestarted() {
+    assumeFalse(keys(oldAttempts, "restarted", "ship").isEmpty());
   }
 
   @Test
   void undoOfARestartedWorkflowHasAnotherKeyThanItsFirstUndo() {
+    assumeRestarted();
     start(MINUTE);
     order("restarted").cancel();
     awaitPhase(orders.type, "restarted", Phase.CANCELLED);

@@ -66,18 +66,17 @@ class ActionLogTest extends WorkflowTestBase {
   }
 
   @Test
-  void recordOutlastsRestartsAndHasRefusalsButNoPreviews() {
+  void recordOutlastsACrashAndHasRejections() {
     cancelStuckJob();
     assertFalse(CANCEL.carryOut(system()));
-    assertFalse(restartOf(JOB, "day shift").asPreview().carryOut(system()));
-    assertTrue(restartOf(JOB, "day shift").carryOut(system()));
+    assertTrue(Intervention.startOver(JOB, "2", true, "day shift").carryOut(system()));
     crashAndRestart();
 
     assertEquals(
         List.of(
             "night shift cancel DONE ticket 815",
             "night shift cancel REFUSED ",
-            "day shift restart DONE "),
+            "day shift start-over DONE "),
         actions().stream()
             .map(it -> String.join(" ", it.operator(), it.verb(), it.outcome().name(), it.reason()))
             .toList());

@@ -2,14 +2,10 @@ package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Intervention;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Promise;
-import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepInterceptor;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
@@ -19,9 +15,7 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -73,14 +67,6 @@ class ChildAsStepTest extends WorkflowTestBase {
     return child(flow, payments, "1-payment", "card");
   }
 
-  /// A child whose retention is over asks its parent, and a restart asks the child. If both ask at once,
-  /// a cluster may notice that deadlock only after 200 ms.
-  private void restartWhileTimePasses() {
-    var restart = CompletableFuture.runAsync(job()::restart, Thread::startVirtualThread);
-    advanceUntil("the restart has returned", restart::isDone);
-    restart.join();
-  }
-
   private static String failAtNote(Workflow flow) {
     throw new WorkflowFailedException(flow.receive(Note.class).text());
   }
@@ -100,8 +86,6 @@ class ChildAsStepTest extends WorkflowTestBase {
     await(payment(), Phase.DONE, "");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     assertEquals(List.of("charge", "refund charge"), effects);
-    assertContains(
-        "keeps its result", assertThrows(IllegalStateException.class, job().withOverride()::restart));
   }
 
   @Test
@@ -114,55 +98,10 @@ class ChildAsStepTest extends WorkflowTestBase {
               return failAtNote(flow);
             })
         .deliver("1", new Note("no mailbox"));
-    if (rules == Rules.STRICT) { // such a parent ends only after its child
-      await(Phase.WAITING, "payment:1-payment");
-    } else {
-      await(Phase.FAILED, "no mailbox");
-    }
+    await(Phase.WAITING, "payment:1-payment"); // the parent ends only after its child
     payment().deliver("1", new Note("d"));
     assertEquals("charged", payment().result(LONG));
     await(Phase.FAILED, "no mailbox");
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void newRunCannotGoBackBehindThePivotOfAnOpenOrEndedChild() {
-    child =
-        (_, flow) -> {
-          flow.pivot("shipped");
-          return flow.receive(Note.class).text();
-        };
-    start((_, flow) -> charge(flow) + pay(flow).get() + flow.receive(Note.class).text());
-    await(payment(), Phase.WAITING, "Note");
-    await(Phase.WAITING, "payment");
-    assertContains("point of no return", assertThrows(IllegalStateException.class, job()::restart));
-    payment().deliver("1", new Note("d"));
-    await(Phase.WAITING, "Note");
-    assertContains("point of no return", assertThrows(IllegalStateException.class, job()::restart));
-    assertThrows(IllegalStateException.class, () -> job().fork("2", "charge"));
-
-    job().fork("2", "Note").deliver("1", new Note("!"));
-    assertEquals("charged!", job("2").result(LONG));
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void newRunCannotForgetAConfirmedCancellation() {
-    start((_, flow) -> charge(flow) + flow.receive(Note.class).text());
-    await(Phase.WAITING, "Note");
-    Workflow.Body<String, String> first = code;
-    code = (_, flow) -> step(flow, "ship");
-    crashAndRestart();
-    job().cancel();
-    await(Phase.STUCK, "the journal has");
-    assertContains("would forget", assertThrows(IllegalStateException.class, job()::restart));
-    assertContains(
-        "would forget", assertThrows(IllegalStateException.class, () -> job().fork("2", "charge")));
-
-    code = first;
-    job().retry();
-    await(Phase.CANCELLED, "");
-    assertEquals(List.of("charge", "own undo"), effects);
   }
 
   @Test
@@ -186,65 +125,6 @@ class ChildAsStepTest extends WorkflowTestBase {
     assertEquals("charge", job().result(LONG));
     assertEquals(List.of("charge"), effects);
     await(payment(), Phase.NOT_STARTED, "");
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void restartGetsTheEndOfADeletedChild() {
-    start((_, flow) -> pay(flow).get() + flow.receive(Note.class).text());
-    await(Phase.WAITING, "Note");
-    time.advance(Duration.ofDays(2));
-    await(payment(), Phase.NOT_STARTED, "");
-    for (int i = 0; i < 2; i++) {
-      advanceUntil(
-          "it restarts",
-          () -> Intervention.restart(new ActorId("job", "1"), "test").carryOut(system()));
-      await(Phase.WAITING, "Note");
-    }
-    job().deliver("1", new Note("d"));
-    assertEquals("charged", job().result(LONG));
-    assertEquals(List.of("charge"), effects);
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void restartOfAChildAsksAboutAParentThatHasGoneOn() {
-    child =
-        (_, _) -> {
-          throw new WorkflowFailedException("declined");
-        };
-    start(
-        (_, flow) -> {
-          try {
-            return pay(flow).get();
-          } catch (StepFailedException _) {
-            flow.pivot("shipped on invoice");
-            throw new WorkflowFailedException("no mailbox");
-          }
-        });
-    await(Phase.FAILED, "no mailbox");
-    child = (_, flow) -> charge(flow);
-    assertContains("job:1", assertThrows(IllegalStateException.class, payment()::restart));
-    payment().restart(Set.of(), Set.of("job:1"));
-    assertEquals("charge", payment().result(LONG));
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void failedChildAndItsNewEndStayForTheRestartOfItsParent() {
-    child =
-        (_, _) -> {
-          throw new WorkflowFailedException("declined");
-        };
-    start((_, flow) -> pay(flow).get());
-    await(Phase.FAILED, "declined");
-    child = (_, flow) -> charge(flow);
-    time.advance(Duration.ofDays(2));
-    payment().restart();
-    await(payment(), Phase.DONE, "");
-    time.advance(Duration.ofDays(2));
-    restartWhileTimePasses();
-    assertEquals("charge", job().result(LONG));
   }
 
   @Test
@@ -274,50 +154,6 @@ class ChildAsStepTest extends WorkflowTestBase {
   }
 
   @Test
-  @FrozenRules("restart and fork")
-  void restartOfAFailedParentRemembersThePaymentOfItsChild() {
-    start(
-        (_, flow) -> {
-          throw new WorkflowFailedException(pay(flow).get());
-        });
-    await(Phase.FAILED, "charge");
-    code = (_, flow) -> step(flow, "invoice");
-    job().restart();
-    await(Phase.STUCK, "payment:1-payment");
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void newRunOfTheParentCannotIgnoreARestartedChild() {
-    child =
-        (_, _) -> {
-          throw new WorkflowFailedException("declined");
-        };
-    start(
-        (_, flow) -> {
-          try {
-            return pay(flow).get();
-          } catch (StepFailedException declined) {
-            return flow.step(
-                "invoice",
-                String.class,
-                _ -> {
-                  throw declined;
-                });
-          }
-        });
-    await(Phase.FAILED, "declined");
-    child = (_, flow) -> charge(flow);
-    payment().restart();
-    assertContains(
-        "run again since",
-        assertThrows(IllegalStateException.class, () -> job().fork("2", "invoice")));
-    code = (_, flow) -> step(flow, "invoice");
-    job().restart();
-    await(Phase.STUCK, "payment:1-payment");
-  }
-
-  @Test
   void heldChildGivesItsNameToANewStartAfterItsRetention() {
     child =
         (_, _) -> {
@@ -328,39 +164,5 @@ class ChildAsStepTest extends WorkflowTestBase {
     child = (_, flow) -> charge(flow);
     time.advance(Duration.ofDays(2));
     assertEquals("charge", job("2").start("in").result(LONG));
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void childWithoutAnEffectRunsAnewAfterItsRetention() {
-    child =
-        (_, _) -> {
-          throw new WorkflowFailedException("declined");
-        };
-    start((_, flow) -> pay(flow).get());
-    await(Phase.FAILED, "declined");
-    child = (_, flow) -> charge(flow);
-    time.advance(Duration.ofDays(2));
-    restartWhileTimePasses();
-    assertEquals("charge", job().result(LONG));
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void restartIsRefusedAboveAFailureThatHidesARestartedGrandchild() {
-    child =
-        (_, _) -> {
-          throw new WorkflowFailedException("declined");
-        };
-    start(
-        (input, flow) ->
-            (input.equals("in") ? flow.child(type, "middle", "pay") : pay(flow)).get());
-    await(Phase.FAILED, "declined");
-    child = (_, flow) -> charge(flow);
-    payment().restart();
-    assertContains("run again since", assertThrows(IllegalStateException.class, job()::restart));
-    job("middle").restart();
-    job().restart();
-    assertEquals("charge", job().result(LONG));
   }
 }

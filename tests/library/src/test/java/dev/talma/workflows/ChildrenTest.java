@@ -1,7 +1,6 @@
 package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.durable.ActorId;
 import dev.talma.testkit.Gate;
@@ -9,13 +8,9 @@ import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
-import dev.talma.workflow.WorkflowCancelledException;
-import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,53 +99,5 @@ class ChildrenTest extends WorkflowTestBase {
     job("a/sub").deliver("1", new Note("leaf"));
     job("b/sub").deliver("1", new Note("leaf"));
     assertEquals("endend", job("a").result(LONG) + job("b").result(LONG));
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void restartedChildKeepsCancellationThatItsParentWaitsFor() {
-    var isMended = new AtomicBoolean();
-    start(
-        (input, flow) -> {
-          if (input.equals("in")) {
-            charge(flow);
-            return flow.child(type, "child", "book").get();
-          }
-          flow.sleep(isMended.get() ? "new name" : "old name", Duration.ofDays(1));
-          return step(flow, "book");
-        });
-    await(job("child"), Phase.WAITING, "old name");
-    await(Phase.WAITING, "child");
-    isMended.set(true);
-    job().cancel();
-    await(job("child"), Phase.STUCK, "old name");
-    await(Phase.WAITING, "the cancellation of \"job:child\"");
-    job("child").restart();
-    await(job("child"), Phase.CANCELLED, "");
-    await(Phase.CANCELLED, "");
-    assertEquals(List.of("charge", "refund"), effects);
-  }
-
-  @Test
-  @FrozenRules("restart and fork")
-  void restartAsksWhetherFreeUndoHasTakenBackWorkOfChild() {
-    start(
-        (input, flow) -> {
-          if (!input.equals("in")) {
-            return step(flow, "reserve");
-          }
-          String reserved = flow.child(type, "child", "reserve").get();
-          flow.undo("release", _ -> effect("release"));
-          return flow.receive(Note.class).text() + reserved;
-        });
-    await(Phase.WAITING, "Note");
-    job().cancel();
-    await(Phase.CANCELLED, "");
-    assertContains(
-        "\"job:child\" keeps its result",
-        assertThrows(IllegalStateException.class, job()::restart));
-    job().restart(Set.of(), Set.of("job:child"));
-    await(Phase.WAITING, "Note");
-    assertEquals(List.of("reserve", "release"), effects);
   }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.durable.ActorId;
-import dev.talma.durable.Intervention;
 import dev.talma.durable.Store;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Retry;
@@ -14,11 +13,9 @@ import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.LiveStep;
-import dev.talma.workflow.inspect.Preview;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -62,13 +59,15 @@ class InspectionTest extends WorkflowTestBase {
           return input;
         });
     await(Phase.WAITING, "rest");
-    assertEquals(List.of("fork #" + (4), "restart", "cancel", "abandon"), offers());
+    assertEquals(List.of("fork #4", "cancel", "abandon"), offers());
     job().cancel();
     await(Phase.STUCK, "no refund");
     assertEquals(List.of("retry", "skip-undo charge", "abandon"), offers());
     job().skipUndo("charge");
     await(Phase.CANCELLED, "");
-    job().withOverride().restart(Set.of(), Set.of("charge"));
+    assertEquals(List.of(), offers());
+    assertTrue(system().erase(type.actors(), "1"));
+    job().start("in");
     pass(await(Phase.WAITING, "rest"));
     await(Phase.WAITING, "transport");
     int transport = 6;
@@ -107,23 +106,5 @@ class InspectionTest extends WorkflowTestBase {
     }
     job().abandon();
     assertEquals(List.of(), LiveStep.failing(system()));
-  }
-
-  @Test
-  void previewHasEachOpenQuestionOfLongJournal() {
-    start(
-        (_, flow) -> {
-          flow.run("authorize", _ -> {}, StepOptions.undo((_, _) -> {}));
-          for (int i = 0; i < 205; i++) {
-            flow.run("capture " + i, effects::add);
-          }
-          throw new WorkflowFailedException("no such address");
-        });
-    await(Phase.FAILED, "");
-    Intervention restart = restartOf(JOB, "test");
-    Preview preview = Preview.of(restart, system());
-
-    assertEquals(effects, preview.questions().stream().map(Preview.OpenQuestion::key).toList());
-    assertTrue(Preview.of(restart.withSteps(Set.of(), Set.copyOf(effects)), system()).isPossible());
   }
 }

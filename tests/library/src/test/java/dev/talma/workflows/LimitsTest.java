@@ -368,24 +368,6 @@ class LimitsTest extends WorkflowTestBase {
   }
 
   @Test
-  @Tag("WF-27")
-  void restartedStepThatWaitsForItsPermitKeepsItsUndo() {
-    use(NONE);
-    gate.open();
-    Workflow.Body<String, String> call = code;
-    start((input, flow) -> call.run(input, flow) + flow.receive(Note.class));
-    await(Phase.WAITING, "Note");
-    limit.withMaxRunning(0).applyTo(system());
-    job().withOverride().restart();
-    await(Phase.WAITING, "a permit");
-    job().cancel();
-    await(Phase.WAITING, "for the undo");
-    limit.withMaxRunning(1).applyTo(system());
-    await(Phase.CANCELLED, "");
-    assertEquals(List.of("1", "undo"), effects);
-  }
-
-  @Test
   void queuedParallelStepsShareOneValueOfTheStateAndNeedNoUndo() {
     Limit closed = Limit.of("closed").withMaxRunning(0);
     otherTypes.add(closed.actors());

@@ -129,14 +129,12 @@ class LoggerTest extends WorkflowTestBase {
     advanceUntil("the bug is logged", () -> !talma.all("job:bolt/1 crashed").isEmpty());
     await(job("bolt/1"), Phase.STUCK, "");
     job("bolt/1").abandon();
-    job("bolt/1").withOverride().restart(Set.of(), Set.of("pay"));
 
     assertContext(own, "at the start");
     assertContext(own, "in the function");
     assertContext(own, "in a step");
     assertContext(talma, "job:bolt/1 has failed");
     assertContext(talma, "job:bolt/1 crashed");
-    assertContext(talma, "job:bolt/1 is restarted");
     assertEquals(List.of(), talma.all("-run-"));
   }
 

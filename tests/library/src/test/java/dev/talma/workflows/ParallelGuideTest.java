@@ -67,7 +67,7 @@ class ParallelGuideTest {
 
   @Test
   @Tag("WF-20")
-  void orderSurvivesCrashesOutageRestartAndFork() {
+  void orderSurvivesCrashesOutageNewStartAndFork() {
     try (TestSystem system =
         TestSystem.create(
             "shop",
@@ -81,14 +81,15 @@ class ParallelGuideTest {
       assertThrows(WorkflowFailedException.class, () -> TestWorkflows.finish(system, order));
       assertEquals(Optional.of(Stage.CHECKED), order.progress(Stage.class));
       isDown = true;
-      order.restart();
-      order.deliver("1", new Approved());
+      var again = order.startOver("2", true);
+      again.deliver("1", new Approved());
       WorkflowTestBase.assertContains(
           "waits for help",
-          assertThrows(ExpectationError.class, () -> TestWorkflows.finish(system, order)));
+          assertThrows(ExpectationError.class, () -> TestWorkflows.finish(system, again)));
       isDown = false;
-      assertEquals("depot fraud", TestWorkflows.finish(system, order.fork("2", "charge")));
-      assertEquals(3, keys.size());
+      assertEquals(
+          "depot fraud", TestWorkflows.finish(system, again.withOverride().fork("3", "charge")));
+      assertEquals(5, keys.size());
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
@@ -9,7 +8,6 @@ import dev.talma.durable.EndedActors;
 import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
-import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.util.List;
@@ -61,24 +59,6 @@ class RetentionTest extends WorkflowTestBase {
     assertEquals(Phase.DONE, job().status().phase());
     passDays(1);
     assertEquals(Phase.NOT_STARTED, job().status().phase());
-  }
-
-  @Test
-  void restartedWorkflowOutlivesRetentionOfItsFirstEnd() {
-    var _ =
-        start(
-            (_, _) -> {
-              throw new WorkflowFailedException("no");
-            });
-    assertThrows(WorkflowFailedException.class, () -> job().result(LONG));
-    code = (input, flow) -> input.equals("in") ? flow.receive(Note.class).text() : input;
-    job().withOverride().restart();
-    var _ = await(Phase.WAITING, "Note");
-    assertEquals("other", job("2").start("other").result(LONG));
-    passDays(31);
-    awaitDone();
-    job().deliver("1", new Note("late"));
-    assertEquals("late", job().result(LONG));
   }
 
   @Test

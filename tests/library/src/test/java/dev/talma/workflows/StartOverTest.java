@@ -1,6 +1,5 @@
 package dev.talma.workflows;
 
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -15,6 +14,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -76,7 +76,8 @@ class StartOverTest extends WorkflowTestBase {
     assertEquals("in for 2", job().startOver("2", false).result(LONG));
     assertContains("job:2 has taken its place", rejection("3", true));
     assertContains(
-        "started over", assertThrows(IllegalStateException.class, job().withOverride()::restart));
+        "started over",
+        assertThrows(IllegalStateException.class, () -> job().withOverride().fork("3", "#3")));
     assertEquals(1, keys.size());
     assertEquals(Phase.FAILED, job().status().phase());
   }
@@ -153,7 +154,9 @@ class StartOverTest extends WorkflowTestBase {
   }
 
   private WorkflowType<String, String> parts(Workflow.Body<String, String> body) {
-    var parts = WorkflowType.resilient("part", String.class, String.class, body).withKeepTrying(Duration.ZERO);
+    var parts =
+        WorkflowType.resilient("part", String.class, String.class, body)
+            .withKeepTrying(Duration.ZERO);
     otherTypes.add(parts.actors());
     return parts;
   }
@@ -192,7 +195,8 @@ class StartOverTest extends WorkflowTestBase {
   @Tag("WF-34")
   void doneGrandchildOfAFailedChildNeedsAConfirmation() {
     var payouts =
-        WorkflowType.resilient("payout", String.class, String.class, (_, flow) -> step(flow, "payout"))
+        WorkflowType.resilient(
+                "payout", String.class, String.class, (_, flow) -> step(flow, "payout"))
             .withKeepTrying(Duration.ZERO);
     otherTypes.add(payouts.actors());
     StepOptions<String> keep = StepOptions.undo((_, _) -> {});

@@ -1,12 +1,8 @@
 package dev.talma.workflows;
 
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.durable.ActorId;
-import dev.talma.durable.Intervention;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Promise;
@@ -18,9 +14,8 @@ import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -249,23 +244,6 @@ class StrictTest extends WorkflowTestBase {
     type = plain.withKeepTrying(Duration.ZERO);
     job("plain").deliver("1", new Note("go"));
     await(job("plain"), Phase.FAILED, "down");
-  }
-
-  @Test
-  void restartAndForkNeedAnOverrideAndKeepTheMode() {
-    start((_, flow) -> flow.step("ship", String.class, Retry.upTo(1), _ -> call("ship")));
-    await(Phase.STUCK, "waits for help");
-    assertContains(
-        "laws of workflows do not cover",
-        assertThrows(IllegalStateException.class, job()::restart));
-    assertThrows(IllegalStateException.class, () -> job().restart(Set.of(), Set.of("ship")));
-    assertThrows(IllegalStateException.class, () -> job().fork("2", "ship"));
-    var restart = Intervention.restart(new ActorId("job", "1"), "test");
-    assertFalse(restart.carryOut(system()));
-
-    assertEquals(Optional.empty(), restart.withOverride().attempt(system()));
-    await(Phase.STUCK, "waits for help");
-    await(job().withOverride().fork("2", "ship"), Phase.STUCK, "waits for help");
   }
 
   @Test

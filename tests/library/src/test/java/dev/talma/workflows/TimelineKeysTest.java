@@ -1,8 +1,6 @@
 package dev.talma.workflows;
 
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
@@ -41,22 +39,15 @@ class TimelineKeysTest extends WorkflowTestBase {
   }
 
   @Test
-  void timelineShowsTheKeysThatStepsAndUndosHaveGotAlsoAfterARestart() {
+  void timelineShowsTheKeysThatStepsAndUndosHaveGot() {
     start(this::order);
     List<String> first = shownKeys("1");
     assertEquals(5, first.size());
     assertEquals(effects, first);
-
-    effects.clear();
-    job().withOverride().restart();
-    List<String> second = shownKeys("1");
-    assertEquals(effects, second);
-    assertNotEquals(first, second);
   }
 
   @Test
   void forkShowsNoKeyThatTheCodeHasNotGot() {
-    type = type.withKeepTrying(Duration.ZERO);
     start(
         (_, flow) -> {
           try {

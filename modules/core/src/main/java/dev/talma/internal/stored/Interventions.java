@@ -71,7 +71,7 @@ public final class Interventions {
     String what = PlainText.of(wanted.toString());
     Optional<Operation> operation = Operation.of(wanted);
     try {
-      if (operation.isPresent() && operation.get().isPreview()) {
+      if (operation.isPresent() && operation.get().isQuestion()) {
         return operable(operation.get()).perform(system, operation.get());
       }
       Optional<String> rejection = operation.map(this::perform).orElseGet(this::changeParkedWork);
@@ -115,6 +115,9 @@ public final class Interventions {
   }
 
   private Optional<String> perform(Operation operation) {
+    if (operation.isRetired()) {
+      return Optional.of(Operation.NO_RESTART);
+    }
     ActorId actor = actor(operation);
     if (operation.isErasure()) {
       ActorId erased = ActionLog.erased(actor);

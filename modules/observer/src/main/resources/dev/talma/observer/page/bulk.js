@@ -29,7 +29,7 @@ const BATCH = 50;
 const USUAL = ["retry", "start-over", "cancel"];
 
 /** @type {Record<string, string>} */
-const SUFFIXES = { fork: "-fork", "start-over": "-again" };
+const SUFFIXES = { "start-over": "-again" };
 
 /**
  * The numbers for the buttons; null if the node cannot count.
@@ -73,9 +73,10 @@ export const bulkButton = (act, selection, action, size) =>
  * @param {Counts | null} counts
  */
 export function bulkButtons(act, selection, actions, counts) {
-  const canStartOver = actions.includes("restart") && (selection.fields.phase === "" || !actions.includes("retry"));
   const { at, exception, phase } = selection.fields;
+  const canStartOver = ["", "FAILED", "CANCELLED"].includes(phase);
   const all = [...(canStartOver ? ["start-over"] : []), ...actions]
+    .filter((action) => action in ACTIONS && action !== "fork") // each fork needs its own override
     .filter((action) => action !== "skip-undo" || at === "" || at.startsWith("undo "))
     .filter((action) => action !== "retry" || exception !== NO_EXCEPTION || ["", "STUCK"].includes(phase))
     .filter((action) => counts === null || counts.isPartial || counts.byAction[action] > 0);

@@ -11,7 +11,6 @@ import { lookUpWorkflows } from "./lookup.js";
 import { changeOne, results } from "./mend.js";
 import { lookAtCauses, overview, troubles } from "./overview.js";
 import { shownPath, tag, ZONE } from "./parts.js";
-import { rerunDialog } from "./rerun.js";
 import { signalDialog } from "./signal.js";
 import { forgetStore, lookAtStore, store, storeNode } from "./store.js";
 import { expireSummary } from "./summary.js";
@@ -377,7 +376,6 @@ function page() {
     main(null, (showsWorkflow() ? workflowPage : CONTENT[view])(state, act), p({ class: "soft zone" }, `Times are in the zone ${ZONE}.`)),
     hasDrawer ? details(state, act) : null,
     results(act),
-    rerunDialog(act),
     signalDialog(act),
     questionDialog(act),
   );

@@ -2,13 +2,13 @@
 // The page of one workflow: where it stands, what can be done, and its calls.
 
 import { actionList } from "./actions.js";
+import { fork, startOver } from "./again.js";
 import { callLines } from "./calls.js";
 import { askReason } from "./dialog.js";
 import { addressOf } from "./filter.js";
 import { journal } from "./journal.js";
 import { changeOne } from "./mend.js";
 import { actor, duration, tag } from "./parts.js";
-import { rerun, startOver } from "./rerun.js";
 import { askSignal } from "./signal.js";
 import { copyable, value } from "./values.js";
 
@@ -23,7 +23,7 @@ const { a, button, code, details, div, h3, p, pre, section, span, strong, summar
  *   trace: string | null }} Timeline
  * @typedef {{ kind: string, name: string, attempt: number, age: number, isSeen: boolean, key?: string | null }} Running
  * @typedef {{ action: string, step: string, suffix: string }} Remedy
- * @typedef {{ isOpen: boolean, offers: { remedies: Remedy[], forkPoints: number[], canStartOver?: boolean, needsOverride?: boolean }, relatives: Record<string, string[]>,
+ * @typedef {{ isOpen: boolean, offers: { remedies: Remedy[], forkPoints: number[], canStartOver?: boolean }, relatives: Record<string, string[]>,
  *   children: number, running: Running[], leftOut: number, isWhole: boolean, keys?: string[], uncompensated?: string | null,
  *   calls?: import("./calls.js").CallList | null, signals?: import("./signal.js").Signal[] }} Facts
  * @typedef {{ actorType: string, name: string, stored: Stored, timeline: Timeline | null, now: string | null, facts: Facts }} Workflow
@@ -37,8 +37,7 @@ const [INPUT, RESULT, PROGRESS] = [1, -1, -2];
 export const ACTIONS = {
   retry: { title: "Retry now", verb: "Retry", effect: "Each failed step makes its next attempt now." },
   "start-over": { title: "Start over", verb: "Start over", effect: "A failed or cancelled workflow runs again under a new name, with the same input and new keys." },
-  fork: { title: "Fork", verb: "Fork", effect: "A new workflow keeps the earlier steps, and continues in place of its origin.", question: "Fork from which step?" },
-  restart: { title: "Restart", verb: "Restart", effect: "The journal is cleared, and all steps run again. Retrying or starting over is safer." },
+  fork: { title: "Fork", verb: "Fork", effect: "A new workflow keeps the earlier steps, and continues in place of its origin." },
   "skip-undo": { title: "Skip undo", verb: "Skip the undo of", effect: "This one undo is given up, and the others run.", question: "Skip which undo?" },
   cancel: { title: "Cancel workflow", verb: "Cancel", effect: "The undos run, unless the code differs from the journal." },
   abandon: { title: "Abandon", verb: "Abandon", effect: "A workflow ends at once, without its undos." },
@@ -65,7 +64,7 @@ export function workflow(view, actions) {
       timeline?.progress ? value(view, PROGRESS, timeline.progress, true, "Progress") : null,
     ),
     actions.length === 0 ? null : [h3(null, "Actions of operators"), actionList(actions)],
-    journal(view, steps, open, now, (step, title) => fork(view, step, title)),
+    journal(view, steps, open, now, (step, title) => forkFrom(view, step, title)),
   );
 }
 
@@ -145,27 +144,27 @@ function signalHint({ shown: { actorType, facts: { calls, signals = [] } } }) {
 function buttons(view, steps) {
   const { act, shown } = view;
   const workflow = { type: shown.actorType, name: shown.name };
-  const { remedies, canStartOver, needsOverride = false } = shown.facts.offers;
+  const { remedies, canStartOver } = shown.facts.offers;
   const offer = (/** @type {Remedy} */ remedy) => {
     const { action, step } = remedy;
     const { title, effect } = ACTIONS[action];
     const what = `${title}${step ? ` "${step}"` : ""}, for ${workflow.type}:${workflow.name}`;
     const onClick = async () => {
-      if (action === "fork") return fork(view, step, steps.find(({ number }) => `#${number}` === step)?.name ?? step);
-      if (action === "restart") return rerun(act, workflow, "", what, effect, needsOverride);
+      if (action === "fork") return forkFrom(view, step, steps.find(({ number }) => `#${number}` === step)?.name ?? step);
       if (action === "start-over") return startOver(act, workflow, effect);
       const reason = await askReason(act, { title: `${what}?`, text: effect, confirm: title, isDangerous: action !== "retry" });
       return reason !== null && changeOne(act, what, () => act.mend(workflow.type, { type: "OneWorkflow", workflow, remedy }, reason));
     };
     return button({ key: action, class: action === "abandon" ? "danger" : "", title: effect, onClick }, title);
   };
-  const overrides = remedies.filter(({ action }) => needsOverride && ["fork", "restart"].includes(action));
+  const known = remedies.filter(({ action }) => action in ACTIONS); // a node of release 12 also offers a restart
+  const rare = known.filter(({ action }) => action === "fork");
   return div(
     { class: "actions all" },
     canStartOver ? offer({ action: "start-over", step: "", suffix: "" }) : null,
-    remedies.filter((each) => !overrides.includes(each)).map(offer),
+    known.filter((each) => !rare.includes(each)).map(offer),
     signalButton(view),
-    overrides.length === 0 ? null : details({ key: "menu", class: "menu" }, summary(null, "Fork or restart"), div({ class: "actions" }, overrides.map(offer))),
+    rare.length === 0 ? null : details({ key: "menu", class: "menu" }, summary(null, "More actions"), div({ class: "actions" }, rare.map(offer))),
   );
 }
 
@@ -174,5 +173,4 @@ function buttons(view, steps) {
  * @param {string} step `#` and its number
  * @param {string} title its name
  */
-const fork = ({ act, shown: { actorType, name, facts } }, step, title) =>
-  rerun(act, { type: actorType, name }, step, `Fork ${actorType}:${name} from "${title}"`, ACTIONS.fork.effect, facts.offers.needsOverride ?? false);
+const forkFrom = ({ act, shown: { actorType, name } }, step, title) => fork(act, { type: actorType, name }, step, title, ACTIONS.fork.effect);

@@ -1,5 +1,6 @@
 package dev.talma.workflow.inspect;
 
+import dev.talma.admin.Operation;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
@@ -14,15 +15,14 @@ import java.util.stream.Stream;
 
 /// What an operator does to one workflow, or to all that match.
 ///
-/// @param action `retry`, `start-over`, `restart`, `fork`, `cancel`, `abandon` or `skip-undo`
+/// @param action `retry`, `start-over`, `fork`, `cancel`, `abandon` or `skip-undo`
 /// @param step the step of a fork, or the undo to skip; else the empty text
 /// @param suffix makes the name of a fork or a new start from that of its origin; else the empty text
 @KnownAs("dev.talma.observer.stored.Remedy")
 public record Remedy(String action, String step, String suffix) {
   /// The actions, in the order in which tools offer them: the safest way forward first. The list
   /// lacks `start-over`, because the page adds that action itself, also in the last release.
-  static final List<String> ACTIONS =
-      List.of("retry", "fork", "restart", "skip-undo", "cancel", "abandon");
+  static final List<String> ACTIONS = List.of("retry", "fork", "skip-undo", "cancel", "abandon");
 
   /// {@return the actions that a workflow in a phase may take; all if the phase is empty}
   public static List<String> forPhase(Optional<String> phase) {
@@ -51,11 +51,12 @@ public record Remedy(String action, String step, String suffix) {
 
   static boolean fits(String action, String phase) {
     return switch (action) {
-      case "fork" -> true;
+      case "fork" ->
+          !phase.equals(WorkflowStatus.Phase.CANCELLED.name())
+              && !phase.equals(WorkflowStatus.Phase.ABANDONED.name());
       case "start-over" ->
           phase.equals(WorkflowStatus.Phase.FAILED.name())
               || phase.equals(WorkflowStatus.Phase.CANCELLED.name());
-      case "restart" -> !phase.equals(WorkflowStatus.Phase.DONE.name());
       default -> PhaseLabels.isOpen(phase);
     };
   }
@@ -77,7 +78,7 @@ public record Remedy(String action, String step, String suffix) {
     return switch (action) {
       case "retry" -> Intervention.retryNow(workflow, by);
       case "start-over" -> startOver(workflow, false, by);
-      case "restart" -> Intervention.restart(workflow, by);
+      case "restart" -> throw new IllegalArgumentException(Operation.NO_RESTART);
       case "fork" ->
           Intervention.fork(
               workflow, workflow.name() + needed(suffix, "suffix"), needed(step, "step"), by);
@@ -89,7 +90,7 @@ public record Remedy(String action, String step, String suffix) {
           Intervention.skipUndo(workflow.type(), workflow.name(), needed(step, "step"), by);
       default ->
           throw new IllegalArgumentException(
-              "The action is retry, start-over, restart, fork, cancel, abandon or skip-undo, and not "
+              "The action is retry, start-over, fork, cancel, abandon or skip-undo, and not "
                   + action);
     };
   }

@@ -96,7 +96,7 @@ public record Timeline(
     List<Step> steps = new ArrayList<>();
     Map<String, Integer> starts = new HashMap<>();
     Map<Call, Integer> occurrences = new HashMap<>();
-    // A rerun may have kept the undos of failed calls, but its lineage has only their next keys.
+    // A fork by release 12 may have kept the undos of failed calls, but only their next keys.
     boolean knowsUndoKeys = state.parts().lineage().past().isEmpty();
     for (int place = 0; place < journal.size(); place++) {
       Entry stored = journal.get(place);

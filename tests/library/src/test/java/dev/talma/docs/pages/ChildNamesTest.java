@@ -75,19 +75,18 @@ class ChildNamesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"restart, parcel 1", "fork, parcel 1", "start over, parcel 2"})
-  void restartAndForkKeepTheChildAndStartingOverGetsANewOne(String repair, String parcel) {
+  @CsvSource({"fork, parcel 1", "start over, parcel 2"})
+  void forkKeepsTheChildAndStartingOverGetsANewOne(String repair, String parcel) {
     var orders = deployOrders(ChildNamesTest::taughtName);
     TestSystem system = deploys.system();
     fails.set(true);
     var order = orders.on(system, "4711").start("ada");
     system.advanceThrough(Duration.ofMinutes(2));
     fails.set(false);
-    switch (repair) {
-      case "restart" -> order.withOverride().restart();
-      case "fork" -> order = order.withOverride().fork("4711-b", "check");
-      default -> order = order.startOver("4711-b", true);
-    }
+    order =
+        repair.equals("fork")
+            ? order.withOverride().fork("4711-b", "check")
+            : order.startOver("4711-b", true);
     assertEquals(parcel, TestWorkflows.finish(system, order));
   }
 

@@ -251,20 +251,6 @@ class PaymentsPageTest {
   }
 
   @Test
-  void restartAfterTheKeyIsForgottenCreatesNoSecondPayment() {
-    try (var system = system()) {
-      var order = start(system);
-      TestWorkflows.settle(system, order);
-      system.advance(Duration.ofDays(2));
-      TestWorkflows.settle(system, order);
-      provider.accept();
-      order.withOverride().restart();
-      assertEquals("pi_0", TestWorkflows.finish(system, order));
-      assertEquals(8_000, provider.total());
-    }
-  }
-
-  @Test
   void cancelledSubscriptionKeepsThePaidMonths() {
     var subscriptions = subscriptions(payments);
     try (var system = system()) {

@@ -100,18 +100,15 @@ final class Wires {
     return Done.DONE;
   }
 
-  /// Retries, restarts or forks the wires that wait for help.
+  /// Retries the wires that wait for help.
   void mend(ActorSystem system) {
     try {
       for (String name : type.list(system, Phase.STUCK, "", 1_000)) {
         var wire = type.on(system, name);
         if (wire.cause().filter(it -> it.step().equals("screen")).isPresent()) {
           int id = wire.progress(Integer.class).orElse(0);
-          switch (mended.add(id) ? id / 2 % 5 : 0) {
-            case 1, 2 -> wire.restart();
-            case 3 -> wire.fork(name + " again", "screen");
-            default -> wire.retry();
-          }
+          mended.add(id);
+          wire.retry();
         }
       }
     } catch (TalmaException | IllegalStateException _) {

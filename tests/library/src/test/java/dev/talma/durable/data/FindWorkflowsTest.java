@@ -240,12 +240,11 @@ class FindWorkflowsTest extends DataTestBase {
 
   @Test
   @Tag("WQ-2")
-  void restartsForksAndNewStartsHaveTheKeys() {
+  void forksAndNewStartsHaveTheKeys() {
     assertEquals(List.of(), names(ACME));
     List.of("1", "2", "3").forEach(name -> sell(name, "acme", "sold out"));
     tick();
-    sales.on(system(), "1").restart();
-    awaitRest(sales.on(system(), "2").fork("2-fork", "pack"));
+    awaitRest(sales.on(system(), "2").withOverride().fork("2-fork", "pack"));
     awaitRest(sales.on(system(), "3").startOver("0-again", true));
 
     assertEquals(List.of("0-again", "3", "2-fork", "2", "1"), names(ACME));

@@ -114,7 +114,8 @@ class WorkflowCallsTest extends OnPostgres {
   void inputWhoseKeysMergeIsRefused() {
     start(
         impatient(
-            WorkflowType.resilient("seats", Seats.class, String.class, (_, _) -> "").withSqlStart()));
+            WorkflowType.resilient("seats", Seats.class, String.class, (_, _) -> "")
+                .withSqlStart()));
     assertRefused(
         source,
         "select talma_start('seats', 'a', '{\"guests\": {\"1\": \"ada\", \"01\": \"bob\"}}')",
@@ -174,7 +175,7 @@ class WorkflowCallsTest extends OnPostgres {
     assertRefused(source, start("a", "tea"), "talma_start knows no type \"checkout\"");
     var origin = patient.on(system, "a").start(new Order("tea"));
     awaitResult("a", "WAITING");
-    origin.fork("b", "pack");
+    origin.withOverride().fork("b", "pack");
     sql(approve("a", "mail", "sales"));
     awaitResult("b", "DONE tea sales");
     sql(approve("a", "second mail", "sales"));

@@ -1,30 +1,26 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.Request;
+import dev.talma.admin.Operation;
 import dev.talma.durable.ActorId;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.fork.ForkPlan;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Lineage;
-import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Ties;
-import dev.talma.workflow.internal.rerun.Effect;
-import dev.talma.workflow.internal.rerun.Fork;
-import dev.talma.workflow.internal.rerun.ForkPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.OptionalInt;
 
-/// Decides on forks. A refused request changes nothing.
-record RerunDecider(
+/// Decides on forks. A rejected request changes nothing.
+record ForkDecider(
     WorkflowState state,
     FunctionScheduler function,
     ParallelScheduler parallel,
@@ -34,100 +30,92 @@ record RerunDecider(
     return state.extras().lineage();
   }
 
-  private static Command.Rerun requestOf(Command message) {
+  /// {@return the fork that a message asks for; empty if it asks for what only release 12 and earlier do}
+  private static Optional<Command.ForkAs> forkIn(Command message) {
     return switch (message) {
-      case Command.RestartNow(String id) -> Command.Rerun.of(id, Optional.empty());
-      case Command.ForkAs fork -> Command.Rerun.of(fork.name(), Optional.of(fork));
-      default -> (Command.Rerun) message;
+      case Command.ForkAs fork -> Optional.of(fork);
+      case Command.Rerun it
+          when !it.isPreview() && it.undone().isEmpty() && it.standing().isEmpty() ->
+          it.fork();
+      default -> Optional.empty();
     };
   }
 
   @SuppressWarnings("unchecked") // all three requests have this reply
-  private void answer(Command message, Optional<String> refusal) {
-    state.reply((Request<Command, Command.Answer>) message, new Command.Answer(refusal));
+  private void answer(Command message, Optional<String> rejection) {
+    state.reply((Request<Command, Command.Answer>) message, new Command.Answer(rejection));
   }
 
-  void rerun(MachineEvent.MayBegin event) {
-    Command message = event.message();
-    Command.Rerun request = requestOf(message);
-    Optional<String> name = request.fork().map(Command.ForkAs::name);
-    if (name.isPresent() && lineage().fork().equals(name) && !request.isPreview()) {
+  void asked(Command message) {
+    Command.ForkAs fork = forkIn(message).orElse(null);
+    if (fork == null) {
+      String why = "The workflow %s was not changed. %s";
+      answer(message, Optional.of(why.formatted(state.rules.name(), Operation.NO_RESTART)));
+    } else if (lineage().fork().equals(Optional.of(fork.name()))) {
       answer(message, Optional.empty());
-      return;
-    }
-    Optional<String> refusal = refusal(request);
-    if (refusal.isPresent()) {
-      answer(message, refusal.map(this::refused));
     } else {
-      state.emit(new MachineAction.ReserveFork(name.orElseThrow(), message));
+      boolean isOverride = message instanceof Command.Rerun it && it.isOverride();
+      obstacle()
+          .or(() -> rejection(fork, isOverride))
+          .ifPresentOrElse(
+              why -> answer(message, Optional.of(rejected(why))),
+              () -> state.emit(new MachineAction.ReserveFork(fork.name(), message)));
     }
   }
 
   void reserved(MachineEvent.ForkReserved answer) {
-    Command.ForkAs fork = requestOf(answer.request()).fork().orElseThrow();
+    Command.ForkAs fork = forkIn(answer.request()).orElseThrow();
     if (answer.refusal().isEmpty()) {
-      handOver(fork.name(), plan(), place(fork).orElseThrow());
+      ForkPlan plan = plan();
+      handOver(fork.name(), plan, plan.placeOf(fork.step()).orElseThrow());
     }
-    answer(answer.request(), answer.refusal().map(this::refused));
+    answer(answer.request(), answer.refusal().map(this::rejected));
   }
 
-  private Optional<String> refusal(Command.Rerun request) {
-    if (request.fork().isEmpty()
-        || request.isPreview()
-        || !request.undone().isEmpty()
-        || !request.standing().isEmpty()) {
-      return Optional.of(
-          "restarts, previews and answers exist only up to release 12. Retry the workflow, fork it, or let it start over");
-    }
-    Command.ForkAs fork = request.fork().get();
-    Optional<Integer> place = place(fork);
-    ForkPlan.Barrier barrier = plan().barrier();
-    if (obstacle().isPresent()) {
-      return obstacle();
-    } else if (place.isEmpty()) {
+  private Optional<String> rejection(Command.ForkAs fork, boolean isOverride) {
+    ForkPlan plan = plan();
+    Optional<Integer> place = plan.placeOf(fork.step());
+    if (place.isEmpty()) {
       return Optional.of("it has no step \"" + PlainText.of(fork.step()) + "\"");
-    } else if (place.get() < barrier.place()) {
+    }
+    ForkPlan.Barrier barrier = plan.barrier();
+    if (place.get() < barrier.place()) {
       return Optional.of(
-          "a fork cannot go back over %s. Fork it from a later step, or cancel it, and let it start over"
-              .formatted(barrier.words()));
+          "a fork cannot go back over %s, because it could lose an undo, or repeat work that stands or was undone. %s"
+              .formatted(barrier.words(), alternative(plan)));
     } else if (fork.name().equals(state.rules.workflow().name())) {
       return Optional.of("a fork needs another name");
     }
     return Optional.of(
-            "its steps from there on would run again with their old keys, so a service treats each as a repeat. Check that, and repeat the request with an override")
-        .filter(_ -> !request.isOverride());
+            "its steps from there on would run again with their old keys, so a service may treat a step with other data as a repeat. Check that, and repeat the request with an override")
+        .filter(_ -> !isOverride);
+  }
+
+  private String alternative(ForkPlan plan) {
+    OptionalInt first = plan.possiblePlaces().findFirst();
+    if (first.isPresent()) {
+      return "Fork it from the entry #%d of its timeline, or from a later one"
+          .formatted(first.getAsInt() + 1);
+    } else if (!state.isOpen()) {
+      return state.phase() == Phase.DONE ? "Start a new workflow" : "Let it start over";
+    }
+    return state.journalCache.isPastPivot()
+        ? "Retry it, or finish it by hand and abandon it"
+        : "Retry it, or cancel it and let it start over";
   }
 
   private ForkPlan plan() {
-    var fork = new Fork(List.copyOf(state.journalCache.entries()));
-    Progress progress = state.withFrontier();
     return new ForkPlan(
-        fork,
-        progress,
-        Effect.of(
-            fork.journal(), progress, lineage(), it -> state.rules.values().failure(it).isFinal()));
+        state.journalCache.entries(),
+        state.withFrontier(),
+        it -> state.rules.values().failure(it).isFinal());
   }
 
-  private Optional<Integer> place(Command.ForkAs request) {
-    return new Fork(state.journalCache.entries())
-        .placeOf(request.step(), state.progress().pending().map(Pending::toCall));
-  }
-
-  /// {@return the numbers of the entries from which a fork can go on}
+  /// {@return the numbers of the entries from which a fork can continue}
   List<Integer> forkPoints() {
-    if (obstacle().isPresent()) {
-      return List.of();
-    }
-    ForkPlan plan = plan();
-    List<Call> calls =
-        Stream.concat(
-                plan.fork().journal().stream().limit(plan.fork().ending()).map(Entry::call),
-                state.progress().pending().map(Pending::toCall).stream())
-            .toList();
-    return IntStream.range(plan.barrier().place(), calls.size())
-        .filter(it -> Fork.canBeNamed(calls.get(it)))
-        .mapToObj(it -> it + 1)
-        .toList();
+    return obstacle().isPresent()
+        ? List.of()
+        : plan().possiblePlaces().mapToObj(it -> it + 1).toList();
   }
 
   /// {@return why no step of the workflow may run again}
@@ -135,21 +123,28 @@ record RerunDecider(
     if (state.phase() == Phase.NOT_STARTED) {
       return Optional.of("there is no such workflow");
     } else if (function.isRunning() || parallel.isRunning()) {
-      return Optional.of("it is running. Wait until it pauses, or cancel it first");
+      return Optional.of("it is running. Wait until it pauses");
     } else if (lineage().fork().isPresent()) {
       return Optional.of(
           "its fork \"" + PlainText.of(lineage().fork().get()) + "\" has taken its place");
+    } else if (lineage().successor().isPresent()) {
+      return lineage().successor().map(it -> "it has started over as " + state.rules.nameOf(it));
+    } else if (state.phase() == Phase.ABANDONED) {
+      return Optional.of(
+          "it was abandoned, so nothing says which of its steps and undos have had an effect. Start a new workflow");
     } else if (state.journalCache.hasEnding() && state.isOpen()) {
       return Optional.of("its undos have not finished");
-    } else if (state.progress().isCancelled() && !state.journalCache.isPastPivot()) {
-      return Optional.of("it was cancelled. Let it start over");
+    } else if (state.phase() == Phase.CANCELLED
+        || (state.progress().isCancelled() && !state.journalCache.isPastPivot())) {
+      return Optional.of(
+          "a fork would forget its cancellation. When the workflow is CANCELLED, let it start over");
     } else if (!state.isOpen() && !state.progress().ties().parents().isEmpty()) {
       return Optional.of("it has ended, and its parent would not get the new result");
     }
-    return lineage().successor().map(it -> "it has started over as " + state.rules.nameOf(it));
+    return Optional.empty();
   }
 
-  private String refused(String why) {
+  private String rejected(String why) {
     return "The workflow %s was not forked: %s".formatted(state.rules.name(), why);
   }
 
@@ -168,7 +163,7 @@ record RerunDecider(
     Progress before = forNewRun();
     ActorId self = state.rules.workflow();
     String fork = self.type() + ":" + name;
-    for (Entry entry : plan.fork().kept(place, before.id())) {
+    for (Entry entry : plan.kept(place)) {
       state.emit(new MachineAction.Send(fork, new Command.Inherit(entry)));
     }
     Lineage next = plan.lineage(self.name(), place);

@@ -1,4 +1,4 @@
-package dev.talma.workflow.internal.rerun;
+package dev.talma.workflow.internal.fork;
 
 import dev.talma.workflow.internal.model.Branch;
 import dev.talma.workflow.internal.model.Call;
@@ -36,8 +36,8 @@ public record Effect(
   enum Outcome {
     /// The step has not begun, or only stores a time.
     NONE,
-    /// Its key could only repeat the refusal.
-    REFUSED,
+    /// Its key could only repeat the rejection.
+    REJECTED,
     /// It has failed, or was cut off.
     UNKNOWN,
     SUCCEEDED
@@ -45,9 +45,9 @@ public record Effect(
 
   /// {@return the steps of a journal in their order, and then those that only earlier runs have}
   ///
-  /// @param isRefusal takes a stored failure
+  /// @param isRejection takes a stored failure
   public static List<Effect> of(
-      List<Entry> journal, Progress progress, Lineage lineage, Predicate<Encoded> isRefusal) {
+      List<Entry> journal, Progress progress, Lineage lineage, Predicate<Encoded> isRejection) {
     Map<String, Entry> ends = new HashMap<>();
     journal.stream()
         .filter(it -> it.call().kind() == Kind.ENDED && !it.isNote())
@@ -64,7 +64,7 @@ public record Effect(
         Entry end = entry;
         if (entry.isAsync()) {
           end = ends.get(Branch.label(++branches, call.name()));
-          outcome = end == null ? Outcome.UNKNOWN : outcomeOf(end.value(), true, isRefusal);
+          outcome = end == null ? Outcome.UNKNOWN : outcomeOf(end.value(), true, isRejection);
         } else if (entry.isStart()) {
           int number = starts.merge(call, 1, Integer::sum);
           end = ends.get(Recipient.Parent.keyOfStart(progress.id(), call, number));
@@ -76,7 +76,7 @@ public record Effect(
           outcome = end == null || end.value().isMark() ? Outcome.UNKNOWN : Outcome.SUCCEEDED;
         } else {
           boolean hasAttempts = entry.timing().filter(it -> it.attempts() == 0).isEmpty();
-          outcome = outcomeOf(entry.value(), hasAttempts, isRefusal);
+          outcome = outcomeOf(entry.value(), hasAttempts, isRejection);
         }
         int occurrence = occurrences.merge(call, 1, Integer::sum);
         effects.add(
@@ -103,9 +103,9 @@ public record Effect(
 
   /// A stored time is a step without attempts.
   private static Outcome outcomeOf(
-      Encoded value, boolean hasAttempts, Predicate<Encoded> isRefusal) {
+      Encoded value, boolean hasAttempts, Predicate<Encoded> isRejection) {
     if (value.isFailure()) {
-      return isRefusal.test(value) ? Outcome.REFUSED : Outcome.UNKNOWN;
+      return isRejection.test(value) ? Outcome.REJECTED : Outcome.UNKNOWN;
     }
     if (value.equals(Encoded.CANCELLED_BEFORE)
         || !(hasAttempts || value.equals(Encoded.CANCELLED_AFTER))) {
@@ -119,9 +119,13 @@ public record Effect(
       int place, Call call, String first, Outcome now, Optional<Entry> end, Lineage lineage) {
     String key = lineage.keys().getOrDefault(first, first);
     Outcome outcome = now;
+    boolean isUsed = lineage.effects().containsKey(key) || lineage.firstUse(key).isPresent();
+    // A rejection proves that nothing has happened only if it answers the first use of a key.
+    boolean saysNothingHappened =
+        now == Outcome.NONE || end.filter(it -> !it.value().mayHaveHadEffect()).isPresent();
     if (lineage.hasSucceeded(key)) {
       outcome = Outcome.SUCCEEDED;
-    } else if (now == Outcome.NONE && lineage.effects().containsKey(key)) {
+    } else if (isUsed && saysNothingHappened) {
       outcome = Outcome.UNKNOWN;
     }
     return new Effect(place, Optional.of(call), "the " + call, first, key, outcome, end);
