@@ -18,7 +18,6 @@ import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
-import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.sql.SQLException;
@@ -87,6 +86,20 @@ class MendingCommandsTest {
       WorkflowType.resilient("order", String.class, String.class, this::order)
           .withProgress(String.class)
           .withKeepTrying(Duration.ZERO);
+  private final WorkflowType<String, String> paid =
+      WorkflowType.resilient(
+          "paid",
+          String.class,
+          String.class,
+          (_, flow) -> {
+            return flow.step(
+                "capture",
+                String.class,
+                _ -> {
+                  throw new IllegalStateException("no answer");
+                },
+                Retry.upTo(1).<String>thenFail().withUndoneBy("authorize"));
+          });
   private final String store;
   private final Projection sums;
   private final ActorSystem shop;
@@ -102,7 +115,8 @@ class MendingCommandsTest {
                 s.withStore(Stores.postgres(source))
                     .withTimeSource(time)
                     .withAskTimeout(DAY)
-                    .withTypes(mails, orders.actors(), DEPOT.actors(), sums.actors()));
+                    .withTypes(
+                        mails, orders.actors(), paid.actors(), DEPOT.actors(), sums.actors()));
     // The system creates its tables in the background, and a query waits for them.
     assertEquals(List.of(), shop.names(mails, "", 1));
   }
@@ -285,18 +299,8 @@ class MendingCommandsTest {
   @Test
   @Tag("WF-43")
   void operatorSeesWhatWasNotCompensated() {
-    var paid =
-        WorkflowType.resilient(
-            "paid",
-            String.class,
-            String.class,
-            (_, flow) -> {
-              flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));
-              flow.pivot("shipping");
-              throw new WorkflowFailedException("no such address");
-            });
     var order = paid.on(shop, "a").start("tea");
     Await.until("the order has failed", () -> order.status().phase() == Phase.FAILED);
-    run("workflows show paid a").prints("uncompensated:", "were not undone: \"charge\"");
+    run("workflows show paid a").prints("uncompensated:", "has not run: the step \"capture\"");
   }
 }

@@ -142,8 +142,8 @@ class RehearsalAfterCommandsTest {
   @Tag("CC-11")
   void noCommandCausesAFinding(boolean interrupts) throws InterruptedException {
     this.interrupts = interrupts;
+    repairParkedWork(); // first, because a workflow parks its unread signal
     repairWorkflows();
-    repairParkedWork();
     run("limits set", "depot --running 1");
     run("retries release", "order");
     run("jobs pause", "report");

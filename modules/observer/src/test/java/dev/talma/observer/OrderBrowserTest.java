@@ -40,7 +40,8 @@ class OrderBrowserTest extends OperatorDesk {
     flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));
     switch (order.item()) {
       case "piano" -> {
-        String _ = flow.child(labels, flow.name(), order.item(), StepOptions.independent()).get();
+        String _ =
+            flow.child(labels, flow.name(), order.item(), StepOptions.undo((_, _) -> {})).get();
         flow.run("invoice", Retry.upTo(1), _ -> refuse("unknown tax number"));
       }
       case "sofa" ->
@@ -126,7 +127,7 @@ class OrderBrowserTest extends OperatorDesk {
     assertTrue(text(browser, ".rows").matches("(?s).*order:4711.*order:4710.*A199999.*A199998.*"));
     fill("//main//a[@title='/order:4711']");
     shows(".action", "from 127.0.0.1", "ticket 815", "STUCK", "unknown tax number");
-    shows(".head", "Undone: charge");
+    shows(".head", "Undone:", "charge");
     shows(".values", "\"customer\": 9007199254740993");
     assertEquals(List.of("Start over"), text(browser, ".workflow .actions").lines().toList());
     picture("refunded-order");

@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
-import dev.talma.workflow.StepOptions;
-import dev.talma.workflow.StepRejectedException;
+import dev.talma.workflow.Retry;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowType;
@@ -86,14 +85,13 @@ class StartOverBrowserTest extends OperatorDesk {
             String.class,
             String.class,
             (_, flow) -> {
-              flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> {}));
-              flow.pivot("shipping");
               return flow.step(
-                  "ship",
+                  "capture",
                   String.class,
                   _ -> {
-                    throw new StepRejectedException("no such address");
-                  });
+                    throw new IllegalStateException("no answer");
+                  },
+                  Retry.upTo(1).<String>thenFail().withUndoneBy("authorize"));
             });
     try (ActorSystem shop =
         ActorSystem.create(
@@ -104,7 +102,7 @@ class StartOverBrowserTest extends OperatorDesk {
       browser.get(
           Observer.open(shop, ObserverSettings::withControl).address()
               + "#workflows/shop/%2Fpaid:A");
-      shows(".workflow", "were not undone: \"charge\"");
+      shows(".workflow", "has not run: the step \"capture\"");
       assertEquals(List.of(), errors(browser));
     }
   }

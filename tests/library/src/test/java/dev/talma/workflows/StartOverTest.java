@@ -10,6 +10,7 @@ import dev.talma.durable.Intervention;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -228,7 +230,19 @@ class StartOverTest extends WorkflowTestBase {
   @Test
   @Tag("WF-34")
   void childThatWasForkedNeedsAConfirmation() {
-    var parts = parts(this::chargeAndFailAtFirst);
+    var isFirst = new AtomicBoolean(true);
+    var parts =
+        parts(
+            (input, flow) -> {
+              flow.run(
+                  "charge",
+                  _ -> {
+                    if (isFirst.getAndSet(false)) {
+                      throw new StepRejectedException("declined");
+                    }
+                  });
+              return input;
+            });
     failAfter(parts, StepOptions.independent());
     assertEquals(
         "in", parts.on(system(), "1-part").withOverride().fork("again", "charge").result(LONG));

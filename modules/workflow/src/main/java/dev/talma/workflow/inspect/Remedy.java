@@ -51,9 +51,7 @@ public record Remedy(String action, String step, String suffix) {
 
   static boolean fits(String action, String phase) {
     return switch (action) {
-      case "fork" ->
-          !phase.equals(WorkflowStatus.Phase.CANCELLED.name())
-              && !phase.equals(WorkflowStatus.Phase.ABANDONED.name());
+      case "fork" -> !phase.equals(WorkflowStatus.Phase.CANCELLED.name());
       case "start-over" ->
           phase.equals(WorkflowStatus.Phase.FAILED.name())
               || phase.equals(WorkflowStatus.Phase.CANCELLED.name());
