@@ -49,8 +49,8 @@ record ForkDecider(
   void asked(Command message) {
     Command.ForkAs fork = forkIn(message).orElse(null);
     if (fork == null) {
-      String why = "The workflow %s was not changed. %s";
-      answer(message, Optional.of(why.formatted(state.rules.name(), Operation.NO_RESTART)));
+      String why = "The workflow " + state.rules.name() + " was not changed. ";
+      answer(message, Optional.of(why + Operation.NO_RESTART));
     } else if (lineage().fork().equals(Optional.of(fork.name()))) {
       answer(message, Optional.empty());
     } else {
