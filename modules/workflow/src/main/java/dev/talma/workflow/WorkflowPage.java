@@ -50,7 +50,7 @@ public record WorkflowPage<I, R>(List<Entry<I, R>> entries, Optional<String> nex
       return state.status();
     }
 
-    /// {@return when the workflow has started} A restart or a fork keeps the time of the first run.
+    /// {@return when the workflow has started} A fork keeps the time of the first run.
     /// It is [Instant#EPOCH] for a workflow of format 2, which has no times.
     public Instant started() {
       return started;

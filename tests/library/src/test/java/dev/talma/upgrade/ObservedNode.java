@@ -16,21 +16,20 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class ObservedNode {
   static final WorkflowType<String, String> ORDERS =
       WorkflowType.resilient(
-              "order",
-              String.class,
-              String.class,
-              (item, flow) -> {
-                flow.run("authorize", _ -> {}, StepOptions.undo((_, _) -> {}));
-                flow.run("capture", _ -> {});
-                flow.run(
-                    "ship",
-                    Retry.upTo(1),
-                    _ -> {
-                      throw new IOException("no road");
-                    });
-                return item;
-              })
-          .withKeepTrying(Duration.ZERO);
+          "order",
+          String.class,
+          String.class,
+          (item, flow) -> {
+            flow.run("authorize", _ -> {}, StepOptions.undo((_, _) -> {}));
+            flow.run("capture", _ -> {});
+            flow.run(
+                "ship",
+                _ -> {
+                  throw new IOException("no road");
+                },
+                Retry.upTo(1).thenWaitForHelp());
+            return item;
+          });
 
   private ObservedNode() {}
 

@@ -8,8 +8,6 @@ import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Intervention;
 import dev.talma.durable.Store;
 import dev.talma.durable.overload.ClockDriver;
 import dev.talma.observation.ActorSnapshot.State;
@@ -21,7 +19,6 @@ import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.Promise;
-import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowHandle;
@@ -41,7 +38,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 
@@ -76,8 +72,10 @@ abstract class WorkflowTestBase {
   final List<ActorType<?>> otherTypes = new ArrayList<>();
   volatile Workflow.Body<String, String> code = (input, _) -> input;
   WorkflowType<String, String> type =
-      WorkflowType.resilient("job", String.class, String.class, (input, flow) -> code.run(input, flow))
-          .withKeepTrying(Duration.ZERO).withMessages(Approved.class, Note.class);
+      WorkflowType.resilient(
+              "job", String.class, String.class, (input, flow) -> code.run(input, flow))
+          .withKeepTrying(Duration.ZERO)
+          .withMessages(Approved.class, Note.class);
   UnaryOperator<SystemSettings> settings = UnaryOperator.identity();
   Supplier<Store> stores;
   DevelopmentCluster cluster;
@@ -199,11 +197,6 @@ abstract class WorkflowTestBase {
   Promise<String> child(
       Workflow flow, WorkflowType<String, String> childType, String name, String input) {
     return flow.child(childType, name, input, StepOptions.undo((_, _) -> {}));
-  }
-
-  Intervention restartOf(ActorId workflow, String by) {
-    Intervention restart = Intervention.restart(workflow, by);
-    return restart.withOverride();
   }
 
   String effect(String name) {

@@ -47,7 +47,7 @@ public record KeyLife(Duration life, Duration timeout) {
                 firstUse,
                 life,
                 hasSucceeded
-                    ? "An earlier run has had the first. Cancel or abandon the workflow, or restart it with this step as undone"
+                    ? "An earlier run has had the first. Cancel or abandon the workflow"
                     : "Retry only if the first has had none",
                 call.failure().map(it -> ". It has failed with " + it).orElse(""));
     return Optional.of(

@@ -4,6 +4,7 @@ import dev.talma.AskException;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
+import dev.talma.codec.Removed;
 import dev.talma.jdbc.Pinned;
 import dev.talma.plumbing.Poll;
 import dev.talma.workflow.Cancellation;
@@ -22,16 +23,15 @@ public sealed interface Command extends Pinned {
   ///
   /// @param reason present if a message or the repeat of a start is refused
   /// @param refusal why nothing has changed; empty if the request has succeeded
-  /// @param forecast present for a preview, unless it is rejected outright
   /// @param isTemporary whether the refusal describes a failure, after which the caller repeats the
   ///   request
+  @Removed("forecast")
   record Answer(
       Optional<NotDeliveredException.Reason> reason,
       Optional<String> refusal,
-      Optional<Forecast> forecast,
       boolean isTemporary) {
     public Answer(Optional<String> refusal) {
-      this(Optional.empty(), refusal, Optional.empty(), false);
+      this(Optional.empty(), refusal, false);
     }
 
     /// {@return this answer, if the workflow has accepted or rejected the request}
@@ -100,25 +100,17 @@ public sealed interface Command extends Pinned {
   /// Lets each failed step make its next attempt now.
   record RetryNow() implements Command, Request<Command, Answer> {}
 
-  /// Restarts the workflow.
-  ///
-  /// @param id names this request, so that a repeat restarts nothing
+  /// A node of release 12 or earlier asks for a restart. It is always rejected.
   record RestartNow(String id) implements Command, Request<Command, Answer> {}
 
-  /// Forks the workflow.
+  /// Names a fork. On its own it has no override, and is rejected with the reason.
   ///
   /// @param name the name of the new workflow
   /// @param step see `WorkflowHandle.fork`
   record ForkAs(String name, String step) implements Command, Request<Command, Answer> {}
 
-  /// Restarts or forks the workflow, with what an operator knows of its steps.
-  ///
-  /// @param id as for [RestartNow]
-  /// @param fork empty for a restart
-  /// @param undone the names or keys of the steps whose effects were taken back
-  /// @param standing those whose effects stand
-  /// @param isPreview whether nothing changes, and the refusal says what would run again
-  /// @param isOverride whether the workflow may be strict
+  /// Forks the workflow. A request from release 12 or earlier is rejected if it has no `fork`, has
+  /// the answers `undone` or `standing`, or is a preview.
   record Rerun(
       String id,
       Optional<ForkAs> fork,
@@ -132,20 +124,8 @@ public sealed interface Command extends Pinned {
       standing = Set.copyOf(standing);
     }
 
-    public static Rerun of(String id, Optional<ForkAs> fork) {
-      return of(id, fork, false);
-    }
-
-    public static Rerun of(String id, Optional<ForkAs> fork, boolean isOverride) {
-      return new Rerun(id, fork, Set.of(), Set.of(), false, isOverride);
-    }
-
-    /// {@return this request without answers, in the form that the oldest nodes know if possible}
-    public Request<Command, Answer> simplest() {
-      if (isOverride) {
-        return this;
-      }
-      return fork.isPresent() ? fork.get() : new RestartNow(id);
+    public static Rerun of(ForkAs fork, boolean isOverride) {
+      return new Rerun(fork.name(), Optional.of(fork), Set.of(), Set.of(), false, isOverride);
     }
   }
 
