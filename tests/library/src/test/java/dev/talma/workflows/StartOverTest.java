@@ -1,6 +1,5 @@
 package dev.talma.workflows;
 
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,13 +10,16 @@ import dev.talma.durable.Intervention;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,7 +78,8 @@ class StartOverTest extends WorkflowTestBase {
     assertEquals("in for 2", job().startOver("2", false).result(LONG));
     assertContains("job:2 has taken its place", rejection("3", true));
     assertContains(
-        "started over", assertThrows(IllegalStateException.class, job().withOverride()::restart));
+        "started over",
+        assertThrows(IllegalStateException.class, () -> job().withOverride().fork("3", "#3")));
     assertEquals(1, keys.size());
     assertEquals(Phase.FAILED, job().status().phase());
   }
@@ -153,7 +156,9 @@ class StartOverTest extends WorkflowTestBase {
   }
 
   private WorkflowType<String, String> parts(Workflow.Body<String, String> body) {
-    var parts = WorkflowType.resilient("part", String.class, String.class, body).withKeepTrying(Duration.ZERO);
+    var parts =
+        WorkflowType.resilient("part", String.class, String.class, body)
+            .withKeepTrying(Duration.ZERO);
     otherTypes.add(parts.actors());
     return parts;
   }
@@ -192,7 +197,8 @@ class StartOverTest extends WorkflowTestBase {
   @Tag("WF-34")
   void doneGrandchildOfAFailedChildNeedsAConfirmation() {
     var payouts =
-        WorkflowType.resilient("payout", String.class, String.class, (_, flow) -> step(flow, "payout"))
+        WorkflowType.resilient(
+                "payout", String.class, String.class, (_, flow) -> step(flow, "payout"))
             .withKeepTrying(Duration.ZERO);
     otherTypes.add(payouts.actors());
     StepOptions<String> keep = StepOptions.undo((_, _) -> {});
@@ -224,7 +230,19 @@ class StartOverTest extends WorkflowTestBase {
   @Test
   @Tag("WF-34")
   void childThatWasForkedNeedsAConfirmation() {
-    var parts = parts(this::chargeAndFailAtFirst);
+    var isFirst = new AtomicBoolean(true);
+    var parts =
+        parts(
+            (input, flow) -> {
+              flow.run(
+                  "charge",
+                  _ -> {
+                    if (isFirst.getAndSet(false)) {
+                      throw new StepRejectedException("declined");
+                    }
+                  });
+              return input;
+            });
     failAfter(parts, StepOptions.independent());
     assertEquals(
         "in", parts.on(system(), "1-part").withOverride().fork("again", "charge").result(LONG));
