@@ -45,6 +45,7 @@ public final class OverloadProbe {
   record Book() implements Request<Book, Integer> {}
 
   private final int load;
+  private final WorkflowType<Integer, Done> orders;
   private final AtomicInteger finished = new AtomicInteger();
 
   /// When the last caller came that has failed, or has waited for more than 2 s.
@@ -54,15 +55,22 @@ public final class OverloadProbe {
 
   private OverloadProbe(int load) {
     this.load = load;
+    this.orders = orders();
   }
 
   /// Prints the samples.
   public static void main(String... arguments) throws Exception {
+    List<OverloadProbe> probes = LOADS.stream().map(OverloadProbe::new).toList();
+    ActorType<?>[] types =
+        probes.stream()
+            .filter(_ -> arguments[0].equals("workflows"))
+            .map(it -> it.orders.actors())
+            .toArray(ActorType<?>[]::new);
     try (var database = new PostgresDatabase();
-        var system = ActorSystem.create("overload", s -> s.withStore(database.store()))) {
+        var system =
+            ActorSystem.create("overload", s -> s.withStore(database.store()).withTypes(types))) {
       List<Callable<Done>> runs = new ArrayList<>();
-      for (int load : LOADS) {
-        var probe = new OverloadProbe(load);
+      for (OverloadProbe probe : probes) {
         IntConsumer service =
             switch (arguments[0]) {
               case "one" -> probe.actors(system, false);
@@ -106,28 +114,30 @@ public final class OverloadProbe {
 
   /// A caller waits only for the start, because no started workflow may be dropped.
   private IntConsumer workflows(ActorSystem system) {
+    return caller -> orders.on(system, "o" + caller).start(caller);
+  }
+
+  private WorkflowType<Integer, Done> orders() {
     var supplier = new Semaphore(WORKERS, true);
-    var type =
-        WorkflowType.resilient(
-                "order" + load,
-                Integer.class,
-                Done.class,
-                (_, flow) -> {
-                  flow.run(
-                      "charge",
-                      _ -> {
-                        supplier.acquire();
-                        try {
-                          Thread.sleep(OF_WORKER);
-                        } finally {
-                          supplier.release();
-                        }
-                      });
-                  flow.run("count", _ -> finish());
-                  return Done.DONE;
-                })
-            .withStopTimeout(Duration.ofMillis(1));
-    return caller -> type.on(system, "o" + caller).start(caller);
+    return WorkflowType.resilient(
+            "order" + load,
+            Integer.class,
+            Done.class,
+            (_, flow) -> {
+              flow.run(
+                  "charge",
+                  _ -> {
+                    supplier.acquire();
+                    try {
+                      Thread.sleep(OF_WORKER);
+                    } finally {
+                      supplier.release();
+                    }
+                  });
+              flow.run("count", _ -> finish());
+              return Done.DONE;
+            })
+        .withStopTimeout(Duration.ofMillis(1));
   }
 
   private IntConsumer pekko() {

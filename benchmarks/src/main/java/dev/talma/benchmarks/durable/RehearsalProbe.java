@@ -67,7 +67,11 @@ public final class RehearsalProbe {
       throws SQLException, InterruptedException {
     try (var system =
         ActorSystem.create(
-            "shop", s -> s.withStore(database.store()).withAskTimeout(Duration.ofMinutes(1)))) {
+            "shop",
+            s ->
+                s.withStore(database.store())
+                    .withAskTimeout(Duration.ofMinutes(1))
+                    .withTypes(ORDER.actors()))) {
       var order = ORDER.on(system, "0").start("owner");
       while (order.status().phase() == Phase.RUNNING) {
         Thread.sleep(10);

@@ -69,6 +69,7 @@ public class AgentApplication {
   WorkflowType<Turn.Input, Done> turns(Turn turn) {
     return WorkflowType.resilient("turn", Turn.Input.class, Done.class, turn::run)
         .withMessages(Turn.Approval.class)
+        .withExpendableMessages(Turn.Approval.class) // a click may come too late
         .withStopTimeout(Turn.MODEL_TIMEOUT) // a deploy lets running model calls finish
         .withKeepTrying(Duration.ofMinutes(1));
   }

@@ -8,6 +8,7 @@ import static org.springframework.http.HttpStatus.SERVICE_UNAVAILABLE;
 import dev.talma.Done;
 import dev.talma.TalmaException;
 import dev.talma.agent.TokenFeed.Position;
+import dev.talma.durable.ReusedIdException;
 import dev.talma.spring.ActorRefs;
 import dev.talma.spring.WorkflowRefs;
 import dev.talma.workflow.Cancellation;
@@ -51,6 +52,11 @@ record ChatController(ActorRefs<Session> sessions, WorkflowRefs<Turn.Input, Done
       turns.get(name + "/" + turn).deliver(it.call(), it); // the first decision for a call counts
     } catch (NotDeliveredException e) {
       throw new ResponseStatusException(CONFLICT, "The turn is not open", e);
+    } catch (IllegalStateException e) {
+      if (!(e.getCause() instanceof ReusedIdException)) {
+        throw e;
+      }
+      throw new ResponseStatusException(CONFLICT, "The call has another decision", e);
     }
   }
 

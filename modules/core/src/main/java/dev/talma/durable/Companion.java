@@ -37,6 +37,14 @@ public interface Companion {
     return Optional.empty();
   }
 
+  /// {@return why an actor must not be erased now; empty if it may, as by default} The call may block.
+  ///
+  /// @param name the name of the actor
+  /// @param isOverride whether the caller accepts the loss of work that cannot be resumed
+  default Optional<String> obstacleToErasure(String name, boolean isOverride) {
+    return Optional.empty();
+  }
+
   /// Called when this system has erased an actor of the type. The call must not block. By default,
   /// it does nothing.
   default void erased() {}

@@ -96,6 +96,7 @@ final class ClassInitializer implements Runnable {
       internal.dispatch.PaddedActorReference
       internal.dispatch.VirtualThreadStarvationGuard$Admission
       internal.dispatch.Worker
+      internal.durable.actor.LifeTracker$StoredId
       internal.durable.actor.ReminderProblems
       internal.durable.actor.Reminders
       internal.durable.actor.StoredTimeoutFormat

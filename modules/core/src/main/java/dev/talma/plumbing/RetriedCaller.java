@@ -1,7 +1,9 @@
 package dev.talma.plumbing;
 
+import dev.talma.internal.DurableWorkDispatcher;
 import dev.talma.internal.work.DurableWork;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.SequencedSet;
 
 /// One attempt of work that Talma may run again: a workflow's step, a stored message, a reminder, or
@@ -30,6 +32,23 @@ public final class RetriedCaller {
   /// @param name the same in each attempt of the work, and in no other work
   public RetriedCaller(String name) {
     this.name = DurableWork.hash(name);
+  }
+
+  /// {@return the step or the durable work that this thread runs; empty if it runs neither}
+  public static Optional<RetriedCaller> current() {
+    return Optional.ofNullable(DurableWorkDispatcher.currentCaller());
+  }
+
+  /// Whether two requests may come from attempts of the same work. A node of the last release names no
+  /// caller, and its retried steps must not fail.
+  ///
+  /// @param first the name of a caller; empty if it is not known
+  /// @param later the same for the later request
+  public static boolean maybeSameWork(Optional<String> first, Optional<String> later) {
+    Optional<String> none = Optional.of(NONE);
+    return !first.equals(none)
+        && !later.equals(none)
+        && (first.isEmpty() || later.isEmpty() || first.equals(later));
   }
 
   /// {@return the name of this caller, or [#NONE] if this attempt has got a reply to the request}

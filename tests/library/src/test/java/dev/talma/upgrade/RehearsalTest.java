@@ -95,12 +95,16 @@ class RehearsalTest {
         .withMessages(Pay.class, Amount.class);
   }
 
-  private TestSystem start() {
+  private TestSystem start(ActorType<?>... more) {
     return TestSystem.create(
         "shop",
         test ->
             test.withVirtualTime()
-                .withSystem(s -> s.withStore(store.get()).withTypes(ACCOUNT, CHECKOUT.actors())));
+                .withSystem(
+                    s ->
+                        s.withStore(store.get())
+                            .withTypes(ACCOUNT, CHECKOUT.actors())
+                            .withTypes(more)));
   }
 
   @BeforeEach
@@ -266,7 +270,7 @@ class RehearsalTest {
   @Test
   void unreadResultOfAParallelStepIsDecoded() throws SQLException {
     var old = readsLater(String.class, "five");
-    try (var system = start()) {
+    try (var system = start(old.actors())) {
       var flow = old.on(system, "l-1").start("");
       system.await("it sleeps", () -> flow.status().detail().contains("pause"));
     }

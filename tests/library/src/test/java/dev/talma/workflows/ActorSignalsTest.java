@@ -11,15 +11,10 @@ import dev.talma.AskException;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
-import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Await;
-import dev.talma.workflow.Retry;
-import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,10 +102,7 @@ class ActorSignalsTest extends WorkflowTestBase {
 
   @Test
   @Tag("WF-40")
-  void callsAfterTheEndAreNotRetriedAndTheSignalIsADeadLetter() {
-    List<Object> letters = new CopyOnWriteArrayList<>();
-    var _ =
-        system().onEvent(SystemEvent.DeadLettered.class, it -> letters.add(it.letter().message()));
+  void callsAfterTheEndAreNotRetriedAndOnlyTheSignalIsParked() {
     inActor(
         ctx -> {
           type.start(ctx, "1", "in");
@@ -123,8 +115,8 @@ class ActorSignalsTest extends WorkflowTestBase {
           type.deliver(ctx, "1", "id", new Note("late"));
         });
     awaitArrival();
-    Await.until("the signal is a dead letter", () -> letters.contains(new Note("late")));
-    assertEquals(0, system().parkedWork().count());
+    Await.untilPasses(() -> assertEquals(1, system().parkedWork().count()));
+    assertContains("late", system().parkedWork().list(1).getFirst().message());
   }
 
   @Test

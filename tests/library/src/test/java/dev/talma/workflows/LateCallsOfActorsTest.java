@@ -4,13 +4,11 @@ import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.durable.ParkedWork;
-import dev.talma.support.LoggedErrors;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
@@ -94,33 +92,27 @@ class LateCallsOfActorsTest extends PaymentTestBase {
     assertEquals(1, parked.size(), parked::toString);
     assertEquals(1, parked.getFirst().attempts());
     assertContains("\"late\" was not delivered", parked.getFirst().error());
-    assertContains("after tryCloseInbox", parked.getFirst().error());
+    assertContains("no retry can deliver it", parked.getFirst().error());
     passMinutes(2);
     String _ = detailIn(Phase.DONE);
   }
 
   @Test
   @Tag("WF-44")
-  void startOfAnEndedWorkflowWarnsOnceAMinuteIfItsOutcomeWasSentToTheActor() {
+  void onlyTheStartsOfAnErasedActorAreParkedWhateverMessageTheyWant() {
     code = flow -> flow.sleep("work", Duration.ofSeconds(10));
-    try (var log = new LoggedErrors(Level.WARN)) {
-      startFrom("ada", "1", 0);
-      startFrom("ada", "1", 0); // the workflow is open
-      startFrom("ada", "2", 0);
-      passMinutes(1);
-      startFrom("bob", "1", 0); // gets its first outcome
-      assertEquals(List.of(), log.all(""));
+    startFrom("ada", "1", 0);
+    startFrom("ada", "1", 0); // the workflow is open
+    startFrom("ada", "2", 0);
+    passMinutes(1);
+    startFrom("bob", "1", 0); // gets its first outcome
+    assertEquals(0, system().parkedWork().count());
 
-      assertTrue(system().erase(clerks, "ada"));
-      startFrom("ada", "1", 0);
-      startFrom("ada", "2", 0);
-      assertEquals(List.of("ada 1", "ada 2", "bob 1"), effects.stream().sorted().toList());
-      assertEquals(1, log.all("").size());
-      assertContains("order:1 has ended, and was started again by clerk:ada", log.lines("WARN"));
-
-      passMinutes(1);
-      startFrom("ada", "2", 1); // another message for the outcome does not run it again, either
-      assertEquals(2, log.lines("WARN").size());
-    }
+    assertTrue(system().erase(clerks, "ada"));
+    startFrom("ada", "1", 0);
+    startFrom("ada", "2", 1);
+    startFrom("bob", "1", 0);
+    assertEquals(List.of("ada 1", "ada 2", "bob 1"), effects.stream().sorted().toList());
+    assertEquals(2, system().parkedWork().count());
   }
 }

@@ -81,7 +81,7 @@ class LateSignalBetweenNodesTest {
               "the parked signal", PATIENCE, () -> node.parkedWork().list(10), it -> !it.isEmpty());
       assertEquals(List.of(1), parked.stream().map(ParkedWork.Item::attempts).toList());
       String error = parked.getFirst().error();
-      assertTrue(error.contains("after tryCloseInbox"), error);
+      assertTrue(error.contains("has closed its inbox"), error);
       assertFalse(error.contains("FinalRefusal"), error);
     }
   }

@@ -11,7 +11,6 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.Workflow;
-import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -110,7 +109,8 @@ class WaitsTest extends WorkflowTestBase {
 
   @Test
   @Tag("WF-8")
-  void earlyMessagesAreKeptInOrderAndUnreadOnesBecomeDeadLetters() {
+  void earlyMessagesAreKeptInOrderAndUnreadExpendableOnesBecomeDeadLetters() {
+    type = type.withExpendableMessages(Note.class);
     start(
         (_, flow) -> {
           flow.sleep("busy", Duration.ofHours(1));

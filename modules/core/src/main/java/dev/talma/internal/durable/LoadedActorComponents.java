@@ -9,6 +9,7 @@ import dev.talma.internal.durable.actor.DurableActorDependencies;
 import dev.talma.internal.durable.actor.EmittedEvents;
 import dev.talma.internal.durable.actor.ForwardedRequestFormat;
 import dev.talma.internal.durable.actor.IdempotentRequests;
+import dev.talma.internal.durable.actor.LifeTracker;
 import dev.talma.internal.durable.actor.ReminderRetries;
 import dev.talma.internal.durable.actor.Reminders;
 import dev.talma.internal.durable.actor.StateChangeTracker;
@@ -91,6 +92,12 @@ final class LoadedActorComponents implements Committer.Owner {
                 handled),
             new Deduplicator(
                 actor, handled, answer -> committer.addInternal(UnitOfWork.of(answer))),
+            new LifeTracker(
+                id,
+                reader,
+                system.writer.capabilities.lookups(),
+                data.stored(),
+                type.companion().isEmpty()),
             type.hasJournal()
                 ? new StoredJournal(
                     id,

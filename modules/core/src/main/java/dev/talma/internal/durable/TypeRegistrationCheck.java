@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// Rejects reminders and stored messages that no system would resume after a restart, because no
+/// Rejects workflows, reminders and stored messages that no system would resume after a restart, because no
 /// system has their type in `withTypes`. A job that only sends registers nothing, and relies on the
 /// mark that its service has left in the database. A store in memory is for tests, and has no marks.
 ///
@@ -40,8 +40,13 @@ public final class TypeRegistrationCheck {
     }
     if (!isOwn(type) && !store.registrations().map(isMarked::test).orElse(true)) {
       throw new IllegalStateException(
-          "The type \"%s\" is not registered, so a reminder or a stored message that needs it would not come after a restart. To register the type, %s"
-              .formatted(type.name(), host.advice().type()));
+          "The type \"%s\" is not registered, so %s after a restart. To register the type, %s"
+              .formatted(
+                  type.name(),
+                  type.hasJournal() && type.companion().isPresent()
+                      ? "its workflows would not continue"
+                      : "a reminder or a stored message that needs it would not come",
+                  host.advice().type()));
     }
     accepted.add(type.name());
   }

@@ -108,6 +108,7 @@ final class ProgramStories {
     TestSystem system = story.start(orders.actors());
     orders.on(system, "" + story.deploy).start(construct("FindWorkflows$Order", "ann", "tea"));
     if (story.deploy == 3) {
+      orders.on(system, "1").abandon();
       assertTrue(system.erase(orders.actors(), "1"));
       orders.on(system, "1").start(construct("FindWorkflows$Order", "bob", "rice"));
     }
@@ -149,6 +150,7 @@ final class ProgramStories {
       TestSystem system = story.start(counters, welcomes.actors());
       if (story.deploy == 3) {
         assertTrue(system.erase(counters, "home"));
+        welcomes.on(system, "user-1").abandon();
         assertTrue(system.erase(welcomes.actors(), "user-1"));
         welcomes.on(system, "user-1").start("new-1");
       }

@@ -176,6 +176,7 @@ final class RecipeStories {
         story.start(subscriptions.actors(), payments.actors(), PaymentsPageTest.PROVIDER.actors());
     story.passDays(1);
     if (story.deploy == 3) {
+      subscriptions.on(system, "17").abandon();
       assertTrue(system.erase(subscriptions.actors(), "17"));
     }
     subscriptions.on(system, "17").start(900L);

@@ -322,7 +322,7 @@ class EraseTest extends DataTestBase {
 
   @Test
   @Tag("DA-23")
-  void workflowIsErasedInTheMiddleOfItsStep() {
+  void abandonedWorkflowIsErasedInTheMiddleOfItsStep() {
     WorkflowType<String, String> trips =
         WorkflowType.resilient(
             "trip",
@@ -339,6 +339,8 @@ class EraseTest extends DataTestBase {
     types = List.of(trips.actors());
     var trip = trips.on(system(), "a").start(SECRET);
     gate.awaitArrival();
+    assertThrows(IllegalStateException.class, () -> system().erase(trips.actors(), "a"));
+    trip.abandon();
     assertTrue(system().erase(trips.actors(), "a"));
     Await.untilPasses(PATIENCE, () -> assertEquals(0, gate.waiting()));
     assertEquals(WorkflowStatus.Phase.NOT_STARTED, trip.status().phase());

@@ -61,7 +61,7 @@ class WorkflowCallsTest extends OnPostgres {
     sql(start("a", "tea") + start("a", "tea"));
     awaitResult("a", "WAITING");
     CHECKOUT.on(system, "a").start(new Order("tea"));
-    sql(approve("a", "mail 17", "sales") + approve("a", "mail 17", "legal"));
+    sql(approve("a", "mail 17", "sales") + approve("a", "mail 17", "sales"));
     awaitResult("a", "DONE tea sales");
     assertEquals(new Receipt("tea", "sales"), CHECKOUT.on(system, "a").result(PATIENCE));
 
@@ -107,14 +107,27 @@ class WorkflowCallsTest extends OnPostgres {
     awaitRows("select count(*) from talma_failure where name = 'b'", "1");
     sql(start("b", " ") + start("b", "tea"));
     awaitResult("b", "DONE tea sales");
-    awaitParked(1, "an order has an item");
+    Await.untilPasses(PATIENCE, () -> assertEquals(2, system.parkedWork().count()));
+    String errors = system.parkedWork().list(2).toString();
+    assertTrue(errors.contains("an order has an item") && errors.contains("legal"), errors);
+  }
+
+  @Test
+  @Tag("WF-46")
+  void signalWithAUsedIdAndOtherContentIsParkedWithoutARetry() throws SQLException {
+    Duration day = Duration.ofDays(1);
+    start(CHECKOUT.actors().withRetries(new Retries(2, Backoff.between(day, day))));
+    sql(start("a", "tea") + approve("a", "mail", "sales") + approve("a", "mail", "legal"));
+    awaitParked(1, "has another message with this id");
+    awaitResult("a", "DONE tea sales");
   }
 
   @Test
   void inputWhoseKeysMergeIsRefused() {
     start(
         impatient(
-            WorkflowType.resilient("seats", Seats.class, String.class, (_, _) -> "").withSqlStart()));
+            WorkflowType.resilient("seats", Seats.class, String.class, (_, _) -> "")
+                .withSqlStart()));
     assertRefused(
         source,
         "select talma_start('seats', 'a', '{\"guests\": {\"1\": \"ada\", \"01\": \"bob\"}}')",

@@ -44,6 +44,7 @@ public final class ActorJsonCodec {
   private final Optional<Kind> states;
   private final Kind requests;
   private final MessageHasher hasher;
+  private final Optional<MessageHasher> stateHasher;
   private final Map<Class<?>, Kind> replies = new HashMap<>();
 
   /// Prepares the conversion for an actor type.
@@ -99,6 +100,7 @@ public final class ActorJsonCodec {
     this.states = state.map(it -> kind(converters, it, noun + actors, isOfProgram));
     this.requests = kind(converters, messages, "message" + actors, false);
     this.hasher = new MessageHasher(messages, references);
+    this.stateHasher = state.map(it -> new MessageHasher(it, references));
     for (LocalTypeDescriptor each : walker.descriptors().values()) {
       if (each instanceof LocalRecord record && record.type instanceof Class<?> request) {
         record
@@ -134,6 +136,16 @@ public final class ActorJsonCodec {
 
   /// See [dev.talma.durable.Translator#hashMessage].
   public Optional<MessageHash> hash(Object message, boolean isBounded) {
+    return hash(hasher, message, isBounded);
+  }
+
+  /// As [#hash(Object, boolean)], for a whole state or a single value.
+  public Optional<MessageHash> hashState(Object value) {
+    return stateHasher.flatMap(it -> hash(it, value, false));
+  }
+
+  private static Optional<MessageHash> hash(
+      MessageHasher hasher, Object message, boolean isBounded) {
     try {
       return Optional.of(hasher.hash(message, isBounded));
     } catch (RuntimeException | StackOverflowError unwritable) {

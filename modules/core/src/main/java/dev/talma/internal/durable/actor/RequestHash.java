@@ -58,14 +58,6 @@ record RequestHash(MessageHash hash, Optional<String> caller, boolean hasNoEffec
   boolean differsFrom(MessageHash later, Optional<String> laterCaller) {
     return hash.classes() == later.classes()
         && hash.values() != later.values()
-        && !maybeSameWork(caller, laterCaller);
-  }
-
-  /// A node of the last release names no caller, and its retried steps must not fail.
-  private static boolean maybeSameWork(Optional<String> first, Optional<String> later) {
-    Optional<String> none = Optional.of(RetriedCaller.NONE);
-    return !first.equals(none)
-        && !later.equals(none)
-        && (first.isEmpty() || later.isEmpty() || first.equals(later));
+        && !RetriedCaller.maybeSameWork(caller, laterCaller);
   }
 }

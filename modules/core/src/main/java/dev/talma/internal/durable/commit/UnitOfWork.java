@@ -57,6 +57,9 @@ public final class UnitOfWork {
   /// The keys of the first entry that `journal` adds or deletes, as in `Remarks.keys()`.
   public Map<String, Set<String>> inputKeys = Map.of();
 
+  /// The id of the actor's life, or none to delete the stored id; null if the stored id stays.
+  public @Nullable Set<String> life;
+
   /// When the actor has ended with the label of `journal`; null if this unit of work marks no end.
   public @Nullable Instant ended;
 
@@ -122,6 +125,7 @@ public final class UnitOfWork {
     outputs.addAll(later.outputs);
     followsDeletion |= state == DELETED || later.followsDeletion;
     state = later.state == null ? state : later.state;
+    life = later.life == null ? life : later.life;
     timers.putAll(later.timers);
     sent.addAll(later.sent);
     confirmed.addAll(later.confirmed);
@@ -157,6 +161,7 @@ public final class UnitOfWork {
   public boolean hasChange() {
     return state != null
         || isForced
+        || life != null
         || journal != null
         || events != null
         || rows != null

@@ -258,6 +258,23 @@ public final class OutputBuffer {
     }
   }
 
+  /// {@return a task that replaces the content of the message that was stored last} Run it before
+  /// the end of the current unit of work, or not at all.
+  public Runnable replacementOfLast(ActorType<?> receiver, Object message) {
+    UnitOfWork current = unit();
+    int place = current.sent.size() - 1;
+    var output = (StoredOutput) current.outputs.getLast();
+    StoredMessage first = output.entry.stored;
+    String text = write(first.target(), receiver, message).orElseThrow();
+    return () -> {
+      var other = new StoredMessage(first.number(), first.target(), first.sent(), text);
+      var entry = new OutboxEntry.Stored(other, output.entry.transport, message);
+      current.sent.set(place, other);
+      current.outputs.set(
+          current.outputs.indexOf(output), new StoredOutput(outbox, committer, entry));
+    };
+  }
+
   /// Adds a parked message to a unit of work, so that it comes again.
   public void retry(StoredFailure again, UnitOfWork with) {
     var message =

@@ -35,11 +35,22 @@ public final class StoredFailureFactory {
   public static StoredFailure rejectedLater(
       ActorId receiver, String message, Throwable cause, Instant now) {
     var why = new IllegalStateException("The receiver has failed its deferred reply", cause);
+    return parkedBy(
+        receiver,
+        message,
+        StoredFailure.Status.PARTLY_DONE,
+        StoredExceptionFormat.withTrace(why),
+        now);
+  }
+
+  /// {@return the parked entry of a message of an actor to itself}
+  public static StoredFailure parkedBy(
+      ActorId receiver, String message, StoredFailure.Status status, String error, Instant now) {
     return after(
         of(receiver, new StoredMessage(MessageIdGenerator.next(false), receiver, now, message)),
-        new RetryDecision.Parked(StoredFailure.Status.PARTLY_DONE, 1),
+        new RetryDecision.Parked(status, 1),
         now,
-        StoredExceptionFormat.withTrace(why));
+        error);
   }
 
   public static StoredFailure first(

@@ -13,6 +13,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
+import dev.talma.jdbc.ActorLookups;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,6 +111,7 @@ public final class MemoryActorData {
         && maps.isEmpty()
         && !hasFailures
         && !hasJournal) {
+      keys.remove(ActorLookups.LIFE_INDEX);
       epoch = 0;
       revision = 0;
     }

@@ -8,6 +8,7 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.plumbing.Life;
 import dev.talma.store.internal.sql.tables.SqlActorEraser;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,7 +27,8 @@ public record MemoryErasure(
     Map<String, StoredFailure> failures,
     MemoryEvents events,
     MemoryInbox inbox,
-    MemoryActionLog actions) {
+    MemoryActionLog actions,
+    Map<String, Long> erased) {
   private static final RequestNote ERASED =
       new RequestNote(SqlActorEraser.KIND, Optional.empty(), Optional.empty());
 
@@ -71,6 +73,7 @@ public record MemoryErasure(
     inbox.messages.values().removeIf(each -> each.target().equals(actor));
     events.apply(actor, new EventChange(events.lastNumbers(List.of(actor)).getFirst(), List.of()));
     actions.erase(actor);
+    erased.merge(Life.hashOf(actor), 1L, Long::sum);
     entries.put(actor, empty);
     return hadData;
   }

@@ -17,8 +17,8 @@ import java.util.Optional;
 record SqlInputValidator<I>(WorkflowRef<I, ?> self, Map<String, Instant> sent) {
   static boolean isFromSql(Command message) {
     return switch (message) {
-      case Command.Launch(Encoded input, _) -> input.isFromSql();
-      case Command.Deliver(_, _, Encoded value, _, _, _) -> value.isFromSql();
+      case Command.Launch(Encoded input, _, _) -> input.isFromSql();
+      case Command.Deliver signal -> signal.message().isFromSql();
       default -> false;
     };
   }
@@ -28,8 +28,9 @@ record SqlInputValidator<I>(WorkflowRef<I, ?> self, Map<String, Instant> sent) {
   /// @throws UnreadableStateException if the classes cannot read its value
   /// @throws IllegalArgumentException if the type does not take its value
   Command checked(Command message) {
-    if (message instanceof Command.Launch(Encoded input, Optional<Recipient> starter)) {
-      return new Command.Launch(self.encodedInput(read(self.type().input(), input)), starter);
+    if (message instanceof Command.Launch(Encoded input, Optional<Recipient> starter, _)) {
+      return new Command.Launch(
+          self.encodedInput(read(self.type().input(), input)), starter, Optional.empty());
     }
     var deliver = (Command.Deliver) message;
     Class<?> declared =
@@ -40,7 +41,7 @@ record SqlInputValidator<I>(WorkflowRef<I, ?> self, Map<String, Instant> sent) {
                     new IllegalArgumentException(
                         "The workflow %s does not accept %s. Name the class in withMessages"
                             .formatted(self, PlainText.of(deliver.messageClass()))));
-    return new Command.Deliver(
+    return Command.Deliver.of(
         deliver.id(),
         deliver.messageClass(),
         complete(ValueType.of(declared), deliver.message()),

@@ -5,7 +5,9 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.jdbc.Pinned;
+import dev.talma.plumbing.Life;
 import dev.talma.plumbing.Poll;
+import dev.talma.plumbing.RetriedCaller;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.WorkflowStatus;
@@ -20,7 +22,8 @@ public sealed interface Command extends Pinned {
 
   /// The reply to a request for a change.
   ///
-  /// @param reason present if a message or the repeat of a start is refused
+  /// @param reason present if a message or the repeat of a start is refused, unless the message
+  ///   has a used id
   /// @param refusal why nothing has changed; empty if the request has succeeded
   /// @param forecast present for a preview, unless it is rejected outright
   /// @param isTemporary whether the refusal describes a failure, after which the caller repeats the
@@ -63,21 +66,37 @@ public sealed interface Command extends Pinned {
   /// Brings a message.
   ///
   /// @param messageClass the simple name of the declared class
-  /// @param sent when a transaction has sent the message, which may have waited since
+  /// @param sent when a transaction or an actor has sent the message, which may have waited since
   /// @param isFromActor whether this is a stored message of a durable actor: see
   ///   `DurableActorSignals`
-  /// @param parksIfLate whether the sender's node parks a rejected signal at once. The field is
-  ///   part of the protocol between nodes, and is false in a stored message that lacks it
+  /// @param parksIfLate lets a node of release 12 park a signal that comes after `tryCloseInbox`
+  /// @param isUnread whether the workflow has parked this signal at its end
+  /// @param caller the name of the `RetriedCaller`; empty if the sender has not said it
   record Deliver(
       String id,
       String messageClass,
       Encoded message,
       Optional<Instant> sent,
       boolean isFromActor,
-      boolean parksIfLate)
+      boolean parksIfLate,
+      boolean isUnread,
+      Optional<String> caller)
       implements Command, Request<Command, Answer> {
-    public Deliver(String id, String messageClass, Encoded message, Optional<Instant> sent) {
-      this(id, messageClass, message, sent, false, false);
+    /// Makes a signal that no retried work repeats.
+    public static Deliver of(
+        String id, String messageClass, Encoded message, Optional<Instant> sent) {
+      return new Deliver(
+          id, messageClass, message, sent, false, false, false, Optional.of(RetriedCaller.NONE));
+    }
+
+    public Deliver sentAt(Instant time) {
+      return new Deliver(
+          id, messageClass, message, Optional.of(time), isFromActor, parksIfLate, isUnread, caller);
+    }
+
+    public Deliver by(String name) {
+      return new Deliver(
+          id, messageClass, message, sent, isFromActor, parksIfLate, isUnread, Optional.of(name));
     }
   }
 
@@ -224,7 +243,12 @@ public sealed interface Command extends Pinned {
 
   // --- stored messages from durable actors
 
-  record Launch(Encoded input, Optional<Recipient> starter) implements Command {}
+  /// Starts the workflow.
+  ///
+  /// @param starter present if the sender wants the outcome
+  /// @param life that of the sender; empty after a transaction, and from release 12
+  record Launch(Encoded input, Optional<Recipient> starter, Optional<Life> life)
+      implements Command {}
 
   /// Asks for the end of the workflow.
   ///
@@ -308,7 +332,7 @@ public sealed interface Command extends Pinned {
   record StoreValue(Optional<String> step, Encoded value)
       implements Command, Request<Command, Done> {}
 
-  /// The run has found a message from SQL that is still on its way.
+  /// The run has found a stored message that is still on its way.
   record Fetched(Deliver message) implements Command, Request<Command, Done> {}
 
   /// The present run may have a report.

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /// @param tied read it with [#tiedUndos()]
 /// @param starters read them with [#ties()]
 /// @param remains a part of the [#end()]
+/// @param callers empty before the first signal
 @KnownAs("dev.talma.workflow.Progress")
 public record Progress(
     String id,
@@ -41,7 +42,8 @@ public record Progress(
     Optional<Instant> ended,
     Optional<String> tied,
     Optional<Ties> starters,
-    Optional<Remains> remains) {
+    Optional<Remains> remains,
+    Optional<SignalCallers> callers) {
 
   public static final Progress NONE = of("", Map.of(), new ExecutionState.NotStarted());
 
@@ -74,6 +76,7 @@ public record Progress(
         false,
         Restarts.NONE,
         List.of(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -196,6 +199,10 @@ public record Progress(
     return copy(next -> next.starters = Optional.of(value).filter(it -> !it.equals(Ties.NONE)));
   }
 
+  public Progress with(SignalCallers value) {
+    return copy(next -> next.callers = Optional.of(value));
+  }
+
   public Progress cancelled() {
     return copy(next -> next.isCancelled = true);
   }
@@ -218,7 +225,8 @@ public record Progress(
             Optional.of(time),
             tied,
             starters,
-            end.remains())
+            end.remains(),
+            callers)
         .with(Extras.NONE.withPublished(parts().published()).withLineage(parts().lineage()));
   }
 
@@ -252,7 +260,8 @@ public record Progress(
         ended,
         next.tied,
         next.starters,
-        remains);
+        remains,
+        next.callers);
   }
 
   /// The components that a copy can change.
@@ -266,5 +275,6 @@ public record Progress(
     Optional<Extras> extras = extras();
     Optional<String> tied = tied();
     Optional<Ties> starters = starters();
+    Optional<SignalCallers> callers = callers();
   }
 }

@@ -66,17 +66,20 @@ public record OutcomeMessages<R>(WorkflowRef<?, R> workflow) {
     };
   }
 
-  /// Makes a dead letter of an unread message; of its JSON if the classes cannot read it.
-  public void discard(Entry message) {
-    Object letter = message.value().json();
-    Optional<Class<?>> declared = workflow.type().messageClass(message.messageClass());
+  /// {@return the value of a signal; empty if the classes cannot read it}
+  public Optional<Object> read(Entry message) {
     try {
-      if (declared.isPresent()) {
-        letter = workflow.codecs().read(ValueType.of(declared.get()), message.value());
-      }
+      return workflow
+          .type()
+          .messageClass(message.messageClass())
+          .map(it -> workflow.codecs().read(ValueType.of(it), message.value()));
     } catch (UnreadableStateException | IllegalArgumentException _) {
-      // the text stands for the message
+      return Optional.empty();
     }
+  }
+
+  /// Makes a dead letter of an unread signal.
+  public void discard(Object letter) {
     workflow.system().<Object>via(workflow.toString(), Optional::empty).send(letter);
   }
 }

@@ -44,7 +44,8 @@ class ProgressTest {
           Optional.empty(),
           Optional.of("Cg=="),
           Optional.of(TIES),
-          Optional.empty());
+          Optional.empty(),
+          Optional.of(new SignalCallers(2, List.of())));
 
   @Test
   void eachChangeKeepsOtherComponents() {
@@ -57,6 +58,7 @@ class ProgressTest {
             it -> it.with(PARENTS),
             it -> it.with(EXTRAS),
             it -> it.with(TIES),
+            it -> it.with(new SignalCallers(2, List.of())),
             it -> it.withTiedUndos(List.of(1, 3)),
             it -> it.with(FRONTIER));
     Progress changed = RUNNING;
@@ -88,7 +90,8 @@ class ProgressTest {
             Optional.of(Instant.EPOCH),
             FULL.tied(),
             Optional.of(TIES),
-            Optional.empty()),
+            Optional.empty(),
+            FULL.callers()),
         ended);
     assertEquals(end, ended.end());
   }

@@ -27,6 +27,8 @@ public enum MarkKind {
   CALLS,
   /// The cluster that runs a type. The column `name` has the name of the cluster.
   CLUSTER,
+  /// How often an actor was erased. The column `name` has the hash of its type and name.
+  ERASED,
   /// See [dev.talma.durable.CrashMarks].
   CRASH;
 

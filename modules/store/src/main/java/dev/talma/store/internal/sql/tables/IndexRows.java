@@ -5,6 +5,7 @@ import dev.talma.admin.InputIndexes;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.IndexStore;
+import dev.talma.jdbc.ActorLookups;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.MarkKind;
@@ -342,6 +343,8 @@ public final class IndexRows implements IndexStore {
                 .map(JournalRows::beginOf)
                 .orElse(Instant.EPOCH);
         addOfInput(change.actor(), index.replace(InputIndexes.SEPARATOR, ""), its, start);
+      } else if (index.equals(ActorLookups.LIFE_INDEX)) { // no scan fills it, so it needs no mark
+        replaceKeys(change.actor(), index, its);
       } else {
         add(change.actor(), index, its, change.epoch(), null);
       }
@@ -361,10 +364,14 @@ public final class IndexRows implements IndexStore {
 
     /// @param revision null if the keys are current for the whole epoch
     void add(ActorId actor, String index, Set<String> its, long epoch, @Nullable Long revision) {
+      replaceKeys(actor, index, its);
+      marks.add(actor.type(), ColumnText.write(actor.name()), index, epoch, revision);
+    }
+
+    private void replaceKeys(ActorId actor, String index, Set<String> its) {
       String name = ColumnText.write(actor.name());
       former.add(actor.type(), name, index);
       its.forEach(key -> keys.add(actor.type(), name, index, ColumnText.write(key)));
-      marks.add(actor.type(), name, index, epoch, revision);
     }
 
     void write(StatementSink sink) throws SQLException {

@@ -103,6 +103,7 @@ public final class SqlActorEraser {
     int _ = session.write(EMPTY_STATE, now.plus(Store.LEASE), type, name);
     int _ = session.write(EMPTY_REPLIES, KIND, type, name);
     eraseMessagesTo(session, actor, now);
+    ActorLookupRows.countErasure(session, actor);
     for (String rows : DELETED) {
       int _ = session.write("delete from " + rows, type, name);
     }
