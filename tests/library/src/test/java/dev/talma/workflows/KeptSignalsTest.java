@@ -225,9 +225,11 @@ class KeptSignalsTest extends ActorCallsTestBase {
           type.deliver(ctx, "1", "stopped", paid(1_240));
           type.deliver(ctx, "1", "end", new Note("!"));
         });
-    awaitDelivery();
+    advanceUntil("the bill has ended", () -> job().status().phase().isEnded());
     assertEquals(paid(1_200) + "!", job().result(LONG));
-    assertContains("1240", awaitOneParked().message());
+    ParkedWork.Item parked = awaitOneParked();
+    assertContains("1240", parked.message());
+    assertEquals(1, parked.attempts());
   }
 
   // --- timeouts

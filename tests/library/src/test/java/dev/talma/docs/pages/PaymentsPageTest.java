@@ -72,7 +72,8 @@ class PaymentsPageTest {
   static WorkflowType<Long, String> payments(Provider provider) {
     return WorkflowType.resilient(
             "payment", Long.class, String.class, (cents, flow) -> pay(provider, cents, flow))
-        .withMessages(Changed.class);
+        .withMessages(Changed.class)
+        .withExpendableMessages(Changed.class);
   }
 
   static String pay(Provider provider, long cents, Workflow flow) {
