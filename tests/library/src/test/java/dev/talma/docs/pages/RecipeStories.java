@@ -45,10 +45,10 @@ final class RecipeStories {
   static void desk(Story story) throws IOException {
     var recipes = new WorkflowRecipes(story::record);
     TestSystem system = story.start(recipes.types());
-    if (story.deploy > 2) {
+    story.passMinutes(2); // an erased desk would get no outcome of its open orders
+    if (story.isLast()) {
       assertTrue(system.erase(recipes.desks, "main"));
     }
-    story.passMinutes(2);
     system.actor(recipes.desks, "main").ask(new Place("bad-" + story.deploy, "tea"));
     if (story.isLast()) {
       story.passMinutes(2);

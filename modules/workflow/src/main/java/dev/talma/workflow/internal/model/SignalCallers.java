@@ -13,6 +13,8 @@ import java.util.Optional;
 public record SignalCallers(int first, List<Signal> retried) {
   private static final int MAX_KEPT = 20;
 
+  /// A signal from retried work.
+  ///
   /// @param place that of the signal in the journal, from 0
   /// @param caller the name of the [RetriedCaller]
   public record Signal(int place, String caller) {}
