@@ -2,7 +2,6 @@ package dev.talma.internal.stored;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.AskException;
 import dev.talma.admin.Operable;
 import dev.talma.admin.Operation;
 import dev.talma.admin.Operation.Verb;
@@ -91,19 +90,6 @@ public final class Interventions {
     }
   }
 
-  /// Ends the running step of a workflow that is about to be erased, and tells the actors that wait
-  /// for its end.
-  static void abandonIfPossible(ActorType<?> type, String name, ActorSystem system) {
-    try {
-      Optional<String> _ =
-          Operable.of(type)
-              .filter(it -> it.has(Verb.ABANDON))
-              .flatMap(it -> it.perform(system, new Operation(Verb.ABANDON, List.of(name))));
-    } catch (IllegalArgumentException | AskException _) {
-      // the actor cannot start; it is erased nevertheless
-    }
-  }
-
   private ActorId actor(Operation operation) {
     return new ActorId(wanted.type(), operation.arguments().getFirst());
   }
@@ -144,7 +130,7 @@ public final class Interventions {
     try {
       return rejectionUnless(
           Erasure.erase(system, actor, dropsMessages), "The store has no data of " + actor);
-    } catch (UndeliveredMessageException rejected) {
+    } catch (UndeliveredMessageException | Erasure.OpenWorkException rejected) {
       return Optional.of(String.valueOf(rejected.getMessage()));
     }
   }

@@ -11,7 +11,9 @@ import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.workflow.internal.decide.WorkflowTypeRules;
 import dev.talma.workflow.internal.limit.Permits;
+import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Progress;
 import java.util.Optional;
@@ -43,6 +45,11 @@ final class StoredJson implements References, WorkflowTypeRules.Values {
   @Override
   public Failure failure(Encoded value) {
     return read(FAILURES, value.json()).orElseGet(() -> Failure.of(value.json()));
+  }
+
+  @Override
+  public boolean isSameMessage(Entry stored, Command.Deliver later, boolean ignoresValues) {
+    return ignoresValues || stored.value().equals(later.message());
   }
 
   @Override

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /// starts only for a reason that a real system would have.
 final class ModelWorld implements WorkflowTypeRules.Values {
   private static final Command.Deliver MAIL =
-      new Command.Deliver("1", "Mail", Encoded.NOTHING, Optional.empty());
+      Command.Deliver.of("1", "Mail", Encoded.NOTHING, Optional.empty());
 
   final List<Call> script;
   final Set<String> waitQueue = new TreeSet<>();
@@ -193,7 +193,7 @@ final class ModelWorld implements WorkflowTypeRules.Values {
         .ifPresent(first -> moves.add(() -> remind(first.getKey(), first.getValue())));
     waitQueue.forEach(ticket -> moves.add(() -> offer(ticket)));
     if (stored.state.pending().filter(it -> it.toCall().kind() == Kind.RECEIVE).isPresent()
-        && stored.journal.stream().noneMatch(it -> it.call().kind() == Kind.MESSAGE)) {
+        && stored.journal.stream().noneMatch(it -> it.call().kind() == Kind.MESSAGE && !it.isNote())) {
       moves.add(() -> send(MAIL));
     }
     return moves;
@@ -361,6 +361,11 @@ final class ModelWorld implements WorkflowTypeRules.Values {
   }
 
   // --- values
+
+  @Override
+  public boolean isSameMessage(Entry stored, Command.Deliver later, boolean ignoresValues) {
+    return ignoresValues || stored.value().equals(later.message());
+  }
 
   @Override
   public boolean isSameInput(Encoded first, Encoded second) {
