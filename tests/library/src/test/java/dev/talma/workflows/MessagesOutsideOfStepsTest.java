@@ -80,7 +80,7 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
         };
   }
 
-  @Tag("WF-47")
+  @Tag("WF-50")
   @ParameterizedTest
   @EnumSource
   void nothingIsSentUntilADeployUsesAStep(Way way) {
@@ -109,7 +109,7 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
     assertEquals(List.of("debit"), effects);
   }
 
-  @Tag("WF-47")
+  @Tag("WF-50")
   @Test
   void finallyBlockSendsNothingWhenAWaitFreesTheThread() {
     start(
@@ -126,7 +126,7 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
     assertEquals(List.of(), effects);
   }
 
-  @Tag("WF-47")
+  @Tag("WF-50")
   @Test
   void replayOfARollbackSendsNothingWhereTheWorkflowWasStuck() {
     isBankDown = true;
@@ -143,7 +143,7 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
     assertEquals(List.of("refund"), effects);
   }
 
-  @Tag("WF-47")
+  @Tag("WF-50")
   @Test
   void messageInTheCatchOfACancellationIsNotDroppedInSilence() {
     start(
@@ -162,7 +162,7 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
     assertEquals(List.of("refund"), effects);
   }
 
-  @Tag("WF-47")
+  @Tag("WF-50")
   @Test
   void placeThatAnOpenWorkflowHasPassedStillReplays() {
     Consumer<Workflow> rest = flow -> flow.sleep("stay", MINUTE);
@@ -174,7 +174,7 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
     assertEquals(List.of("debit"), effects);
   }
 
-  @Tag("WF-47")
+  @Tag("WF-50")
   @Test
   void stepsUndosHandlesAndAskOnceMaySend() {
     start(

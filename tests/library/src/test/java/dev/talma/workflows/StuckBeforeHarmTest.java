@@ -182,7 +182,7 @@ class StuckBeforeHarmTest extends PaymentTestBase {
     flow.child(parcels, parcel, "Main Street", StepOptions.pointOfNoReturn()).get();
   }
 
-  @Tag("WF-46")
+  @Tag("WF-49")
   @Test
   void secondOrderWithTheSameParcelIsStuckUntilADeployNamesItsOwn() {
     start(flow -> shipTo(flow, "ada"));
@@ -197,7 +197,7 @@ class StuckBeforeHarmTest extends PaymentTestBase {
     assertEquals(List.of("ship ada", "ship 2"), effects);
   }
 
-  @Tag("WF-46")
+  @Tag("WF-49")
   @Test
   void ordersShareAWorkflowThatTheyStartAndAwait() {
     start(
@@ -210,7 +210,7 @@ class StuckBeforeHarmTest extends PaymentTestBase {
     assertEquals(List.of("ship ada"), effects);
   }
 
-  @Tag("WF-46")
+  @Tag("WF-49")
   @Test
   void orderThatStartsOverTwiceKeepsItsParcel() {
     start(
