@@ -78,8 +78,7 @@ public interface Gateway {
   /// @throws IllegalStateException if the stored data of such a type belong to another cluster
   void claimStoredData(String cluster);
 
-  /// Called when a node uses its registered type instead of the copy that a call has passed. Warns
-  /// once if only the copy is strict.
+  /// Called when a node uses its registered type instead of the copy that a call has passed.
   ///
   /// @param copy the type of the call
   /// @throws IllegalStateException if only the copy is durable

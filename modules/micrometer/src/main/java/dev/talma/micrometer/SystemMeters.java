@@ -56,7 +56,6 @@ final class SystemMeters implements Metrics.Recorder {
 
   private final Map<WorkflowEvent, LongAdder> workflows = new ConcurrentHashMap<>();
 
-
   /// The values of the published gauges. Only [#OTHER] has several values.
   private final Map<Series, List<DoubleSupplier>> gauges = new ConcurrentHashMap<>();
 

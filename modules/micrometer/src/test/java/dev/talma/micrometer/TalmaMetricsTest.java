@@ -18,8 +18,6 @@ import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
-import dev.talma.workflow.StepOptions;
-import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.WorkflowType;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// An operator runs failed strict orders again, with only the page.
+/// An operator runs failed orders again, with only the page.
 @Tag("long")
 class StartOverBrowserTest extends OperatorDesk {
   private volatile boolean isSoldOut = true;

@@ -1,6 +1,5 @@
 package dev.talma.durable;
 
-import dev.talma.workflow.StepOptions;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowType;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -99,7 +99,9 @@ class RoundTripsTest {
           String.class,
           String.class,
           (input, flow) -> {
-            String result = flow.child(STEPS, "child of " + flow.name(), input, StepOptions.undo((_, _) -> {})).get();
+            String result =
+                flow.child(STEPS, "child of " + flow.name(), input, StepOptions.undo((_, _) -> {}))
+                    .get();
             tripsAtReturnOfParent = tripsOfActors();
             return result;
           });

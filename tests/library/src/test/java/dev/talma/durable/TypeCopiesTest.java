@@ -14,7 +14,6 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
-import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests programs that register one copy of a type, and pass another copy to their calls.
@@ -154,21 +152,5 @@ class TypeCopiesTest {
   @Tag("N-14")
   void durableCopyOfARegisteredTypeInMemoryIsRejected(boolean inCluster) {
     run(inCluster, WALLET, system -> assertRejected(() -> system.actor(WALLET.durable(), "ada")));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, true, 1", "false, false, 0", "true, true, 0", "true, false, 1"})
-  @Tag("N-14")
-  void lostStrictnessIsReportedOnce(boolean inCluster, boolean registersStrict, int warnings) {
-    var lax = WorkflowType.resilient("order", String.class, String.class, (item, _) -> item);
-    var called = registersStrict ? lax : lax.withKeepTrying(Duration.ZERO);
-    run(
-        inCluster,
-        (registersStrict ? lax.withKeepTrying(Duration.ZERO) : lax).actors(),
-        system -> {
-          called.on(system, "1").start("tea");
-          called.on(system, "2").start("tea");
-        });
-    assertEquals(warnings, log.all("order runs without strict()").size());
   }
 }

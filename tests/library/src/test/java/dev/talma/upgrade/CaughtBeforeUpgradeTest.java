@@ -53,7 +53,9 @@ class CaughtBeforeUpgradeTest {
             it ->
                 it.withVirtualTime()
                     .withSystem(
-                        s -> s.withStore(Stores.sqlite(folder.resolve("shop.db"))).withTypes(orders.actors())));
+                        s ->
+                            s.withStore(Stores.sqlite(folder.resolve("shop.db")))
+                                .withTypes(orders.actors())));
   }
 
   @AfterEach
@@ -66,7 +68,8 @@ class CaughtBeforeUpgradeTest {
   }
 
   /// Runs the function up to its first wait, and then gives its rows their old form.
-  private void startBeforeUpgrade(Consumer<Workflow> function, String... changes) throws SQLException {
+  private void startBeforeUpgrade(Consumer<Workflow> function, String... changes)
+      throws SQLException {
     code = function;
     open();
     order().start("tea");
@@ -112,7 +115,8 @@ class CaughtBeforeUpgradeTest {
   }
 
   private void skipQuestion() {
-    assertTrue(order().status().detail().contains("before the upgrade"), order().status()::toString);
+    assertTrue(
+        order().status().detail().contains("before the upgrade"), order().status()::toString);
     order().skipUndo("charge");
     system.settle();
   }

@@ -133,7 +133,8 @@ class GeneratedUpgradeTest {
   }
 
   /// The old code was cancelling the shipment when the new code made that child its point of no return.
-  private static boolean hasCancelledItsParcel(GeneratedOrder order, String workflow, WorkflowStatus status) {
+  private static boolean hasCancelledItsParcel(
+      GeneratedOrder order, String workflow, WorkflowStatus status) {
     return order.isOld()
         && workflow.equals(order.name())
         && status.detail().matches("(?s).*after the point of no return.*has ended as CANCELLED.*");
@@ -175,9 +176,12 @@ class GeneratedUpgradeTest {
         IntStream.range(0, order.items().size())
             .mapToObj(i -> service.ledger().payments(order.name() + "/" + i + "/"))
             .toList();
-    boolean shouldShip = status.phase() == Phase.DONE || (status.phase() == Phase.ABANDONED && parcels > 0);
+    boolean shouldShip =
+        status.phase() == Phase.DONE || (status.phase() == Phase.ABANDONED && parcels > 0);
     boolean isRight =
-        parcels == (shouldShip ? 1 : 0) && paid.stream().allMatch(it -> it.size() == parcels) && !service.ledger().hasRefundedTwice(order);
+        parcels == (shouldShip ? 1 : 0)
+            && paid.stream().allMatch(it -> it.size() == parcels)
+            && !service.ledger().hasRefundedTwice(order);
     return isRight
         ? Optional.empty()
         : Optional.of("%s is %s, with %d parcels and %s%n".formatted(order, status, parcels, paid));

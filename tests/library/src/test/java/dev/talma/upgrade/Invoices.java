@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
-/// The workflows that are stored from `version-6` on: strict workflows, one that has started over, a
+/// The workflows that are stored from `version-6` on: workflows with the five rules, one that has started over, a
 /// halted step, and a retry that waits for its lane. The stored data have the names of these types,
 /// steps and records, so do not rename them.
 final class Invoices {
@@ -40,13 +40,14 @@ final class Invoices {
   /// Whether the services have the faults of [#call].
   volatile boolean hasFaults;
 
-  /// This type is not strict, but [#write] starts its workflows as strict ones.
   final WorkflowType<String, String> invoice =
       WorkflowType.resilient("invoice", String.class, String.class, (_, flow) -> collect(flow))
+          .withKeepTrying(Duration.ZERO)
           .withMessages(Approved.class);
 
   final WorkflowType<String, String> export =
       WorkflowType.resilient("export", String.class, String.class, (_, flow) -> upload(flow))
+          .withKeepTrying(Duration.ZERO)
           .withRetryLanes(new RetryLanes(1, Duration.ofMinutes(1)))
           .withStopTimeout(Duration.ofMillis(50));
 
@@ -114,13 +115,12 @@ final class Invoices {
   void write(Store store) {
     hasFaults = true;
     var time = new VirtualTime(new VirtualTime().now().minusSeconds(5));
-    WorkflowType<String, String> strict = invoice.withKeepTrying(Duration.ZERO);
-    ActorSystem system = Wallet.system(store, time, strict.actors(), export.actors());
-    await(strict.on(system, "open").start("ada"), "Approved");
-    await(strict.on(system, "fallback").start("ada"), "Approved");
-    await(strict.on(system, "helpless").start("ada"), "waits for help");
-    await(strict.on(system, "rejected").start("ada"), "FAILED");
-    await(strict.on(system, "rejected").startOver("successor", true), "Approved");
+    ActorSystem system = Wallet.system(store, time, invoice.actors(), export.actors());
+    await(invoice.on(system, "open").start("ada"), "Approved");
+    await(invoice.on(system, "fallback").start("ada"), "Approved");
+    await(invoice.on(system, "helpless").start("ada"), "waits for help");
+    await(invoice.on(system, "rejected").start("ada"), "FAILED");
+    await(invoice.on(system, "rejected").startOver("successor", true), "Approved");
 
     await(export.on(system, "halted").start("May"), "STUCK");
     await(export.on(system, "slow").start("June"), "WAITING");

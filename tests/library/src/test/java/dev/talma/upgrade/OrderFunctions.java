@@ -1,6 +1,5 @@
 package dev.talma.upgrade;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.talma.Backoff;
 import dev.talma.upgrade.GeneratedOrder.Item;
 import dev.talma.upgrade.GeneratedOrder.Shipping;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /// The function of a [GeneratedOrder] and of its children, before and after the upgrade steps of the
@@ -118,7 +118,9 @@ record OrderFunctions(OrderService service, GeneratedOrder order, Workflow flow)
             item,
             hadFreeUndo && isOldCode()
                 ? StepOptions.retry(Retry.standard())
-                : StepOptions.undo((key, payment) -> payment.filter(_ -> !hasFreeUndo.get()).ifPresent(it -> refund(it, key))));
+                : StepOptions.undo(
+                    (key, payment) ->
+                        payment.filter(_ -> !hasFreeUndo.get()).ifPresent(it -> refund(it, key))));
     return () -> {
       String payment = child.get();
       if (hadFreeUndo) {
@@ -148,7 +150,8 @@ record OrderFunctions(OrderService service, GeneratedOrder order, Workflow flow)
               String.class,
               key -> service.isBankDown(order) ? lose("down") : charge(card, key),
               refunding(
-                  card, StepOptions.retry(Retry.upTo(3).withDelays(Backoff.fixed(Duration.ofHours(1))))));
+                  card,
+                  StepOptions.retry(Retry.upTo(3).withDelays(Backoff.fixed(Duration.ofHours(1))))));
       case FALLBACK -> {
         try {
           yield step(card, true, isOldCode() ? StepOptions.retry(once) : once.thenFail());

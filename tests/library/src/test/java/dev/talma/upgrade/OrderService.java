@@ -1,6 +1,5 @@
 package dev.talma.upgrade;
 
-import java.util.concurrent.Semaphore;
 import dev.talma.ActorSystem;
 import dev.talma.store.Stores;
 import dev.talma.workflow.Workflow;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

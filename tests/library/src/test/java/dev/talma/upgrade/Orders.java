@@ -77,7 +77,14 @@ final class Orders {
         yield List.of(isInTime ? "approved by " + approval.get().by() : "too late");
       }
       case PARENT ->
-          List.of("child " + flow.child(type, Jobs.childOf(flow.name()), Plan.SHIP, StepOptions.undo((_, _) -> {})).get());
+          List.of(
+              "child "
+                  + flow.child(
+                          type,
+                          Jobs.childOf(flow.name()),
+                          Plan.SHIP,
+                          StepOptions.undo((_, _) -> {}))
+                      .get());
       case SHIP, PIVOT -> ship(flow, plan == Plan.PIVOT);
       case IMPORT -> List.of(flow.step("import", String.class, key -> readPages(flow, key)));
       case PAY -> List.of(step(flow, "pay", StepOptions.limit(BANK)));

@@ -24,7 +24,8 @@ final class OwnTypes {
             .withEvents(String.class);
     SchemaFile.check(
         Path.of(args[0]),
-        WorkflowType.resilient("workflow", String.class, String.class, (input, _) -> input).actors(),
+        WorkflowType.resilient("workflow", String.class, String.class, (input, _) -> input)
+            .actors(),
         Limit.of("limit").actors(),
         new ObserverProtocol().types().getFirst(),
         Projection.sending("events", source, String.class, (_, _) -> {}).actors());

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Opens the [Invoices] that released versions have stored. Their type is not strict here, so only the
-/// stored data can make a workflow strict.
+/// Opens the [Invoices] that released versions have stored.
 @ParameterizedClass
 @MethodSource("databases")
 @Tag("gate")
@@ -31,7 +30,7 @@ class ReleasedFormat6Test extends ReleasedDatabase {
   }
 
   @Test
-  void strictWorkflowKeepsItsMode() {
+  void failingStepWaitsForAnOperator() {
     invoices.hasFaults = true;
     startAfter(MINUTE, invoices.types());
     invoice("open").deliver("1", new Invoices.Approved());

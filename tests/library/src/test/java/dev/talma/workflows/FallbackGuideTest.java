@@ -1,6 +1,5 @@
 package dev.talma.workflows;
 
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.store.MemoryStore;
@@ -13,6 +12,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,7 +30,9 @@ class FallbackGuideTest {
 
   private static WorkflowType<String, String> type(
       String name, Workflow.Body<String, String> body) {
-    return TestWorkflows.crashing(WorkflowType.resilient(name, String.class, String.class, body).withKeepTrying(Duration.ZERO));
+    return TestWorkflows.crashing(
+        WorkflowType.resilient(name, String.class, String.class, body)
+            .withKeepTrying(Duration.ZERO));
   }
 
   private void charge(String account, String key) throws IOException {

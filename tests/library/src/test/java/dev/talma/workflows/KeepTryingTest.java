@@ -203,14 +203,13 @@ class KeepTryingTest extends PaymentTestBase {
 
   @Tag("WF-35")
   @Test
-  void resilientTypeIsStrictAndKeepsTryingForTwelveHours() {
+  void typeKeepsTryingForTwelveHours() {
     type =
         WorkflowType.resilient(
             "order",
             String.class,
             String.class,
             (_, flow) -> {
-              flow.compensate(); // needs a strict type
               return flow.step("card", String.class, _ -> loseAnswer("charge"));
             });
     order().start("tea");

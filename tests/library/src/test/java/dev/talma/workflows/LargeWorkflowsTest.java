@@ -116,7 +116,7 @@ class LargeWorkflowsTest extends WorkflowTestBase {
     invoice.on(system(), "0").deliver("payment", "first");
     awaitEffects("first");
     // such a parent ends only after its children
-      List.of("2", "3", "4").forEach(it -> invoice.on(system(), it).deliver("payment", "paid"));
+    List.of("2", "3", "4").forEach(it -> invoice.on(system(), it).deliver("payment", "paid"));
     assertEquals("first", job().result(LONG));
   }
 

@@ -179,7 +179,8 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
   void stepsUndosHandlesAndAskOnceMaySend() {
     start(
         flow -> {
-          flow.run("step", _ -> debit(flow, Way.ASK), StepOptions.undo((_, _) -> debit(flow, Way.ASK)));
+          flow.run(
+              "step", _ -> debit(flow, Way.ASK), StepOptions.undo((_, _) -> debit(flow, Way.ASK)));
           flow.async("parallel", Integer.class, _ -> wallet(flow).ask(new Debit())).get();
           wallet(flow).askOnce(flow.id(), new Debit());
           type.on(flow.system(), flow.name()).status();

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -37,11 +36,6 @@ class StartOverTest extends WorkflowTestBase {
   }
 
   private final Set<String> keys = ConcurrentHashMap.newKeySet();
-
-  @BeforeEach
-  void beStrict() {
-    type = type.withKeepTrying(Duration.ZERO);
-  }
 
   private void charge(Workflow flow) {
     flow.run("charge", keys::add, StepOptions.undo((_, _) -> effect("refund")));

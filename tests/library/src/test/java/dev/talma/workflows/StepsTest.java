@@ -81,7 +81,8 @@ class StepsTest extends WorkflowTestBase {
   @Test
   @Tag("WF-1")
   void equalInputsWithAnotherOrderAreTheSame() {
-    var sets = WorkflowType.resilient("sets", Room.class, Integer.class, (room, _) -> room.number());
+    var sets =
+        WorkflowType.resilient("sets", Room.class, Integer.class, (room, _) -> room.number());
     otherTypes.add(sets.actors());
     sets.on(system(), "1").start(new Room(7, new LinkedHashSet<>(List.of("bed", "bath"))));
     var again = new Room(7, new LinkedHashSet<>(List.of("bath", "bed")));

@@ -160,7 +160,9 @@ class StuckBeforeHarmTest extends PaymentTestBase {
     code =
         flow ->
             payAndShip(
-                flow, false, Retry.upTo(1).thenFail().withUndo((_, _) -> effects.add("refund card")));
+                flow,
+                false,
+                Retry.upTo(1).thenFail().withUndo((_, _) -> effects.add("refund card")));
     order().retry();
     assertEquals("", detailIn(Phase.DONE));
     assertEquals(List.of("capture", "wallet", "refund card", "ship"), effects);

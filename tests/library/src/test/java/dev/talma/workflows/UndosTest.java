@@ -99,7 +99,8 @@ class UndosTest extends WorkflowTestBase {
             accounts,
             "ada",
             new Add(-cents),
-            Retry.standard().thenFail()
+            Retry.standard()
+                .thenFail()
                 .withUndo(
                     (_, reply) -> {
                       effect("undo after " + reply.orElseThrow());
@@ -194,7 +195,8 @@ class UndosTest extends WorkflowTestBase {
                 Integer.class,
                 shop,
                 connection -> sql(connection, "update stock set items = " + change),
-                Retry.upTo(1).thenFail()
+                Retry.upTo(1)
+                    .thenFail()
                     .withUndo(
                         (_, left) ->
                             effect(

@@ -51,12 +51,8 @@ final class WorkflowNode implements AutoCloseable {
 
   /// The result has the token of each stored attempt.
   static final WorkflowType<String, List<String>> JOB =
-      
-              WorkflowType.resilient(
-                  "job",
-                  ValueType.of(String.class),
-                  ValueType.listOf(String.class),
-                  WorkflowNode::job)
+      WorkflowType.resilient(
+              "job", ValueType.of(String.class), ValueType.listOf(String.class), WorkflowNode::job)
           .withMaxRunning(8);
 
   private final Process process;

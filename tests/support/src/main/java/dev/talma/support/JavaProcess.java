@@ -47,8 +47,7 @@ public final class JavaProcess {
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     command.add("--enable-native-access=ALL-UNNAMED");
-    for (String property :
-        List.of("logback.configurationFile", "talma.log", "talma.patience")) {
+    for (String property : List.of("logback.configurationFile", "talma.log", "talma.patience")) {
       String value = System.getProperty(property);
       if (value != null) {
         command.add("-D" + property + "=" + value);

@@ -25,7 +25,7 @@ const KINDS = {
   "child-doubt": "child had other results",
   "child-other-time": "child had another time",
   "child-abandoned": "child was abandoned",
-  strict: "follows the rules of",
+  strict: "follows the five rules",
 };
 
 /**

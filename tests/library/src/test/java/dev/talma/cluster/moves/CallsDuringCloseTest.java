@@ -44,7 +44,8 @@ class CallsDuringCloseTest {
   private final ActorType<Message> ledgers =
       patterns.type("ledger", _ -> {}, (_, _) -> {}).durable();
   private final WorkflowType<Integer, Integer> bills =
-      WorkflowType.resilient("bill", Integer.class, Integer.class, (cents, _) -> cents).withKeepTrying(Duration.ZERO);
+      WorkflowType.resilient("bill", Integer.class, Integer.class, (cents, _) -> cents)
+          .withKeepTrying(Duration.ZERO);
 
   private void call(ActorSystem system) {
     for (var type : List.of(counters, ledgers)) {

@@ -156,7 +156,8 @@ enum Program {
           flow.run("mail", key -> shop.mail(key, parcel));
           return parcel;
         };
-    return WorkflowType.resilient("checkout", String.class, String.class, checkout).withKeepTrying(Duration.ZERO);
+    return WorkflowType.resilient("checkout", String.class, String.class, checkout)
+        .withKeepTrying(Duration.ZERO);
   }
 
   private WorkflowType<String, String> hastyPayment(OldShop shop) {

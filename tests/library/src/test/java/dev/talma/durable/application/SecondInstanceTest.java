@@ -185,7 +185,9 @@ class SecondInstanceTest extends Service {
     ActorSystem old = start("old", order.actors());
     ActorSystem next = start("new", order.actors());
     ActorSystem unrelated =
-        start("third", WorkflowType.resilient("mail", String.class, String.class, (it, _) -> it).actors());
+        start(
+            "third",
+            WorkflowType.resilient("mail", String.class, String.class, (it, _) -> it).actors());
     new ClockDriver(time)
         .jumpUntil(
             Duration.ofSeconds(1),

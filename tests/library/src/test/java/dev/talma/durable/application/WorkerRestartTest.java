@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WorkerRestartTest {
   private static final Duration LONG = Duration.ofHours(1);
   private static final WorkflowType<String, String> ORDER =
-      WorkflowType.resilient("order", String.class, String.class, (_, flow) -> flow.receive(String.class))
+      WorkflowType.resilient(
+              "order", String.class, String.class, (_, flow) -> flow.receive(String.class))
           .withMessages(String.class)
           .withRole("worker");
 

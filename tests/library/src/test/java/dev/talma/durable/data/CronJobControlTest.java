@@ -243,7 +243,8 @@ class CronJobControlTest extends DataTestBase {
   @Tag("DA-29")
   void timeLimitEndsARetryThatRepeatsItsAsk() {
     var waiting =
-        WorkflowType.resilient("wait", String.class, String.class, (_, flow) -> flow.receive(String.class))
+        WorkflowType.resilient(
+                "wait", String.class, String.class, (_, flow) -> flow.receive(String.class))
             .withMessages(String.class);
     Cron.Job waits = (_, ctx) -> waiting.on(ctx.system(), "1").result(Duration.ofDays(9));
     time = new VirtualTime(NOON);

@@ -127,7 +127,8 @@ class RolesAndPoolersTest {
   @Tag("SQ-8")
   void failedCastShowsNoHiddenWorkflow() throws SQLException {
     var checkout =
-        WorkflowType.resilient("checkout", String.class, String.class, (it, _) -> it).withSqlStart();
+        WorkflowType.resilient("checkout", String.class, String.class, (it, _) -> it)
+            .withSqlStart();
     try (var shop = open(owner, checkout.actors(), ECHO.actors())) {
       for (int i = 1; i <= 20; i++) {
         assertEquals("" + i, checkout.on(shop, "" + i).start("" + i).result(PATIENCE));

@@ -41,7 +41,8 @@ sealed interface Desk {
                   take, shop.ledger.apply(key, place, Optional.empty(), shop.ledger.undos(place)));
               shop.judge.applied(place);
             }
-            // A crash can hide whether the first step has begun, and the function then counts as past it.
+            // A crash can hide whether the first step has begun, and the function then counts as
+            // past it.
             case Stray _ ->
                 shop.judge.require(
                     !shop.trial.faults().isEmpty(), 3, "%s was sent outside of a step", place);

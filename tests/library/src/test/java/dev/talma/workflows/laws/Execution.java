@@ -1,6 +1,5 @@
 package dev.talma.workflows.laws;
 
-import java.util.stream.Stream;
 import static dev.talma.workflows.laws.Trait.*;
 
 import dev.talma.Backoff;
@@ -24,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// One execution of a generated function, and what it has seen.
 final class Execution {
@@ -278,7 +278,8 @@ final class Execution {
     } else if (step.is(DECLARED)) {
       Optional<Step> undone =
           step.hasFreeUndo() ? Optional.of(step) : visit.base().map(_ -> steps.get(step.base()));
-      options = options.withUndoneBy(undone.stream().map(Execution::undoName).toArray(String[]::new));
+      options =
+          options.withUndoneBy(undone.stream().map(Execution::undoName).toArray(String[]::new));
     }
     if (step.is(NARROWED) && !shop.isRepaired()) {
       options = options.withLimit(shop.bank().withMaxRunning(1));

@@ -1,15 +1,15 @@
 package dev.talma.workflows.laws;
 
-import static dev.talma.workflows.laws.Op.Plain.SEND;
-import static dev.talma.workflows.laws.Op.catchFailure;
-import static dev.talma.workflows.laws.Trait.LOSES_ANSWER;
-import static dev.talma.workflows.laws.Trait.REFUSED;
 import static dev.talma.workflows.laws.History.Option.*;
 import static dev.talma.workflows.laws.History.Verb.*;
 import static dev.talma.workflows.laws.History.order;
 import static dev.talma.workflows.laws.Op.*;
 import static dev.talma.workflows.laws.Op.Plain.*;
+import static dev.talma.workflows.laws.Op.Plain.SEND;
+import static dev.talma.workflows.laws.Op.catchFailure;
 import static dev.talma.workflows.laws.Trait.*;
+import static dev.talma.workflows.laws.Trait.LOSES_ANSWER;
+import static dev.talma.workflows.laws.Trait.REFUSED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 @Tag("gate")
 class FoundHistoriesTest {
   private static void holds(History history) {
-      new Laws(Database::memory)
-          .breach(history)
-          .ifPresent(
-              breach -> {
-                throw new AssertionError(history.toString(), breach);
-              });
+    new Laws(Database::memory)
+        .breach(history)
+        .ifPresent(
+            breach -> {
+              throw new AssertionError(history.toString(), breach);
+            });
   }
 
   @Test

@@ -69,7 +69,8 @@ final class HistoryProgram {
                 String.class,
                 String.class,
                 (child, flow) -> new Execution(this, flow).run(history.bodyOf(child)))
-            .withKeepTrying(Duration.ZERO).withMessages(String.class);
+            .withKeepTrying(Duration.ZERO)
+            .withMessages(String.class);
     type = history.has(Option.MAX_RUNNING) ? type.withMaxRunning(1) : type;
     return hasOrderLimit(sample) ? type.withLimit(_ -> ORDERS) : type;
   }

@@ -1,6 +1,5 @@
 package dev.talma.workflows.laws;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflows.laws.Ledger.Place;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /// Compares the [Ledger] with the laws. It knows only what the program and the operator have seen.
@@ -106,9 +106,7 @@ final class Judge {
     own.isPastPivot = true;
     for (Case parent : cases.values()) {
       require(
-          !own.isChildOf(parent)
-              || !parent.hasUndone
-              || parent.ignoresChildren,
+          !own.isChildOf(parent) || !parent.hasUndone || parent.ignoresChildren,
           4,
           "%s goes on past its pivot, after its parent has undone a step",
           own.name);

@@ -1,20 +1,19 @@
 package dev.talma.workflows.laws;
 
-import java.util.Set;
-import dev.talma.durable.ParkedWork;
 import dev.talma.ActorSystem;
+import dev.talma.durable.ParkedWork;
 import dev.talma.testkit.Trial;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflows.laws.History.Action;
-import dev.talma.workflows.laws.History.Verb;
 import dev.talma.workflows.laws.Ledger.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;

@@ -34,7 +34,6 @@ final class Service {
   /// The latest attempt of each step, until it has succeeded in time.
   private final Map<Place, Object> unsettled = new ConcurrentHashMap<>();
 
-
   /// The simulation puts its faults in front of this call.
   public interface Network {
     int send(IntSupplier call) throws IOException;

@@ -1,12 +1,12 @@
 package dev.talma.workflows.orders;
 
-import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
 import dev.talma.testkit.Trial;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowType;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +42,8 @@ final class Market {
   }
 
   private WorkflowType<Integer, String> type(String name, Workflow.Body<Integer, String> body) {
-    return WorkflowType.resilient(name, Integer.class, String.class, body).withKeepTrying(Duration.ofDays(keepsTrying ? 30 : 0));
+    return WorkflowType.resilient(name, Integer.class, String.class, body)
+        .withKeepTrying(Duration.ofDays(keepsTrying ? 30 : 0));
   }
 
   private Program program(Workflow flow) {

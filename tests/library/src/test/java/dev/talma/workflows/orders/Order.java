@@ -86,10 +86,7 @@ record Order(
         Stream.generate(() -> payment(random, 0)).limit(random.nextInt(1, 4)).toList();
     Verb[] verbs = {Verb.CANCEL, Verb.CANCEL, Verb.RETRY, Verb.START_AGAIN, Verb.FORK};
     List<Action> actions =
-        Stream.generate(
-                () ->
-                    new Action(
-                        1 << random.nextInt(6), pick(random, verbs)))
+        Stream.generate(() -> new Action(1 << random.nextInt(6), pick(random, verbs)))
             .limit(random.nextInt(4))
             .toList();
     return new Order(

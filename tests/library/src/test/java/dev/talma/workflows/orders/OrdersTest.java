@@ -1,9 +1,5 @@
 package dev.talma.workflows.orders;
 
-import java.util.stream.IntStream;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.cluster.engines.Nodes;
 import dev.talma.durable.bank.FastClock;
@@ -11,23 +7,19 @@ import dev.talma.durable.bank.Site;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
-import dev.talma.testkit.Await;
-import dev.talma.testkit.Fault;
 import dev.talma.testkit.Simulation;
 import dev.talma.testkit.Trial;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -86,7 +78,8 @@ class OrdersTest {
         .check(
             trial -> {
               var market =
-                  new Market(trial, orders(seed, AT_ONCE), afterRetries == AfterRetries.KEEPS_TRYING);
+                  new Market(
+                      trial, orders(seed, AT_ONCE), afterRetries == AfterRetries.KEEPS_TRYING);
               trial.start(new MemoryStore(), market.types());
               market.run();
             });
@@ -104,9 +97,7 @@ class OrdersTest {
               DataSource source = TestPostgres.newSchema();
               var market =
                   new Market(
-                      trial,
-                      orders(seed + 500_000, 30),
-                      afterRetries == AfterRetries.KEEPS_TRYING);
+                      trial, orders(seed + 500_000, 30), afterRetries == AfterRetries.KEEPS_TRYING);
               startNodes(trial, source, market.types());
               market.run();
             });

@@ -51,7 +51,8 @@ record CancellationDecider(
       function.arrive(Entry.endOfRefusal());
     }
     Optional<String> refusal = pivot();
-    Cancels open = !isDeadline && isSpent() ? new Cancels(0, before.byDeadline(), before.isForced()) : before;
+    Cancels open =
+        !isDeadline && isSpent() ? new Cancels(0, before.byDeadline(), before.isForced()) : before;
     Cancels after =
         refusal.isPresent() ? before : open.and(isDeadline, state.journalCache.cancellations());
     if (before.isCancelled() && (isDeadline || !after.equals(before))) {

@@ -1,12 +1,12 @@
 package dev.talma.workflow.internal.decide;
 
-import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Cancels;
 import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.ExecutionState;
 import dev.talma.workflow.internal.model.Frontier;

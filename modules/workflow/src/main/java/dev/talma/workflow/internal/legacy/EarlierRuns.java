@@ -112,9 +112,7 @@ record EarlierRuns(Lineage lineage) implements LegacyReader.Reruns {
                 .formatted(start.other()));
       }
     } else if (answer.refusal().isPresent()) {
-      if (start.mayKeepInput()
-          && differsByTime(calls, start.key())
-          && isOwn(calls, start)) {
+      if (start.mayKeepInput() && differsByTime(calls, start.key()) && isOwn(calls, start)) {
         return; // as a step keeps its key, the child keeps its first input
       }
       throw new Misuse(

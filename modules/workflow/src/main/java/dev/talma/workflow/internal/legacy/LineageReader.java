@@ -1,11 +1,11 @@
 package dev.talma.workflow.internal.legacy;
 
-import java.util.List;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.run.CallRecorder;
 import dev.talma.workflow.internal.run.LegacyReader;
 import dev.talma.workflow.internal.run.UndoRegistry;
+import java.util.List;
 
 /// Chooses the readers for one run, by what the workflow has stored of its earlier runs.
 public final class LineageReader implements LegacyReader {

@@ -97,7 +97,8 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
         calls.replay.isAtNewPlace()
             ? left.getFirst()
             : left.stream()
-                .filter(it -> calls.replay.shouldMakeCall(new Call(Kind.UNDO, it.name()), () -> false))
+                .filter(
+                    it -> calls.replay.shouldMakeCall(new Call(Kind.UNDO, it.name()), () -> false))
                 .findFirst()
                 .orElse(left.getFirst());
     left.remove(next);
@@ -111,7 +112,8 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
           calls
               .replay
               .earlierCall()
-              .filter(it -> it.equals(Call.UNDO_OF_CHILDREN) || isAboutChild(it) || isOfUnseenChild(it))
+              .filter(
+                  it -> it.equals(Call.UNDO_OF_CHILDREN) || isAboutChild(it) || isOfUnseenChild(it))
               .filter(it -> plan.stream().noneMatch(undo -> undo.name().equals(it.name())));
       if (stored.isEmpty()) {
         return;

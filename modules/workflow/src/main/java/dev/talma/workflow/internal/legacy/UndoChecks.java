@@ -1,8 +1,8 @@
 package dev.talma.workflow.internal.legacy;
 
-import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Lineage.Undone;

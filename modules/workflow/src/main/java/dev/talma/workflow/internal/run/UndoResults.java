@@ -1,6 +1,5 @@
 package dev.talma.workflow.internal.run;
 
-import dev.talma.spi.PlainText;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.model.StepRules;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Records which undos of one execution have run or were skipped, for the final status and for an

@@ -1,7 +1,5 @@
 package dev.talma.workflow.internal.run;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.StepRules;
 import java.util.ArrayList;
@@ -10,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /// Finds the failed steps that rely on the undo of another step, which has not run.
 ///

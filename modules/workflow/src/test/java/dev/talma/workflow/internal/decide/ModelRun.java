@@ -120,7 +120,8 @@ final class ModelRun implements RunUpdate.StepCode {
     boolean isOver =
         switch (call.kind()) {
           case SLEEP -> wait.isDue(world.now);
-          case RECEIVE -> journal.stream().anyMatch(it -> it.call().kind() == Kind.MESSAGE && !it.isNote());
+          case RECEIVE ->
+              journal.stream().anyMatch(it -> it.call().kind() == Kind.MESSAGE && !it.isNote());
           case JOIN -> openSteps().isEmpty();
           case STEP -> wait.failure().isEmpty() || wait.isDue(world.now);
           default -> throw new IllegalArgumentException(call.toString());

@@ -192,7 +192,8 @@ final class ModelWorld implements WorkflowTypeRules.Values {
         .ifPresent(first -> moves.add(() -> remind(first.getKey(), first.getValue())));
     waitQueue.forEach(ticket -> moves.add(() -> offer(ticket)));
     if (stored.state.pending().filter(it -> it.toCall().kind() == Kind.RECEIVE).isPresent()
-        && stored.journal.stream().noneMatch(it -> it.call().kind() == Kind.MESSAGE && !it.isNote())) {
+        && stored.journal.stream()
+            .noneMatch(it -> it.call().kind() == Kind.MESSAGE && !it.isNote())) {
       moves.add(() -> send(MAIL));
     }
     return moves;
