@@ -136,12 +136,17 @@ class CaughtBeforeUpgradeTest {
 
   @Test
   @Tag("WF-33")
-  void chargeThatAnOperatorHasKeptIsRefundedAtALaterCancellation() throws SQLException {
+  void laterCancellationAsksAgainAboutASkippedUndo() throws SQLException {
     startBeforeUpgrade(flow -> chargeAndShip(flow, StepOptions.retry(Retry.upTo(1))));
     proceed("1");
     skipQuestion();
+    order().cancel();
+    system.settle();
+    assertTrue(
+        order().status().detail().contains("skipped this undo before"), order().status()::toString);
+    order().skipUndo("charge");
     assertEquals(Cancellation.CANCELLED, order().cancel(Duration.ofMinutes(1)));
-    assertEquals(List.of("refund"), calls);
+    assertEquals(List.of(), calls);
   }
 
   @Test

@@ -160,6 +160,11 @@ class GeneratedUpgradeTest {
       String item = workflow.contains(".") ? workflow.split("\\.", -1)[1] + "/" : "";
       ledger.payments(order.name() + "/" + item).forEach(ledger::refund);
       handle.skipUndo(undo);
+    } else if (advice.contains("has gained this undo")) {
+      handle.skipUndo(undo);
+    } else if (advice.contains("skipped this undo before")) {
+      ledger.refund(undo);
+      handle.skipUndo(undo);
     } else if (advice.contains("before the upgrade")) {
       Way way = order.items().get(Integer.parseInt(undo.split("/", -1)[1])).way();
       if (way != Way.LOOKED_UP) {

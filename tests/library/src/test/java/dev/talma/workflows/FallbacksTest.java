@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import ch.qos.logback.classic.Level;
-import dev.talma.support.LoggedErrors;
 import dev.talma.workflow.Promise;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
@@ -238,27 +236,21 @@ class FallbacksTest extends PaymentTestBase {
   @Tag("WF-38")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void failedStepIsNamedIfOnlyTheUndoOfAnotherRoundHasRun(boolean isParallel) {
-    try (var log = new LoggedErrors(Level.WARN)) {
-      start(
-          flow -> {
+  void operatorIsAskedIfOnlyTheUndoOfAnotherRoundHasRun(boolean isParallel) {
+    start(
+        flow -> {
+          try {
+            flow.run("authorize", _ -> fail(), undo("void the first"));
+          } catch (StepFailedException _) {
             try {
-              flow.run("authorize", _ -> fail(), undo("void the first"));
+              capture(flow, isParallel);
             } catch (StepFailedException _) {
-              try {
-                capture(flow, isParallel);
-              } catch (StepFailedException _) {
-                flow.pivot("paid in another way");
-              }
+              flow.pivot("paid in another way");
             }
-          });
-      assertContains("undoneBy names has not run", detailIn(Phase.DONE));
-      assertContains("step \"card\"", detailIn(Phase.DONE));
-      assertEquals(List.of("void the first"), effects);
-      type.on(system(), "2").start("tea");
-      system().settle();
-      assertEquals(1, log.all("not compensated").size());
-    }
+          }
+        });
+    assertContains("the undo \"card\" waits for help", detailIn(Phase.STUCK));
+    assertEquals(List.of("void the first"), effects);
   }
 
   @Tag("WF-38")

@@ -197,8 +197,8 @@ class KeepTryingTest extends PaymentTestBase {
 
   @Tag("WF-35")
   @Test
-  void timeMustBePositive() {
-    assertThrows(IllegalArgumentException.class, () -> type.withKeepTrying(Duration.ZERO));
+  void timeMustNotBeNegative() {
+    assertThrows(IllegalArgumentException.class, () -> type.withKeepTrying(Duration.ofSeconds(-1)));
   }
 
   @Tag("WF-35")

@@ -18,6 +18,7 @@ import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Promise;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
@@ -325,5 +326,27 @@ class KeptSignalsTest extends ActorCallsTestBase {
     }
     assertEquals(Phase.NOT_STARTED, job("2").status().phase());
     finish();
+  }
+
+  @Test
+  @Tag("WF-8")
+  void forkGetsAParkedSignalOnlyIfTheOperatorRetriesIt() {
+    start(
+        (_, flow) -> {
+          flow.sleep("packing", Duration.ofMinutes(1));
+          if (!flow.step("in stock", Boolean.class, _ -> !effects.isEmpty())) {
+            throw new WorkflowFailedException("sold out");
+          }
+          return flow.receive(Note.class).text();
+        });
+    job().deliver("payment", new Note("paid"));
+    pass(await(Phase.WAITING, "packing"));
+    String parked = awaitOneParked().id();
+    effect("restock");
+    var fork = job().withOverride().fork("2", "in stock");
+    await(fork, Phase.WAITING, "Note");
+    assertTrue(system().parkedWork().retry(parked));
+    assertEquals("paid", fork.result(LONG));
+    Await.untilPasses(PATIENCE, this::assertNothingParked);
   }
 }

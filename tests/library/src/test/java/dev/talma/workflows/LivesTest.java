@@ -146,6 +146,16 @@ class LivesTest extends ActorCallsTestBase {
 
   @Test
   @Tag("WF-44")
+  void secondOrderIsParkedAlthoughNoStartHasChangedTheInitialState() {
+    inActor(false, this::ride);
+    finish("1");
+    inActor(false, Context::deleteState);
+    inActor(false, this::ride);
+    assertParkedWithoutOutcome();
+  }
+
+  @Test
+  @Tag("WF-44")
   void repeatedStartInOneLifeIsIgnoredAlsoAfterARestart() {
     inActor(this::ride);
     inActor(this::ride);
@@ -159,7 +169,7 @@ class LivesTest extends ActorCallsTestBase {
 
   @Test
   @Tag("WF-44")
-  void actorWithoutAStoredStateRepeatsItsStartUntilItIsErased() {
+  void actorWithItsInitialStateRepeatsItsStartUntilItIsErased() {
     inActor(false, this::ride);
     finish("1");
     crashAndRestart();

@@ -176,6 +176,26 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
 
   @Tag("WF-50")
   @Test
+  void stuckFunctionRepeatsAPassedMessageOnlyAtARetry() {
+    start(flow -> flow.sleep("stay", MINUTE));
+    Consumer<Workflow> passed =
+        flow -> {
+          debit(flow, Way.ASK);
+          flow.sleep("stay", MINUTE);
+        };
+    code = passed.andThen(flow -> debit(flow, Way.ASK));
+    passMinutes(10);
+    assertContains("only at a retry", detailIn(Phase.STUCK));
+    assertContains("That message was not sent", detailIn(Phase.STUCK));
+    assertEquals(List.of("debit"), effects);
+    code = passed;
+    order().retry();
+    assertEquals("", detailIn(Phase.DONE));
+    assertEquals(List.of("debit", "debit"), effects);
+  }
+
+  @Tag("WF-50")
+  @Test
   void stepsUndosHandlesAndAskOnceMaySend() {
     start(
         flow -> {

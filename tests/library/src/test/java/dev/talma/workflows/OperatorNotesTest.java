@@ -3,7 +3,6 @@ package dev.talma.workflows;
 import static dev.talma.workflows.WorkflowTestBase.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.durable.ActorId;
@@ -27,8 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the log and the tools tell an operator about failures.
 class OperatorNotesTest extends PaymentTestBase {
-  private static final String WARNING = "after its point of no return";
-
   private Optional<String> note() {
     var store = system().settings().store().orElseThrow().admin().orElseThrow();
     return Inspection.read(store, new ActorId("order", "1")).orElseThrow().uncompensated();
@@ -72,34 +69,8 @@ class OperatorNotesTest extends PaymentTestBase {
 
   @Tag("WF-43")
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void failureAfterThePivotNamesTheStepsThatRemainOnceAMinute(boolean isParallel) {
-    try (var log = new LoggedErrors(Level.WARN)) {
-      start(
-          flow -> {
-            flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> effects.add("refund")));
-            flow.pivot("paid");
-            flow.run("label", _ -> {}, StepOptions.undo((_, _) -> {}));
-            call(flow, isParallel, _ -> reject(), StepOptions.neverUndone());
-          });
-      assertTrue(detailIn(Phase.FAILED).endsWith("has failed: no such address"));
-      assertEquals(Optional.of("the steps before the pivot were not undone: \"charge\""), note());
-      assertContains("\"charge\"", log.next(WARNING));
-      assertEquals(List.of(), effects);
-    }
-    try (var log = new LoggedErrors(Level.WARN)) {
-      startAnother("2");
-      passMinutes(1);
-      startAnother("3");
-      assertEquals(1, log.all(WARNING).size());
-      assertContains("order:3", log.all(WARNING).getFirst());
-    }
-  }
-
-  @Tag("WF-43")
-  @ParameterizedTest
   @ValueSource(strings = {"no undo", "rejected", "compensated", "no pivot", "caught"})
-  void failureThatLeavesNothingOrIsHandledCausesNoAlarm(String kind) {
+  void failureThatLeavesNothingOrIsHandledEndsTheWorkflow(String kind) {
     Workflow.Step<String> charge =
         _ ->
             switch (kind) {
@@ -108,28 +79,24 @@ class OperatorNotesTest extends PaymentTestBase {
               default -> "paid";
             };
     StepOptions<Object> once = Retry.upTo(1).thenFail();
-    try (var log = new LoggedErrors(Level.WARN)) {
-      start(
-          flow -> {
-            try {
-              call(
-                  flow, false, charge, kind.equals("no undo") ? once : once.withUndo((_, _) -> {}));
-            } catch (StepFailedException _) {
-              // the customer gets an invoice
-            }
-            if (!kind.equals("no pivot")) {
-              flow.pivot("paid");
-            }
-            try {
-              flow.run("ship", _ -> reject());
-            } catch (StepFailedException e) {
-              throw kind.equals("caught") ? new WorkflowFailedException(e.reason()) : e;
-            }
-          });
-      assertContains("no such address", detailIn(Phase.FAILED));
-      assertEquals(Optional.empty(), note());
-      assertEquals(List.of(), log.all(WARNING));
-    }
+    start(
+        flow -> {
+          try {
+            call(flow, false, charge, kind.equals("no undo") ? once : once.withUndo((_, _) -> {}));
+          } catch (StepFailedException _) {
+            // the customer gets an invoice
+          }
+          if (!kind.equals("no pivot")) {
+            flow.pivot("paid");
+          }
+          try {
+            flow.run("ship", _ -> reject());
+          } catch (StepFailedException e) {
+            throw kind.equals("caught") ? new WorkflowFailedException(e.reason()) : e;
+          }
+        });
+    assertContains("no such address", detailIn(Phase.FAILED));
+    assertEquals(Optional.empty(), note());
   }
 
   @Test

@@ -66,7 +66,7 @@ class StepsTest extends WorkflowTestBase {
     start((input, flow) -> step(flow, input) + flow.receive(Note.class) + flow.receive(Note.class));
     job().deliver("a", new Note("first"));
     crashAndRestart();
-    job().start("in").deliver("a", new Note("again"));
+    job().start("in").deliver("a", new Note("first"));
     assertContains(
         "job:1 was started with another input",
         assertThrows(IllegalStateException.class, () -> job().start("other")));

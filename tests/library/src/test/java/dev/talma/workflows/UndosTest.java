@@ -395,12 +395,7 @@ class UndosTest extends WorkflowTestBase {
           }
           flow.undo("late", _ -> effect("undo late"));
           flow.sleep("deploy", Duration.ofDays(1));
-          flow.run(
-              "invoice",
-              _ -> {
-                throw new WorkflowFailedException("unknown customer");
-              });
-          return "billed";
+          throw new WorkflowFailedException("unknown customer");
         });
     WorkflowStatus wait = await(Phase.WAITING, "deploy");
     hasPivot.set(true);

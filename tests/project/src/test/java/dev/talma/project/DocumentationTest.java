@@ -65,16 +65,6 @@ class DocumentationTest {
         List.of(), TEST.matcher(read(documents())).results().map(MatchResult::group).toList());
   }
 
-  /// Some snippets are compiled in `tests/library`, where deprecated calls cause no warning.
-  @Test
-  void documentsTeachNoDeprecatedFactory() throws IOException {
-    assertEquals(
-        List.of(),
-        blocks(JAVA_BLOCK, read(documents())).stream()
-            .filter(it -> it.contains("WorkflowType.resilient("))
-            .toList());
-  }
-
   /// Without a phase, Maven selects no toolchain, and starts the machine's default `java`.
   @Test
   void commandsCompileBeforeTheyExecute() throws IOException {

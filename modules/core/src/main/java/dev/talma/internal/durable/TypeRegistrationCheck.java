@@ -39,14 +39,11 @@ public final class TypeRegistrationCheck {
       return;
     }
     if (!isOwn(type) && !store.registrations().map(isMarked::test).orElse(true)) {
-      throw new IllegalStateException(
-          "The type \"%s\" is not registered, so %s after a restart. To register the type, %s"
-              .formatted(
-                  type.name(),
-                  type.hasJournal() && type.companion().isPresent()
-                      ? "its workflows would not continue"
-                      : "a reminder or a stored message that needs it would not come",
-                  host.advice().type()));
+      String why =
+          type.hasJournal() && type.companion().isPresent()
+              ? "The type \"%s\" is not registered, so its workflows would not continue after a restart. To register the type, %s"
+              : "The type \"%s\" is not registered, so a reminder or a stored message that needs it would not come after a restart. To register the type, %s";
+      throw new IllegalStateException(why.formatted(type.name(), host.advice().type()));
     }
     accepted.add(type.name());
   }

@@ -215,7 +215,7 @@ final class WorkflowRecipes {
     var unbilled = new HashMap<>(meter.unbilled());
     Long cents = unbilled.remove(part);
     if (cents == null) {
-      return meter; // the meter was erased, or the part was forked
+      return meter; // the part was forked, or has started over
     }
     if (cents > 0 && outcome.status().phase() != Phase.DONE) {
       tickets.start(ctx, part, cents + " cents of " + ctx.self().name() + " may not be billed");

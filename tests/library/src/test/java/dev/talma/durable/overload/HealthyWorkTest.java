@@ -36,22 +36,23 @@ class HealthyWorkTest {
     Map<Integer, Integer> calls = new ConcurrentHashMap<>();
     var orders =
         WorkflowType.resilient(
-            "order",
-            Integer.class,
-            Integer.class,
-            (number, flow) ->
-                flow.step(
-                    "call",
-                    Integer.class,
-                    Retry.upTo(3),
-                    _ -> {
-                      calls.merge(number, 1, Integer::sum);
-                      clock.pass(Duration.ofMillis(number % 2 == 0 ? 200 : 1_000));
-                      if (number % 2 == 0) {
-                        throw new SocketTimeoutException("no route");
-                      }
-                      return number;
-                    }));
+                "order",
+                Integer.class,
+                Integer.class,
+                (number, flow) ->
+                    flow.step(
+                        "call",
+                        Integer.class,
+                        Retry.upTo(3),
+                        _ -> {
+                          calls.merge(number, 1, Integer::sum);
+                          clock.pass(Duration.ofMillis(number % 2 == 0 ? 200 : 1_000));
+                          if (number % 2 == 0) {
+                            throw new SocketTimeoutException("no route");
+                          }
+                          return number;
+                        }))
+            .withKeepTrying(Duration.ZERO);
     try (ActorSystem system = processes.start(orders.actors())) {
       for (int i = 0; i < 200; i++) {
         int number = i;

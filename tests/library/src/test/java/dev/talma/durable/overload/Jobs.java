@@ -79,7 +79,9 @@ final class Jobs {
                         : Actor.<Job>handler(() -> this::handle))
             .withState(Integer.class)
             .durable();
-    this.workflows = WorkflowType.resilient("order", String.class, Done.class, this::order);
+    this.workflows =
+        WorkflowType.resilient("order", String.class, Done.class, this::order)
+            .withKeepTrying(Duration.ZERO);
   }
 
   private void handle(Job job, Context<Job> ctx) throws Exception {
@@ -101,8 +103,8 @@ final class Jobs {
     ActorSystem system = flow.system();
     flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> undone.add(name)));
     return source == Source.STEP
-        ? flow.step("run " + name, Done.class, _ -> run(name, system), StepOptions.retry(retry))
-        : flow.async("run", Done.class, _ -> run(name, system), StepOptions.retry(retry)).get();
+        ? flow.step("run " + name, Done.class, _ -> run(name, system), retry.thenFail())
+        : flow.async("run", Done.class, _ -> run(name, system), retry.thenFail()).get();
   }
 
   private Done run(String name, ActorSystem system) throws Exception {

@@ -20,7 +20,6 @@ import dev.talma.store.MemoryStore;
 import dev.talma.support.Rounds;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Retry;
-import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -298,19 +297,20 @@ class OverloadLawsTest {
     var calls = new AtomicInteger();
     var mails =
         WorkflowType.resilient(
-            "mail",
-            String.class,
-            Done.class,
-            (_, flow) -> {
-              flow.run(
-                  "send",
-                  _ -> {
-                    calls.incrementAndGet();
-                    usePool();
-                  },
-                  StepOptions.retry(Retry.upTo(1)));
-              return Done.DONE;
-            });
+                "mail",
+                String.class,
+                Done.class,
+                (_, flow) -> {
+                  flow.run(
+                      "send",
+                      _ -> {
+                        calls.incrementAndGet();
+                        usePool();
+                      },
+                      Retry.upTo(1).thenFail());
+                  return Done.DONE;
+                })
+            .withKeepTrying(Duration.ZERO);
     start(1, mails.actors());
     Jobs.names(50).forEach(name -> mails.on(nodes.getFirst(), name).start(name));
     IntStream.range(0, 20).forEach(_ -> clock.step(Duration.ofSeconds(1)));

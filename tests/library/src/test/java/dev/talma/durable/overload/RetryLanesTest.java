@@ -263,16 +263,17 @@ class RetryLanesTest {
     Limit limit = Limit.of("supplier").withMaxRunning(2);
     var type =
         WorkflowType.resilient(
-            "limited",
-            String.class,
-            String.class,
-            (name, flow) -> {
-              flow.run(
-                  "call",
-                  _ -> work(name),
-                  StepOptions.retry(Retry.upTo(2).withDelays(DELAY)).withLimit(limit));
-              return name;
-            });
+                "limited",
+                String.class,
+                String.class,
+                (name, flow) -> {
+                  flow.run(
+                      "call",
+                      _ -> work(name),
+                      StepOptions.retry(Retry.upTo(2).withDelays(DELAY)).withLimit(limit));
+                  return name;
+                })
+            .withKeepTrying(Duration.ZERO);
     system = processes.start(type.actors(), limit.actors());
     Jobs.names(12).forEach(name -> type.on(system, name).start(name));
     processes.advanceUntil(

@@ -9,6 +9,7 @@ import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.WorkflowInbox;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -196,10 +197,15 @@ public final class ForkPlan {
 
   /// {@return the journal of the fork} It also has all messages, and all ends of parallel steps and of
   /// other workflows, because none of those comes a second time.
+  ///
+  /// A parked signal stays with the operator, who may already have refunded that payment.
   public List<Entry> kept(int place) {
+    Set<Entry> parked =
+        progress.parts().hasParkedSignals() ? Set.copyOf(WorkflowInbox.unread(journal)) : Set.of();
     return IntStream.range(0, journal.size())
         .filter(it -> it < place ? !journal.get(it).isNoteOfRun() : hasArrived(journal.get(it)))
         .mapToObj(journal::get)
+        .filter(it -> !parked.contains(it))
         .toList();
   }
 

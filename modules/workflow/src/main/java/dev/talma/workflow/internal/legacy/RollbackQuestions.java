@@ -16,7 +16,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -29,8 +28,10 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
       "Its step stands from an earlier run, whose results differ from those of this run. So the undo could miss it, for example by another id. Take it back by hand, and skip this undo";
   private static final String ABOUT_CHILD =
       "A child, or a workflow that it has started, may have passed a point of no return. To keep the earlier steps, abandon the workflow. To run their undos, skip this undo";
-  private static final String UNRECEIVED_RESULT =
-      "Nobody has received the result of a finished child. If its side effect is left, take it back by hand, and skip this undo";
+  private static final String REST =
+      "A side effect may be left: of a child whose result nobody has received, or of a step that has had another flow.now() before a restart. Take it back by hand, and skip this undo";
+  private static final String GAINED =
+      "The code has gained this undo after an operator was asked to take back what was left, so it does not run. If its side effect is still left, take it back by hand. Then skip this undo";
 
   private final UndoChecks checks;
   private final CallRecorder calls;
@@ -39,6 +40,8 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
   private final List<Child> children;
   private final Map<String, String> missed;
   private boolean hasAskedAboutChild;
+  private boolean hasAskedAboutMissedSteps;
+  private boolean hasAskedAboutRest;
 
   RollbackQuestions(UndoChecks checks, Rollback rollback) {
     this.checks = checks;
@@ -56,38 +59,36 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
     boolean hasOtherTime = false;
     repeatStoredQuestions(plan);
     // A missed workflow may have passed a pivot, so no undo runs before that is known.
-    boolean asksFirst =
-        calls.replay.shouldMakeCall(
-            Call.UNDO_OF_EARLIER_RUN, () -> missed.values().stream().anyMatch(Kind.START::begins));
-    if (asksFirst) {
-      Undone _ = run.apply(UndoChecks.questionAbout(missed));
-    }
+    askAboutMissedSteps(missed.values().stream().anyMatch(Kind.START::begins));
     for (var left = new ArrayDeque<>(plan); !left.isEmpty(); ) {
       repeatStoredQuestions(plan);
       RegisteredUndo undo = takeNext(left);
       askAboutPivotOfChild(undo.place());
       askAboutRestartedChild(undo.place());
-      Undone undone =
-          run.apply(
-              withOtherResults.contains(undo.place())
-                  ? RegisteredUndo.manual(undo.name(), undo.place(), OTHER_RESULTS)
-                  : undo);
-      hasOtherTime |= undone != Undone.SKIPPED && withOtherTime.contains(undo.place());
+      if (hasAskedAboutRest || withOtherResults.contains(undo.place())) {
+        String advice = hasAskedAboutRest ? GAINED : OTHER_RESULTS;
+        Undone _ = run.apply(RegisteredUndo.manual(undo.name(), undo.place(), advice));
+      } else {
+        hasOtherTime |= run.apply(undo) != Undone.SKIPPED && withOtherTime.contains(undo.place());
+      }
     }
     repeatStoredQuestions(plan);
-    if (calls.replay.shouldMakeCall(
-        Call.UNDO_OF_EARLIER_RUN, () -> !asksFirst && !missed.isEmpty())) {
-      Undone _ = run.apply(UndoChecks.questionAbout(missed));
-    }
+    askAboutMissedSteps(!missed.isEmpty());
     boolean isInDoubt =
         hasOtherTime
             || children.stream()
                 .anyMatch(
                     it -> checks.remains(it).hasOtherTime() && rollback.hasUndoneFrom(it.place()));
-    if (calls.replay.shouldMakeCall(Call.UNDO_OF_REST, () -> isInDoubt)) {
-      ask(
-          Call.UNDO_OF_REST,
-          "All undos have run, but a side effect may be left: of a child whose result nobody has received, or of a step that has had another flow.now() before a restart. Take it back by hand, and skip this undo");
+    if (calls.replay.shouldMakeCall(Call.UNDO_OF_REST, () -> isInDoubt && !hasAskedAboutRest)) {
+      ask(Call.UNDO_OF_REST, REST);
+    }
+  }
+
+  private void askAboutMissedSteps(boolean isNeeded) {
+    if (calls.replay.shouldMakeCall(
+        Call.UNDO_OF_EARLIER_RUN, () -> isNeeded && !hasAskedAboutMissedSteps)) {
+      ask(UndoChecks.questionAbout(missed));
+      hasAskedAboutMissedSteps = true;
     }
   }
 
@@ -105,31 +106,23 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
     return next;
   }
 
-  /// Up to release 12, a rollback could stop for an operator because of a child. That question stays.
+  /// A question that an earlier run has asked at this place stays, whatever undos the code has now.
   private void repeatStoredQuestions(List<RegisteredUndo> plan) {
     while (true) {
-      Optional<Call> stored =
-          calls
-              .replay
-              .earlierCall()
-              .filter(
-                  it -> it.equals(Call.UNDO_OF_CHILDREN) || isAboutChild(it) || isOfUnseenChild(it))
-              .filter(it -> plan.stream().noneMatch(undo -> undo.name().equals(it.name())));
-      if (stored.isEmpty()) {
+      askAboutMissedSteps(false);
+      Call stored = calls.replay.earlierCall().orElse(null);
+      if (stored == null || plan.stream().anyMatch(it -> it.name().equals(stored.name()))) {
+        return;
+      } else if (stored.equals(Call.UNDO_OF_CHILDREN)) {
+        ask(stored, ABOUT_CHILD);
+        hasAskedAboutChild = true;
+      } else if (stored.equals(Call.UNDO_OF_REST) || isAboutChild(stored)) {
+        ask(stored, REST);
+        hasAskedAboutRest |= stored.equals(Call.UNDO_OF_REST);
+      } else {
         return;
       }
-      boolean isAboutPivot = stored.get().equals(Call.UNDO_OF_CHILDREN);
-      ask(stored.get(), isAboutPivot ? ABOUT_CHILD : UNRECEIVED_RESULT);
-      hasAskedAboutChild |= isAboutPivot;
     }
-  }
-
-  private boolean isOfUnseenChild(Call call) {
-    return call.equals(Call.UNDO_OF_REST) && checks.lineage.past().isEmpty() && !hasDoubtfulChild();
-  }
-
-  private boolean hasDoubtfulChild() {
-    return children.stream().anyMatch(it -> checks.remains(it).isDoubtful());
   }
 
   private boolean isAboutChild(Call call) {
@@ -178,7 +171,11 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
   }
 
   private void ask(Call question, String advice) {
-    Undone _ = undos.perform(RegisteredUndo.manual(question.name(), 0, advice));
+    ask(RegisteredUndo.manual(question.name(), 0, advice));
+  }
+
+  private void ask(RegisteredUndo question) {
+    Undone _ = undos.perform(question);
     rollback.noteSkipped(question.name());
   }
 }

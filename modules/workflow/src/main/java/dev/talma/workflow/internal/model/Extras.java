@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 /// @param deadlock the advice for a workflow that waits in a deadlock
 /// @param uncompensated tells an operator which side effects an ended workflow may have left
 /// @param legacyCalls how many calls an earlier release has stored, if the journal lacks [Entry#STRICT]
+/// @param hasParkedSignals whether the end of the workflow has parked or dropped its unread signals
 @KnownAs("dev.talma.workflow.Extras")
 public record Extras(
     Optional<WorkflowStatus> own,
@@ -38,7 +39,8 @@ public record Extras(
     Optional<String> deadlock,
     Optional<String> child,
     Optional<String> uncompensated,
-    Optional<Long> legacyCalls) {
+    Optional<Long> legacyCalls,
+    boolean hasParkedSignals) {
   public static final Extras NONE =
       new Extras(
           Optional.empty(),
@@ -54,7 +56,8 @@ public record Extras(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          false);
 
   public Extras {
     branches = Map.copyOf(branches);
@@ -110,6 +113,10 @@ public record Extras(
     return copy(next -> next.uncompensated = value);
   }
 
+  public Extras withParkedSignals() {
+    return copy(next -> next.hasParkedSignals = true);
+  }
+
   public Extras withLegacyCalls(long value) {
     return copy(next -> next.legacyCalls = Optional.of(value));
   }
@@ -144,7 +151,8 @@ public record Extras(
         next.deadlock,
         next.child,
         next.uncompensated,
-        next.legacyCalls);
+        next.legacyCalls,
+        next.hasParkedSignals);
   }
 
   /// The components that a copy can change.
@@ -163,5 +171,6 @@ public record Extras(
     Optional<String> child = child();
     Optional<String> uncompensated = uncompensated();
     Optional<Long> legacyCalls = legacyCalls();
+    boolean hasParkedSignals = hasParkedSignals();
   }
 }

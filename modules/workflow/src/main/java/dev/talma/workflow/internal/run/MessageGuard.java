@@ -3,22 +3,34 @@ package dev.talma.workflow.internal.run;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.LimitCommand;
 import dev.talma.workflow.internal.model.Misuse;
+import dev.talma.workflow.internal.model.Progress;
+import java.util.Optional;
 
 /// Makes the workflow stuck before its function sends or asks outside of a step.
 ///
 /// For example, a function debits a wallet with `ref.ask`, and then sleeps twice. Each wake-up replays
-/// the function, so the wallet would be debited three times.
+/// the function, so the wallet would be debited three times. A place that an open workflow has passed still
+/// replays, but not each minute while the function is stuck.
 ///
 /// *Threading*: the runner.
 final class MessageGuard {
+  private static final String NEEDS_RETRY =
+      "Each try would repeat a message that the function has sent outside of a step, so the workflow continues only at a retry or a cancellation. It is stuck for this reason: ";
+
   private final CallRecorder calls;
+
+  /// Present if this run is an automatic try of a stuck function.
+  private final Optional<Failure> bug;
+
   private boolean isInFunction;
   private boolean hasRejected;
 
-  MessageGuard(CallRecorder calls) {
+  MessageGuard(CallRecorder calls, Progress start) {
+    this.bug = start.parts().bug().filter(_ -> start.phase() == Phase.STUCK);
     this.calls = calls;
   }
 
@@ -44,12 +56,19 @@ final class MessageGuard {
     }
     calls.context.requireLive(); // a finally block sends nothing when a wait frees the thread
     if (!hasPassedThisPlace()) {
-      hasRejected = true;
-      throw calls.context.fault(
-          new Misuse(
-              "The function sends a %s outside of a step, so each replay would send it again. Nothing was sent. Use flow.ask, or send it inside flow.run. If workflows are open, put that step behind flow.changed"
-                  .formatted(message.getClass().getName())));
+      throw reject(
+          "The function sends a %s outside of a step, so each replay would send it again. That message was not sent. Use flow.ask, or send it inside flow.run. If workflows are open, put that step behind flow.changed. No step runs after a cancellation, so a message for that case belongs into an undo"
+              .formatted(message.getClass().getName()));
     }
+    if (bug.isPresent() && !calls.context.cancel().isForced()) {
+      String why = bug.get().message();
+      throw reject(why.startsWith(NEEDS_RETRY) ? why : NEEDS_RETRY + why);
+    }
+  }
+
+  private Unwind reject(String advice) {
+    hasRejected = true;
+    return calls.context.fault(new Misuse(advice));
   }
 
   /// Whether an earlier run has continued after this place, so that `flow.changed` would choose the old

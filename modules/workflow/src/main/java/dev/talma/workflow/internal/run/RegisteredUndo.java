@@ -39,6 +39,12 @@ public record RegisteredUndo(
         true);
   }
 
+  /// {@return an undo for the same call, at which the workflow is stuck until an operator skips it}
+  RegisteredUndo byHand(String advice) {
+    return new RegisteredUndo(
+        call, occurrence, place, callOutcome, UNTIED, failingWith(advice), true);
+  }
+
   static Workflow.Undo<Encoded> failingWith(String advice) {
     return (_, _) -> {
       throw new WorkflowFailedException(advice);

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 public final class UndoRegistry {
   private static final String LEFT_WORK =
       "This child has failed past its point of no return, or was abandoned, so nobody has undone its work. To continue, take that work back by hand, and skip this undo. To keep that work, abandon this workflow";
+  private static final String SKIPPED_BEFORE =
+      "An operator has skipped this undo before, and the workflow now runs its undos. If the side effect of its call is still there, take it back by hand. Then skip this undo";
   private static final String RELIED_ON =
       "This call has failed or was cancelled before the upgrade of Talma, and the function has continued. Its undo has not run, because the function may rely on the side effect, as on a charge that it has looked up. If so, skip this undo. Otherwise, take the side effect back by hand, and skip this undo";
 
@@ -147,13 +149,14 @@ public final class UndoRegistry {
 
   /// Deals with the undo of a failed call, which the rollback then no longer has.
   ///
-  /// @param mayBeReliedOn whether an operator has to decide. If the side effect may stay, a later rollback
-  ///   still runs the undo
+  /// @param mayBeReliedOn whether an operator has to decide. Talma does not learn whether the side effect has stayed,
+  ///   so a later rollback asks again
   void compensate(RegisteredUndo undo, boolean mayBeReliedOn) {
     switch (UndoPlan.actionFor(undo.outcome())) {
       case RUN -> {
         Undone undone = mayBeReliedOn ? ask(undo, RELIED_ON) : perform(undo);
         if (mayBeReliedOn && undone == Undone.SKIPPED) {
+          registered.replaceAll(it -> it.place() == undo.place() ? it.byHand(SKIPPED_BEFORE) : it);
           return;
         }
         results.addOfFailedCall(undo, undone);
