@@ -349,4 +349,24 @@ class KeptSignalsTest extends ActorCallsTestBase {
     assertEquals("paid", fork.result(LONG));
     Await.untilPasses(PATIENCE, this::assertNothingParked);
   }
+
+  @Test
+  @Tag("WF-8")
+  void forkKeepsAnExpendableSignalThatItsOriginHasNotRead() {
+    type = type.withExpendableMessages(Note.class);
+    start(
+        (_, flow) -> {
+          flow.sleep("packing", Duration.ofMinutes(1));
+          if (!flow.step("in stock", Boolean.class, _ -> !effects.isEmpty())) {
+            throw new WorkflowFailedException("sold out");
+          }
+          return flow.receive(Note.class).text();
+        });
+    job().deliver("approval", new Note("approved"));
+    pass(await(Phase.WAITING, "packing"));
+    await(Phase.FAILED, "sold out");
+    effect("restock");
+    assertEquals("approved", job().withOverride().fork("2", "in stock").result(LONG));
+    assertNothingParked();
+  }
 }

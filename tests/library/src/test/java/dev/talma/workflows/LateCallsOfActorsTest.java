@@ -92,7 +92,7 @@ class LateCallsOfActorsTest extends PaymentTestBase {
     assertEquals(1, parked.size(), parked::toString);
     assertEquals(1, parked.getFirst().attempts());
     assertContains("\"late\" was not delivered", parked.getFirst().error());
-    assertContains("no retry can deliver it", parked.getFirst().error());
+    assertContains("a retry can deliver it only to a fork", parked.getFirst().error());
     passMinutes(2);
     String _ = detailIn(Phase.DONE);
   }

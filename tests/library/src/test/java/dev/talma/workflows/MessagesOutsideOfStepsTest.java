@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each replay would repeat a message that the function sends outside of a step.
 class MessagesOutsideOfStepsTest extends PaymentTestBase {
@@ -192,6 +193,64 @@ class MessagesOutsideOfStepsTest extends PaymentTestBase {
     order().retry();
     assertEquals("", detailIn(Phase.DONE));
     assertEquals(List.of("debit", "debit"), effects);
+  }
+
+  @Tag("WF-50")
+  @Test
+  void stepThatKeepsTryingRepeatsAPassedMessageOnlyAtARetry() {
+    type = type.withKeepTrying(Duration.ofHours(12));
+    start(flow -> flow.sleep("stay", MINUTE));
+    isBankDown = true;
+    code =
+        flow -> {
+          debit(flow, Way.ASK);
+          flow.sleep("stay", MINUTE);
+          flow.run(
+              "ship",
+              _ -> {
+                if (isBankDown) {
+                  throw new IOException("the carrier is down");
+                }
+              });
+        };
+    passMinutes(10);
+    assertContains("only at a retry", detailIn(Phase.STUCK));
+    assertContains("IOException", detailIn(Phase.STUCK));
+    int debits = effects.size();
+    passMinutes(60);
+    assertEquals(debits, effects.size());
+    isBankDown = false;
+    order().retry();
+    assertEquals("", detailIn(Phase.DONE));
+    assertEquals(debits + 1, effects.size());
+  }
+
+  @Tag("WF-50")
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void failingUndoAfterAPassedMessageCanBeRetriedOrSkipped(boolean isSkipped) {
+    Consumer<Workflow> rest =
+        flow -> {
+          charge(flow);
+          flow.sleep("stay", Duration.ofDays(1));
+        };
+    start(rest);
+    code = flow -> debit(flow, Way.ASK);
+    code = code.andThen(rest);
+    isBankDown = true;
+    order().cancel();
+    passMinutes(10);
+    assertContains("only at a retry", detailIn(Phase.STUCK));
+    effects.clear();
+    passMinutes(60);
+    isBankDown = false;
+    if (isSkipped) {
+      order().skipUndo("charge");
+    } else {
+      order().retry();
+    }
+    String _ = detailIn(Phase.CANCELLED);
+    assertEquals(isSkipped ? List.of("debit") : List.of("debit", "refund"), effects);
   }
 
   @Tag("WF-50")

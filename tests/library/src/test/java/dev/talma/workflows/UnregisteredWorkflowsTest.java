@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@ParameterizedClass
+@ParameterizedClass(allowZeroInvocations = true) // a tier can have none of these set-ups
 @MethodSource("databases")
 class UnregisteredWorkflowsTest extends ActorCallsTestBase {
   private static final String REJECTION =

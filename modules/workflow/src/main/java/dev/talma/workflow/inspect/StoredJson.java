@@ -53,6 +53,11 @@ final class StoredJson implements References, WorkflowTypeRules.Values {
   }
 
   @Override
+  public boolean isExpendable(Entry signal) {
+    return false;
+  }
+
+  @Override
   public boolean isSameInput(Encoded first, Encoded second) {
     return first.equals(second);
   }

@@ -9,7 +9,6 @@ import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
-import dev.talma.workflow.internal.model.WorkflowInbox;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -200,12 +199,10 @@ public final class ForkPlan {
   ///
   /// A parked signal stays with the operator, who may already have refunded that payment.
   public List<Entry> kept(int place) {
-    Set<Entry> parked =
-        progress.parts().hasParkedSignals() ? Set.copyOf(WorkflowInbox.unread(journal)) : Set.of();
     return IntStream.range(0, journal.size())
         .filter(it -> it < place ? !journal.get(it).isNoteOfRun() : hasArrived(journal.get(it)))
+        .filter(it -> !progress.parts().parkedSignals().contains(it))
         .mapToObj(journal::get)
-        .filter(it -> !parked.contains(it))
         .toList();
   }
 

@@ -27,7 +27,7 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
   private static final String OTHER_RESULTS =
       "Its step stands from an earlier run, whose results differ from those of this run. So the undo could miss it, for example by another id. Take it back by hand, and skip this undo";
   private static final String ABOUT_CHILD =
-      "A child, or a workflow that it has started, may have passed a point of no return. To keep the earlier steps, abandon the workflow. To run their undos, skip this undo";
+      "A child, or a workflow that it has started, may have passed a point of no return. To keep the earlier steps, abandon the workflow. To run their undos, take back the work of that child by hand, also if it has failed, and skip this undo";
   private static final String REST =
       "A side effect may be left: of a child whose result nobody has received, or of a step that has had another flow.now() before a restart. Take it back by hand, and skip this undo";
   private static final String GAINED =

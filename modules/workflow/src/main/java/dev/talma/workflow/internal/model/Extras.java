@@ -5,6 +5,7 @@ import dev.talma.workflow.WorkflowStatus;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
 /// @param deadlock the advice for a workflow that waits in a deadlock
 /// @param uncompensated tells an operator which side effects an ended workflow may have left
 /// @param legacyCalls how many calls an earlier release has stored, if the journal lacks [Entry#STRICT]
-/// @param hasParkedSignals whether the end of the workflow has parked or dropped its unread signals
+/// @param parkedSignals the places in the journal of the signals that the end of the workflow has parked
 @KnownAs("dev.talma.workflow.Extras")
 public record Extras(
     Optional<WorkflowStatus> own,
@@ -40,7 +41,7 @@ public record Extras(
     Optional<String> child,
     Optional<String> uncompensated,
     Optional<Long> legacyCalls,
-    boolean hasParkedSignals) {
+    Set<Integer> parkedSignals) {
   public static final Extras NONE =
       new Extras(
           Optional.empty(),
@@ -57,7 +58,7 @@ public record Extras(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          false);
+          Set.of());
 
   public Extras {
     branches = Map.copyOf(branches);
@@ -113,8 +114,8 @@ public record Extras(
     return copy(next -> next.uncompensated = value);
   }
 
-  public Extras withParkedSignals() {
-    return copy(next -> next.hasParkedSignals = true);
+  public Extras withParkedSignals(Set<Integer> value) {
+    return copy(next -> next.parkedSignals = Set.copyOf(value));
   }
 
   public Extras withLegacyCalls(long value) {
@@ -152,7 +153,7 @@ public record Extras(
         next.child,
         next.uncompensated,
         next.legacyCalls,
-        next.hasParkedSignals);
+        next.parkedSignals);
   }
 
   /// The components that a copy can change.
@@ -171,6 +172,6 @@ public record Extras(
     Optional<String> child = child();
     Optional<String> uncompensated = uncompensated();
     Optional<Long> legacyCalls = legacyCalls();
-    boolean hasParkedSignals = hasParkedSignals();
+    Set<Integer> parkedSignals = parkedSignals();
   }
 }

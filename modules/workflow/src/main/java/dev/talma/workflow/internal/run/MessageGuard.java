@@ -14,23 +14,22 @@ import java.util.Optional;
 ///
 /// For example, a function debits a wallet with `ref.ask`, and then sleeps twice. Each wake-up replays
 /// the function, so the wallet would be debited three times. A place that an open workflow has passed still
-/// replays, but not each minute while the function is stuck.
+/// replays, but not each minute while the workflow is stuck.
 ///
 /// *Threading*: the runner.
 final class MessageGuard {
   private static final String NEEDS_RETRY =
-      "Each try would repeat a message that the function has sent outside of a step, so the workflow continues only at a retry or a cancellation. It is stuck for this reason: ";
+      "Each try would repeat a message that the function has sent outside of a step, so the workflow continues only at a retry, or at a cancellation before its pivot. It is stuck for this reason: ";
 
   private final CallRecorder calls;
 
-  /// Present if this run is an automatic try of a stuck function.
-  private final Optional<Failure> bug;
+  private final Progress start;
 
   private boolean isInFunction;
   private boolean hasRejected;
 
   MessageGuard(CallRecorder calls, Progress start) {
-    this.bug = start.parts().bug().filter(_ -> start.phase() == Phase.STUCK);
+    this.start = start;
     this.calls = calls;
   }
 
@@ -60,9 +59,13 @@ final class MessageGuard {
           "The function sends a %s outside of a step, so each replay would send it again. That message was not sent. Use flow.ask, or send it inside flow.run. If workflows are open, put that step behind flow.changed. No step runs after a cancellation, so a message for that case belongs into an undo"
               .formatted(message.getClass().getName()));
     }
-    if (bug.isPresent() && !calls.context.cancel().isForced()) {
-      String why = bug.get().message();
-      throw reject(why.startsWith(NEEDS_RETRY) ? why : NEEDS_RETRY + why);
+    Optional<Failure> bug = start.parts().bug();
+    boolean endsBug = bug.isPresent() && calls.context.cancel().isForced();
+    if (start.phase() == Phase.STUCK && !endsBug) {
+      throw reject(
+          bug.map(Failure::message)
+              .filter(it -> it.startsWith(NEEDS_RETRY))
+              .orElseGet(() -> NEEDS_RETRY + start.status().detail()));
     }
   }
 

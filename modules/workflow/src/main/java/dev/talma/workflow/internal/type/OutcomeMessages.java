@@ -78,6 +78,10 @@ public record OutcomeMessages<R>(WorkflowRef<?, R> workflow) {
     }
   }
 
+  public boolean isExpendable(Entry signal) {
+    return workflow.type().isExpendable(signal.messageClass(), read(signal));
+  }
+
   /// Makes a dead letter of an unread signal.
   public void discard(Object letter) {
     workflow.system().<Object>via(workflow.toString(), Optional::empty).send(letter);

@@ -368,6 +368,11 @@ final class ModelWorld implements WorkflowTypeRules.Values {
   }
 
   @Override
+  public boolean isExpendable(Entry signal) {
+    return false;
+  }
+
+  @Override
   public boolean isSameInput(Encoded first, Encoded second) {
     return first.equals(second);
   }
