@@ -124,6 +124,7 @@ const PARTS = {
     Architecture: 'docs/contributors/architecture.md',
     Forks: 'docs/contributors/forks.md',
     'Admission control': 'docs/contributors/admission.md',
+    'The order of locks': 'docs/contributors/locks.md',
     'Instances without a cluster': 'docs/contributors/instances.md',
     'Inside the cluster': 'docs/contributors/cluster.md',
     Specification: {

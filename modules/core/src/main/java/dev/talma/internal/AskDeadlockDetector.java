@@ -39,6 +39,8 @@ final class AskDeadlockDetector {
       return false; // true for most asks
     }
     List<String> actors = new ArrayList<>();
+    AskFailure failure;
+    boolean isFirstOutcome;
     // Several actors may find the same deadlock at the same time. The first ask that fails ends the
     // deadlock, so the other actors then find none.
     synchronized (AskDeadlockDetector.class) {
@@ -48,7 +50,11 @@ final class AskDeadlockDetector {
         return false;
       }
       actors.add(actors.getFirst());
-      boolean _ = ask.finish(new AskFailure.Deadlock(actors));
+      failure = new AskFailure.Deadlock(actors);
+      isFirstOutcome = ask.setOutcome(failure);
+    }
+    if (isFirstOutcome) {
+      ask.announce(failure); // calls the metrics and the tracing, so not under the lock
     }
     asker.publish(new SystemEvent.Deadlocked(List.copyOf(actors)));
     return true;

@@ -161,9 +161,20 @@ public abstract class PendingAsk implements PendingReply {
 
   /// As [#complete(Object)], but for a caller that has checked the stack already.
   final boolean finish(Object value) {
-    if (!OUTCOME.compareAndSet(this, null, value)) {
+    if (!setOutcome(value)) {
       return false;
     }
+    announce(value);
+    return true;
+  }
+
+  /// The first half of [#finish(Object)], which runs no code of the program.
+  final boolean setOutcome(Object value) {
+    return OUTCOME.compareAndSet(this, null, value);
+  }
+
+  /// The second half of [#finish(Object)], for the thread that has set the outcome.
+  final void announce(Object value) {
     if (observer != null) {
       observer.asked(this, outcomeForMetrics(value));
     }
@@ -175,7 +186,6 @@ public abstract class PendingAsk implements PendingReply {
     if (sample != null || value instanceof AskFailure) {
       reportToLoadShedder(value);
     }
-    return true;
   }
 
   /// {@return the outcome as the metrics count it} The timeout of a [Poll] is no failure, so it

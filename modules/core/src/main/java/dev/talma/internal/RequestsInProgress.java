@@ -1,6 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,21 +37,21 @@ final class RequestsInProgress {
   /// Whether the actor is handling a matching request whose asker still waits, or has one in its
   /// mailbox. Another thread may call this while the actor is blocked.
   static boolean has(ActorRuntime<?> cell, Predicate<AskEnvelope> matches) {
-    Predicate<@Nullable Envelope> isOpen =
-        each ->
-            each instanceof AskEnvelope asked
-                && matches.test(asked)
-                && asked.isOpen()
-                && asked.pending.isOpen();
-    if (isOpen.test(cell.received) || isOpen.test(cell.current) || cell.inbox.has(isOpen)) {
-      return true;
-    }
+    List<AskEnvelope> open = new ArrayList<>();
+    Predicate<@Nullable Envelope> collect =
+        each -> {
+          if (each instanceof AskEnvelope asked && asked.isOpen() && asked.pending.isOpen()) {
+            open.add(asked);
+          }
+          return false;
+        };
+    boolean _ =
+        collect.test(cell.received) || collect.test(cell.current) || cell.inbox.has(collect);
     for (Envelope each = cell.front; each != null; each = each.next) {
-      if (isOpen.test(each)) {
-        return true;
-      }
+      boolean _ = collect.test(each);
     }
-    return false;
+    // `matches` may look up a name, so it must not run under the lock of the inbox
+    return open.stream().anyMatch(matches);
   }
 
   private static boolean isOpen(@Nullable Envelope envelope, PendingAsk ask) {

@@ -9,6 +9,8 @@ import java.util.Optional;
 /// A message or signal to or from an actor on another node. The code that has the envelope must
 /// send it, deliver it, or [report it][#reportUndeliverable] as undeliverable.
 public interface RoutableEnvelope {
+  /// The key of the [trace field][#traceFields] that has the history of the message.
+  String HISTORY = "talma-history";
 
   /// The kinds of envelopes.
   enum Kind {

@@ -22,8 +22,8 @@ public interface Metrics {
   /// Gets what happens in one system.
   ///
   /// *Threading*: every thread may call every method, also several threads at the same time. The
-  /// methods must not block. If a method throws an exception, the system logs the exception and
-  /// continues.
+  /// methods must not block or start an actor. If a method throws an exception, the system logs the
+  /// exception and continues.
   interface Recorder {
 
     /// Called once for each type of actors, when its first actor starts. If an actor has started

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 /// The clock of a system, for timers, timeouts and the waits before restarts. The testkit has a
 /// clock that a test moves by hand.
 ///
-/// *Threading*: any thread.
+/// *Threading*: any thread. The system may hold its own locks when it calls a method. So no method
+/// may run a task itself, or wait for a running task.
 public interface TimeSource {
 
   /// {@return the nanoseconds since a fixed moment, as for [System#nanoTime()]} This time never

@@ -5,6 +5,7 @@ import dev.talma.internal.ActorRuntime;
 import dev.talma.internal.ActorThreadLookup;
 import dev.talma.internal.Envelope;
 import dev.talma.observation.HandledMessage;
+import dev.talma.remote.RoutableEnvelope;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.spi.Tracing.Trace;
@@ -27,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class CausalMessageChain implements Trace {
   /// A history has between `SHORTEST` and `2 * SHORTEST` entries if there were so many messages.
   private static final int SHORTEST = 8;
-
-  private static final String FIELD = "talma-history";
 
   private final Trace traced;
 
@@ -106,13 +105,13 @@ public final class CausalMessageChain implements Trace {
       lines.add(each.actor.toString());
       lines.add(each.messageType());
     }
-    fields.put(FIELD, String.join("\n", lines));
+    fields.put(RoutableEnvelope.HISTORY, String.join("\n", lines));
     return fields;
   }
 
   /// {@return the history of a message from another node; the given trace if there is none}
   public static Trace read(Trace traced, Map<String, String> fields) {
-    String text = fields.get(FIELD);
+    String text = fields.get(RoutableEnvelope.HISTORY);
     if (text == null) {
       return traced;
     }

@@ -20,6 +20,10 @@ public final class InboundFlowControl {
   /// removes their entries.
   private static final int MANY = 1_000;
 
+  /// Histories do not count against the limit. They are dropped while more bytes than this wait for
+  /// an actor, so that their memory has a limit, too.
+  private static final int MAX_BYTES_WITH_HISTORIES = 1 << 20;
+
   private final long limit;
   private final AtomicInteger busy;
   private final Consumer<NodeMessage.Busy> tell;
@@ -50,6 +54,13 @@ public final class InboundFlowControl {
       next = Math.max(MANY, 2 * backlogs.size());
     }
     return backlogs.computeIfAbsent(target, Backlog::new).add(bytes + OVERHEAD);
+  }
+
+  /// {@return whether the next message for an actor keeps its history} Called on the
+  /// [InboundFrameExecutor] of the other node.
+  boolean keepsHistories(RemoteTarget target) {
+    Backlog backlog = backlogs.get(target);
+    return backlog == null || backlog.get() <= MAX_BYTES_WITH_HISTORIES;
   }
 
   /// The number of bytes that wait for one actor.

@@ -13,7 +13,6 @@ import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.plumbing.SystemMessage;
 import dev.talma.remote.RoutableEnvelope;
 import java.lang.reflect.Type;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,9 +68,6 @@ public final class MessageFrameCodec {
   private static final int MOVED = 32;
 
   private static final int HAS_TRACE = 64;
-
-  /// The greatest number of fields in a trace.
-  public static final int MAX_TRACE = 64;
 
   private MessageFrameCodec() {}
 
@@ -142,7 +138,7 @@ public final class MessageFrameCodec {
       link.codec().write(remoteEnvelope.reason().get(), ExitReason.class, out, link.refCodec());
     }
     if (!remoteEnvelope.trace().isEmpty()) {
-      trace(out, remoteEnvelope.trace());
+      TraceFields.write(out, remoteEnvelope.trace());
     }
     if (remoteEnvelope.message() instanceof SystemMessage message
         && remoteEnvelope.kind() == RoutableEnvelope.Kind.SYSTEM_MESSAGE) {
@@ -150,28 +146,6 @@ public final class MessageFrameCodec {
     } else if (remoteEnvelope.kind().isMessage()) {
       link.codec().write(remoteEnvelope.message(), out, link.refCodec());
     }
-  }
-
-  private static void trace(ByteOutput out, Map<String, String> fields) {
-    out.varint(fields.size());
-    fields.forEach(
-        (key, value) -> {
-          out.text(key);
-          out.text(value);
-        });
-  }
-
-  private static Map<String, String> trace(ByteInput in) {
-    int left = in.count();
-    if (left > MAX_TRACE) {
-      throw new MalformedException("A trace has " + left + " fields");
-    }
-    Map<String, String> fields = new HashMap<>();
-    for (; left > 0; left--) {
-      String key = in.text();
-      fields.put(key, in.text());
-    }
-    return fields;
   }
 
   private static void askId(ByteOutput out, RemoteAskId askId, NodeId self) {
@@ -216,7 +190,7 @@ public final class MessageFrameCodec {
         (flags & HAS_REASON) == 0
             ? Optional.empty()
             : Optional.of((ExitReason) link.codec().read(in, ExitReason.class, link.refCodec()));
-    Map<String, String> trace = (flags & HAS_TRACE) == 0 ? Map.of() : trace(in);
+    Map<String, String> trace = (flags & HAS_TRACE) == 0 ? Map.of() : TraceFields.read(in);
     complete(kind, from, reason);
     Object message = "";
     if (kind.isMessage()) {
@@ -229,7 +203,11 @@ public final class MessageFrameCodec {
         return new Arrival.Unreadable(target, askId, e);
       }
     }
-    Runnable taken = kind.isMessage() ? link.flowControl().arrived(target, size) : () -> {};
+    int counted = size - TraceFields.uncountedBytes(trace);
+    if (trace.containsKey(RoutableEnvelope.HISTORY) && !link.flowControl().keepsHistories(target)) {
+      trace.remove(RoutableEnvelope.HISTORY);
+    }
+    Runnable taken = kind.isMessage() ? link.flowControl().arrived(target, counted) : () -> {};
     return new Arrival.OfEnvelope(
         new RemoteEnvelope(kind, target, from, message, askId, reason, trace, taken),
         source,

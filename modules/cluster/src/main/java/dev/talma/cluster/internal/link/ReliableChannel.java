@@ -156,7 +156,7 @@ public final class ReliableChannel {
     acknowledged += ended.confirmed();
     for (Session.Frame frame : frames.reversed()) {
       waiting.addFirst(frame);
-      bytes += frame.bytes().length;
+      bytes += frame.countedBytes();
     }
     returned += frames.size();
     hasQueuedFrames = !waiting.isEmpty();
@@ -233,7 +233,7 @@ public final class ReliableChannel {
       Session.Frame frame = waiting.remove();
       if (i >= returned && selected.test(frame)) {
         withdrawn.add(frame);
-        bytes -= frame.bytes().length;
+        bytes -= frame.countedBytes();
       } else {
         waiting.add(frame);
       }
@@ -277,7 +277,7 @@ public final class ReliableChannel {
   }
 
   private void remove() {
-    bytes -= waiting.remove().bytes().length;
+    bytes -= waiting.remove().countedBytes();
     returned = Math.max(0, returned - 1);
   }
 
@@ -285,7 +285,7 @@ public final class ReliableChannel {
     hasQueuedFrames = true;
     direct = null;
     waiting.add(frame);
-    bytes += frame.bytes().length;
+    bytes += frame.countedBytes();
   }
 
   // --- frames that may be rejected
@@ -307,7 +307,7 @@ public final class ReliableChannel {
     if (closed) {
       return Offer.CLOSED;
     }
-    if (!queueHasRoom(1, frame.bytes().length)) {
+    if (!queueHasRoom(1, frame.countedBytes())) {
       return Offer.FULL;
     }
     add(frame);
@@ -356,8 +356,8 @@ public final class ReliableChannel {
 
   /// As [#send(Session.Frame)], but with back-pressure: if the queue [is long][#isLong()], this
   /// method first blocks until the queue is shorter. Only one thread at a time creates its frame
-  /// after the wait. After `nanos` nanoseconds, or if the thread is interrupted, this method sends
-  /// the frame in any case.
+  /// after the wait. If it has waited `nanos` nanoseconds in its turn, or is interrupted, this
+  /// method sends the frame in any case. So the queue grows by at most one frame in that time.
   ///
   /// @param frame creates the frame
   public void send(Supplier<? extends Session.Frame> frame, long nanos) {

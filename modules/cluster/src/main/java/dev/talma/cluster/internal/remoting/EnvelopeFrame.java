@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 /// becomes a dead letter, or its ask fails.
 final class EnvelopeFrame implements Session.Frame {
   private final byte[] bytes;
+  private final int countedBytes;
   private final RoutableEnvelope envelope;
   private final ActorRef<?> target;
   private final RemoteTarget address;
@@ -26,6 +27,7 @@ final class EnvelopeFrame implements Session.Frame {
   ///   failure
   EnvelopeFrame(
       byte[] bytes,
+      int countedBytes,
       RoutableEnvelope envelope,
       ActorRef<?> target,
       RemoteTarget address,
@@ -33,6 +35,7 @@ final class EnvelopeFrame implements Session.Frame {
       TrafficCounters traffic,
       BooleanSupplier takeBack) {
     this.bytes = bytes;
+    this.countedBytes = countedBytes;
     this.envelope = envelope;
     this.target = target;
     this.address = address;
@@ -44,6 +47,11 @@ final class EnvelopeFrame implements Session.Frame {
   @Override
   public byte[] bytes() {
     return bytes;
+  }
+
+  @Override
+  public int countedBytes() {
+    return countedBytes;
   }
 
   RemoteTarget address() {

@@ -16,6 +16,7 @@ import dev.talma.cluster.internal.link.RemoteEnvelope;
 import dev.talma.cluster.internal.link.RemoteTarget;
 import dev.talma.cluster.internal.link.SenderReplies;
 import dev.talma.cluster.internal.link.SystemMessageTypes;
+import dev.talma.cluster.internal.link.TraceFields;
 import dev.talma.cluster.internal.link.TrafficCounters;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.durable.ReusedIdException;
@@ -79,7 +80,7 @@ public final class OutboundEncoder {
   ///   case
   public void send(PeerLink link, RoutableEnvelope envelope, ActorRef<?> ref, RemoteTarget target) {
     EncodedEnvelope encoded = write(link, envelope, ref, target);
-    envelope.onEncoded(encoded.frame.bytes().length);
+    envelope.onEncoded(encoded.frame.countedBytes());
     if (envelope.ignoresLimits()) {
       frameSender.sendInTurn(link, () -> encoded.frame);
       return;
@@ -187,14 +188,21 @@ public final class OutboundEncoder {
         moved
             ? new NodeMessageFrame(bytes, traffic)
             : new EnvelopeFrame(
-                bytes, envelope, ref, target, source, traffic, () -> takeBack(asked));
+                bytes,
+                bytes.length - TraceFields.uncountedBytes(remoteEnvelope.trace()),
+                envelope,
+                ref,
+                target,
+                source,
+                traffic,
+                () -> takeBack(asked));
     return new EncodedEnvelope(link, kind, asked, frame, !handedOver);
   }
 
   /// {@return the trace of a message; empty if the other node would refuse the trace}
   private static Map<String, String> trace(RoutableEnvelope envelope, ActorRef<?> ref) {
     Map<String, String> fields = envelope.traceFields(ref);
-    return fields.size() > MessageFrameCodec.MAX_TRACE ? Map.of() : fields;
+    return fields.size() > TraceFields.MAX_FIELDS ? Map.of() : fields;
   }
 
   /// As [#write(PeerLink, RoutableEnvelope, ActorRef, RemoteTarget, NodeId, boolean, boolean)], for

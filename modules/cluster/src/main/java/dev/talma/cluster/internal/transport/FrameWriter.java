@@ -127,7 +127,7 @@ final class FrameWriter {
     }
     long bytes = 0;
     for (int i = 0; i < frames; i++) {
-      bytes += unconfirmed.remove().bytes().length;
+      bytes += unconfirmed.remove().countedBytes();
     }
     unconfirmedBytes -= bytes;
     confirmed.lazySet(confirmed.getPlain() + frames);
@@ -211,7 +211,7 @@ final class FrameWriter {
     byte[] bytes = message.bytes();
     questions++;
     unconfirmed.add(message);
-    unconfirmedBytes += bytes.length;
+    unconfirmedBytes += message.countedBytes();
     if (bytes.length <= PIECE) {
       return Part.of(WireFormat.MESSAGES, bytes);
     }

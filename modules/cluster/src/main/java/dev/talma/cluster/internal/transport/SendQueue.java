@@ -35,7 +35,7 @@ final class SendQueue {
     if (closed) {
       return Offer.CLOSED;
     }
-    int length = frame.bytes().length;
+    int length = frame.countedBytes();
     if (!reserve(length)) {
       refused = true;
       // Frames may have been released before this thread has set the field. So this thread tries

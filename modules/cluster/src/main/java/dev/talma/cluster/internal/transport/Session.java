@@ -30,6 +30,11 @@ public interface Session {
     /// {@return the bytes to send, which must not change any more}
     byte[] bytes();
 
+    /// {@return how many of the bytes count against the limits of waiting frames}
+    default int countedBytes() {
+      return bytes().length;
+    }
+
     /// Called if a frame of [TrafficClass#MESSAGES] is lost, because the session has ended before
     /// the peer has confirmed the frame. Called at most once. This method is not called for frames
     /// of [TrafficClass#CONTROL].
