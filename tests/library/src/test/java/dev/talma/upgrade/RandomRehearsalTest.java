@@ -239,13 +239,16 @@ class RandomRehearsalTest {
   private static Set<String> breaksOfRealStart(
       Path file, VirtualTime time, List<Program> programs, boolean isDue) {
     Set<String> breaks = new TreeSet<>();
+    var flows = programs.stream().map(it -> it.flow.actors()).toArray(ActorType<?>[]::new);
     try (var system =
         TestSystem.create(
             "real",
             test ->
                 test.withTime(time)
                     .toleratingCrashes()
-                    .withSystem(s -> s.withStore(Stores.sharedSqliteWithoutFlush(file))))) {
+                    .withSystem(
+                        s ->
+                            s.withStore(Stores.sharedSqliteWithoutFlush(file)).withTypes(flows)))) {
       for (Program program : programs) {
         for (int input : INPUTS) {
           var flow = program.flow.on(system, "" + input).start(input);

@@ -138,7 +138,7 @@ class MariaDbTest {
             "job",
             String.class,
             String.class,
-            (_, flow) -> flow.transaction("write", String.class, retry, source, code));
+            (_, flow) -> flow.transaction("write", String.class, source, code, retry.thenFail()));
     try (ActorSystem system = start(type.actors())) {
       return type.on(system, "1").start("in").result(PATIENCE);
     }

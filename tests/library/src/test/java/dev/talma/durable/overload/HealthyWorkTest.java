@@ -43,7 +43,6 @@ class HealthyWorkTest {
                     flow.step(
                         "call",
                         Integer.class,
-                        Retry.upTo(3),
                         _ -> {
                           calls.merge(number, 1, Integer::sum);
                           clock.pass(Duration.ofMillis(number % 2 == 0 ? 200 : 1_000));
@@ -51,7 +50,8 @@ class HealthyWorkTest {
                             throw new SocketTimeoutException("no route");
                           }
                           return number;
-                        }))
+                        },
+                        Retry.upTo(3).thenFail()))
             .withKeepTrying(Duration.ZERO);
     try (ActorSystem system = processes.start(orders.actors())) {
       for (int i = 0; i < 200; i++) {

@@ -10,6 +10,7 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Trial;
+import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
@@ -88,7 +89,8 @@ enum Mistake {
             flow.undo(
                 "refund",
                 isMade ? key -> bank.payBack(key, flow.name(), 80) : _ -> bank.refund(flow.name()));
-            flow.run("charge", key -> bank.charge(key, flow.name(), 80));
+            flow.run(
+                "charge", key -> bank.charge(key, flow.name(), 80), Retry.standard().thenFail());
             flow.sleep("packing", Duration.ofDays(1));
             flow.run(
                 "ship",
