@@ -218,8 +218,8 @@ final class Jobs {
         flow.step(
             name,
             Receipt.class,
-            RETRY,
-            key -> new Receipt(shown, service.call(new Attempt(flow.name(), shown, key))));
+            key -> new Receipt(shown, service.call(new Attempt(flow.name(), shown, key))),
+            RETRY.thenFail());
     return receipt.step + " by " + receipt.by;
   }
 
