@@ -528,6 +528,7 @@
         <module>examples/template</module>
         <module>benchmarks</module>
         <module>tests/jcstress</module>
+        <module>tests/schedules</module>
         <module>tests/project</module>
       </modules>
     </profile>

@@ -45,3 +45,4 @@ jobs:
             tests/library/target/chaos/*.log
             modules/core/target/storm
             tests/jcstress/target/stress
+            tests/schedules/target/schedules/cores-*

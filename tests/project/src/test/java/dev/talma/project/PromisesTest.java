@@ -20,6 +20,7 @@ class PromisesTest {
   private static final String ID = "([A-Z]+-\\d+)";
   private static final Pattern PROMISE = Pattern.compile("(?m)^\\*\\*" + ID + "\\*\\*");
   private static final Pattern TAG = Pattern.compile("@Tag\\(\"" + ID + "\"\\)");
+  private static final Pattern ID_IN_A_STRING = Pattern.compile("\"" + ID + "[\":]");
 
   /// The annotations of a test method, and its name.
   private static final Pattern TEST =
@@ -83,6 +84,17 @@ class PromisesTest {
         List.of(),
         tests.stream().filter(test -> !promises.containsAll(test.ids())).toList(),
         "tests with an id that no page has");
+  }
+
+  @Test
+  void eachIdInAScenarioIsAPromise() throws IOException {
+    List<String> named =
+        DocumentationTest.sources()
+            .filter(source -> source.startsWith(Modules.ROOT.resolve("tests/schedules")))
+            .flatMap(source -> ids(ID_IN_A_STRING, DocumentationTest.read(source)).stream())
+            .toList();
+    assertFalse(named.isEmpty(), "no scenario was found");
+    assertEquals(List.of(), named.stream().filter(id -> !promises.contains(id)).toList());
   }
 
   @Test

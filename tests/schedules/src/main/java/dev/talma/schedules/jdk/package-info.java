@@ -1,0 +1,5 @@
+/// The only class that is added to `java.base`. It can use nothing but the JDK.
+@NullMarked
+package dev.talma.schedules.jdk;
+
+import org.jspecify.annotations.NullMarked;
