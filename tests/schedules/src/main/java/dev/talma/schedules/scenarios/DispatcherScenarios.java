@@ -8,8 +8,10 @@ import static dev.talma.schedules.scenarios.Checks.await;
 import static dev.talma.schedules.scenarios.Checks.check;
 import static dev.talma.schedules.scenarios.Checks.checkOrder;
 import static dev.talma.schedules.scenarios.Checks.log;
+import static dev.talma.schedules.scenarios.Choices.LONG;
 import static dev.talma.schedules.scenarios.Choices.choose;
 import static dev.talma.schedules.scenarios.Choices.jitter;
+import static dev.talma.schedules.scenarios.Choices.maybe;
 import static dev.talma.schedules.scenarios.Choices.moment;
 
 import dev.talma.Actor;
@@ -166,11 +168,13 @@ public final class DispatcherScenarios {
   public static void interruptWaitingLoop() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
+      boolean hasTimeout = maybe("timed wait");
       var thread = new CompletableFuture<Thread>();
       Actor<Msg> loop =
           (mailbox, ctx) -> {
             thread.complete(Thread.currentThread());
-            for (Msg message : mailbox) {
+            while (true) {
+              Msg message = hasTimeout ? mailbox.poll(LONG).orElseThrow() : mailbox.take();
               recording(seen).handle(message, ctx);
             }
           };

@@ -32,8 +32,10 @@ import static dev.talma.schedules.scenarios.Ending.STOP;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorScope;
+import dev.talma.AskException;
 import dev.talma.Cancellable;
 import dev.talma.Context;
+import dev.talma.ExitReason;
 import dev.talma.Supervision;
 import dev.talma.SystemClosedException;
 import dev.talma.schedules.Scenario;
@@ -123,6 +125,36 @@ public final class LifeCycleScenarios {
       race.join();
       await(() -> ending == NONE ? seen.size() == 6 : !target.isAlive());
       checkOrder(seen, true);
+    }
+  }
+
+  /// A loop catches each exception and resumes, while it is stopped or killed.
+  @Scenario(
+      promises = {"S-17", "K-3", "K-4"},
+      seeds = 1_000)
+  public static void catchInLoopDuringEnd() throws Exception {
+    try (var race = new Race()) {
+      Ending ending = choose(STOP, KILL, Ending.STOP_AND_KILL);
+      Actor<Msg> loop =
+          (mailbox, ctx) -> {
+            for (Msg _ : mailbox) {
+              try {
+                jitter();
+                throw new PlannedCrash();
+              } catch (InterruptedException | PlannedCrash e) {
+                ctx.resume(e);
+              }
+            }
+          };
+      var target = race.system.spawn(loop);
+      race.forkSenders(target);
+      race.forkAnywhere(() -> check(outcomeOf(target, 0, LONG) instanceof AskException, "a reply"));
+      race.forkEnd(target, ending);
+      race.join();
+      awaitEnd(target);
+      ExitReason reason = target.exitReason().orElseThrow();
+      check(ending != KILL || reason instanceof ExitReason.Killed, "the kill is lost", reason);
+      check(!(reason instanceof ExitReason.Crashed), "the loop has crashed", reason);
     }
   }
 

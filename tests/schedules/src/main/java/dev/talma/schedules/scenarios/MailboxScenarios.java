@@ -350,7 +350,7 @@ public final class MailboxScenarios {
           target.send(new Num(0, n));
         }
       }
-      Thread.sleep(Duration.ofMillis(1_000).plusNanos(900_000)); // until just before the sweep
+      Thread.sleep(Duration.ofSeconds(1).plusNanos(900_000)); // until just before the sweep
       race.fork(
           () -> {
             jitter();

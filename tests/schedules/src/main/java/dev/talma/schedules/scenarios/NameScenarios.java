@@ -13,6 +13,7 @@ import static dev.talma.schedules.scenarios.Checks.awaitEnd;
 import static dev.talma.schedules.scenarios.Checks.check;
 import static dev.talma.schedules.scenarios.Checks.checkOrder;
 import static dev.talma.schedules.scenarios.Checks.log;
+import static dev.talma.schedules.scenarios.Checks.settle;
 import static dev.talma.schedules.scenarios.Choices.LONG;
 import static dev.talma.schedules.scenarios.Choices.MILLISECOND;
 import static dev.talma.schedules.scenarios.Choices.choose;
@@ -28,8 +29,10 @@ import static dev.talma.schedules.scenarios.Ending.STOP;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
+import dev.talma.Backoff;
 import dev.talma.NameTakenException;
 import dev.talma.Overflow;
+import dev.talma.Restart;
 import dev.talma.schedules.Scenario;
 import dev.talma.schedules.control.Schedule;
 import dev.talma.schedules.scenarios.Actors.Body;
@@ -241,6 +244,60 @@ public final class NameScenarios {
       race.join();
       await(() -> seen.size() + dead.size() == 3);
       checkOrder(seen, false);
+    }
+  }
+
+  /// Asks expire at a named actor that never starts, while its idle timeout runs out.
+  @Scenario(
+      promises = {"N-13", "D-6"},
+      seeds = 300)
+  public static void askNameThatCannotStart() throws Exception {
+    try (var race = new Race()) {
+      Schedule.allowIdleTime(Duration.ofSeconds(10));
+      Step crash =
+          _ -> {
+            throw new PlannedCrash();
+          };
+      var backoff = Backoff.between(Duration.ofMillis(300), Duration.ofMillis(600));
+      Actor<Msg> code =
+          maybeBounded(actor(crash, ECHO), 2).supervised(Restart.always().backoff(backoff));
+      var type = typeOf(code).withIdleTimeout(Duration.ofMillis(choose(1, 1_500)));
+      for (int id : List.of(0, 1)) {
+        race.forkAnywhere(
+            () -> {
+              jitter();
+              outcomeOf(race.system.actor(type, "a"), id, moment());
+            });
+      }
+      race.join();
+      await(() -> race.system.runningNames(type, "", 1).isEmpty());
+    }
+  }
+
+  /// An actor that must always run ends, while a client uses its name.
+  @Scenario(promises = "N-12", seeds = 500)
+  public static void endAlwaysRunningName() throws Exception {
+    var running = new AtomicInteger();
+    Ending ending = choose(STOP, KILL, CRASH);
+    var type = typeOf(actor(_ -> running.incrementAndGet(), ECHO)).withAlwaysRunning("a");
+    try (var race = new Race(settings -> settings.withTypes(type))) {
+      Schedule.allowIdleTime(Duration.ofSeconds(12));
+      race.forkAnywhere(
+          () -> {
+            jitter();
+            outcomeOf(race.system.actor(type, "a"), 0, LONG);
+          });
+      await(() -> running.get() == 1);
+      race.fork(() -> ending.applyTo(race.system.actor(type, "a")));
+      race.forkAnywhere(
+          () -> {
+            jitter();
+            race.system.runningNames(type, "", 1);
+          });
+      race.join();
+      await(() -> running.get() >= 2);
+      settle();
+      check(running.get() == 2, "one end has caused two starts", running);
     }
   }
 

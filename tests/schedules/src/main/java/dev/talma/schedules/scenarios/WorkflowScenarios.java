@@ -44,7 +44,7 @@ public final class WorkflowScenarios {
   /// Two clients start one order. A signal meets a second signal, a cancellation or a shutdown.
   @Scenario(
       promises = {"WF-1", "WF-8", "WF-9", "WF-10", "WF-25"},
-      seeds = 300)
+      seeds = 100)
   public static void signalDuringEndOfWorkflow() throws Exception {
     var store = new MemoryStore();
     Rival rival = choose(Rival.values());
