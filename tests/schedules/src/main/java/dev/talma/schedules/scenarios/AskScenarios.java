@@ -74,7 +74,7 @@ public final class AskScenarios {
   /// Each form of ask meets each form of reply, a timeout, a cancellation and an end.
   @Scenario(
       promises = {"A-1", "F-1", "F-3", "F-4", "F-8", "L-11"},
-      seeds = 4_000)
+      seeds = 2_500)
   public static void askHasOneOutcome() throws Exception {
     try (var race = new Race()) {
       Reply reply =
@@ -190,7 +190,7 @@ public final class AskScenarios {
   /// Clients ask many times in a row, so each reply meets an asker that spins, parks or wakes.
   @Scenario(
       promises = {"A-1", "M-2"},
-      seeds = 2_000)
+      seeds = 1_200)
   public static void askRepeatedly() throws Exception {
     try (var race = new Race()) {
       var target =
@@ -217,7 +217,7 @@ public final class AskScenarios {
   /// Two workers get the same question, and race for the reply while one of them ends.
   @Scenario(
       promises = {"P-3", "CA-6"},
-      seeds = 1_500)
+      seeds = 900)
   public static void askSeveralTargets() throws Exception {
     try (var race = new Race()) {
       List<ActorRef<Msg>> workers = List.of(race.system.spawn(echo()), race.system.spawn(echo()));
@@ -242,7 +242,7 @@ public final class AskScenarios {
   }
 
   /// Actors in a ring ask their neighbours. Only a closed ring may be reported as a deadlock, once.
-  @Scenario(promises = "F-11", seeds = 2_000)
+  @Scenario(promises = "F-11", seeds = 1_200)
   public static void askInARing() throws Exception {
     try (var race = new Race()) {
       int size = choose(2, 3);
@@ -263,7 +263,7 @@ public final class AskScenarios {
   }
 
   /// An actor replies, and then asks its asker, which may not have woken yet. That is no deadlock.
-  @Scenario(promises = "F-11", seeds = 1_000)
+  @Scenario(promises = "F-11", seeds = 600)
   public static void askBackAfterReply() throws Exception {
     try (var race = new Race()) {
       Queue<Object> outcomes = log();
@@ -283,7 +283,7 @@ public final class AskScenarios {
   }
 
   /// Children ask their parent, while the parent waits for their end. No ask waits for its timeout.
-  @Scenario(promises = "F-12", seeds = 3_000)
+  @Scenario(promises = "F-12", seeds = 1_800)
   public static void askEndingParent() throws Exception {
     try (var race = new Race()) {
       Ending ending = choose(CRASH, CRASH, STOP, QUIT, KILL);

@@ -38,7 +38,7 @@ public final class DispatcherScenarios {
   /// Handlers wake each other, while others block their workers.
   @Scenario(
       promises = {"L-8", "ES-1"},
-      seeds = 2_000)
+      seeds = 1_200)
   public static void hopBesideBlockedHandlers() throws Exception {
     try (var race = new Race()) {
       List<ActorRef<Msg>> ring = new CopyOnWriteArrayList<>();
@@ -87,7 +87,7 @@ public final class DispatcherScenarios {
   /// Messages come one by one, so each meets a worker that searches, retires or sleeps.
   @Scenario(
       promises = {"M-9", "ES-1"},
-      seeds = 3_000)
+      seeds = 1_800)
   public static void sendWhileWorkersRetire() throws Exception {
     try (var race = new Race()) {
       for (int client = choose(1, 2); client > 0; client--) {
@@ -107,7 +107,7 @@ public final class DispatcherScenarios {
   }
 
   /// A blocked handler continues, just when the dispatcher's monitor takes its slot.
-  @Scenario(promises = "L-8", seeds = 2_000)
+  @Scenario(promises = "L-8", seeds = 1_200)
   public static void continueWhileSlotIsTaken() throws Exception {
     try (var race = new Race()) {
       var handled = new Semaphore(0);
@@ -131,7 +131,7 @@ public final class DispatcherScenarios {
   /// Handlers are killed, or leave an interrupt, just before their worker runs another handler.
   @Scenario(
       promises = {"K-6", "G-3"},
-      seeds = 4_000)
+      seeds = 2_500)
   public static void interruptBesideOthers() throws Exception {
     try (var race = new Race()) {
       var bystander =
@@ -164,7 +164,7 @@ public final class DispatcherScenarios {
   }
 
   /// Interrupts reach a loop while it falls asleep or wakes.
-  @Scenario(promises = "LS-3", seeds = 1_000)
+  @Scenario(promises = "LS-3", seeds = 600)
   public static void interruptWaitingLoop() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();

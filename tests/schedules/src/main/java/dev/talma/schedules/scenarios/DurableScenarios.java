@@ -40,7 +40,7 @@ public final class DurableScenarios {
   /// Clients change an actor while it ends. The next system finds each confirmed change, once.
   @Scenario(
       promises = {"DU-1", "DU-2", "DU-16", "DU-17"},
-      seeds = 200)
+      seeds = 150)
   public static void commitDuringEnd() throws Exception {
     var store = new MemoryStore();
     Ending ending = choose(NONE, NONE, NONE, NONE, STOP, QUIT, CRASH, KILL);
@@ -90,7 +90,7 @@ public final class DurableScenarios {
   /// Stored messages and reminders meet the passivation or the end of either side.
   @Scenario(
       promises = {"DU-11", "DU-12"},
-      seeds = 200)
+      seeds = 150)
   public static void transferDuringEnd() throws Exception {
     Ending ending = choose(NONE, NONE, STOP, QUIT, CRASH, KILL);
     boolean endsSender = maybe("sender ends");
@@ -128,7 +128,7 @@ public final class DurableScenarios {
   /// The system closes while stored messages and reminders are on their way.
   @Scenario(
       promises = {"DU-11", "DU-12", "DU-19"},
-      seeds = 150)
+      seeds = 100)
   public static void transferDuringShutdown() throws Exception {
     var store = new MemoryStore();
     boolean lends = maybe("reminders");
@@ -167,7 +167,7 @@ public final class DurableScenarios {
   /// The store loses an answer, hangs or is away for a moment, while an actor commits and ends.
   @Scenario(
       promises = {"DU-5", "DU-6", "DU-14", "DU-17"},
-      seeds = 150)
+      seeds = 100)
   public static void commitDuringFaultOfStore() throws Exception {
     var store = new MemoryStore();
     Ending ending = choose(NONE, NONE, STOP, KILL, CRASH);

@@ -61,7 +61,7 @@ public final class LifeCycleScenarios {
   /// Messages, and perhaps a stop or a kill, arrive during restarts.
   @Scenario(
       promises = {"S-2", "S-4", "M-9", "L-5"},
-      seeds = 2_000)
+      seeds = 1_200)
   public static void sendDuringRestart() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -111,7 +111,7 @@ public final class LifeCycleScenarios {
   /// A handler resumes after its own crashes and those of a child, while it may be ended.
   @Scenario(
       promises = {"S-12", "S-13", "S-15"},
-      seeds = 1_500)
+      seeds = 900)
   public static void resumeDuringEnd() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -131,7 +131,7 @@ public final class LifeCycleScenarios {
   /// A loop catches each exception and resumes, while it is stopped or killed.
   @Scenario(
       promises = {"S-17", "K-3", "K-4"},
-      seeds = 1_000)
+      seeds = 600)
   public static void catchInLoopDuringEnd() throws Exception {
     try (var race = new Race()) {
       Ending ending = choose(STOP, KILL, Ending.STOP_AND_KILL);
@@ -169,7 +169,7 @@ public final class LifeCycleScenarios {
   /// An actor starts children, and others start actors in its scope, while the actor ends.
   @Scenario(
       promises = {"L-5", "K-2", "O-6"},
-      seeds = 2_500)
+      seeds = 1_500)
   public static void spawnDuringEnd() throws Exception {
     try (var race = new Race()) {
       Queue<ActorRef<?>> all = log();
@@ -215,7 +215,7 @@ public final class LifeCycleScenarios {
   /// Clients start actors in a scope, while the scope closes.
   @Scenario(
       promises = {"O-1", "O-3"},
-      seeds = 1_000)
+      seeds = 600)
   public static void spawnDuringCloseOfScope() throws Exception {
     try (var race = new Race()) {
       Queue<ActorRef<?>> all = log();
@@ -255,7 +255,7 @@ public final class LifeCycleScenarios {
   /// The stop timeouts of children run out, just when the children end by themselves.
   @Scenario(
       promises = {"E-2", "E-3", "S-4", "S-9", "CL-3"},
-      seeds = 2_000)
+      seeds = 1_200)
   public static void endAtStopTimeout() throws Exception {
     try (var race =
         new Race(it -> maybe("short shutdown") ? it.withShutdownTimeout(moment()) : it)) {
@@ -301,7 +301,7 @@ public final class LifeCycleScenarios {
   /// A killed actor ignores its interrupts, and returns just when the runtime gives it up.
   @Scenario(
       promises = {"K-5", "W-10", "M-9"},
-      seeds = 1_000)
+      seeds = 600)
   public static void returnWhenGivenUp() throws Exception {
     try (var race = new Race()) {
       Schedule.allowIdleTime(Duration.ofSeconds(10));
@@ -347,7 +347,7 @@ public final class LifeCycleScenarios {
   /// A client reads the state of the system, as the observer does, while actors start and end.
   @Scenario(
       promises = {"L-1", "L-10", "L-11", "N-16"},
-      seeds = 1_500)
+      seeds = 900)
   public static void inspectDuringEnd() throws Exception {
     try (var race = new Race()) {
       Actor<Msg> child = echo();

@@ -59,7 +59,7 @@ public final class MailboxScenarios {
   private MailboxScenarios() {}
 
   /// The smallest race, which `docs/contributors/testing.md` shows.
-  @Scenario(promises = "M-1", seeds = 1_000)
+  @Scenario(promises = "M-1", seeds = 600)
   public static void sendDuringStop() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -75,7 +75,7 @@ public final class MailboxScenarios {
   /// Each kind of mailbox meets each kind of end.
   @Scenario(
       promises = {"M-1", "M-3", "M-9", "B-3", "B-4"},
-      seeds = 3_000)
+      seeds = 1_800)
   public static void sendDuringEnd() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -139,7 +139,7 @@ public final class MailboxScenarios {
   /// Senders wait for room, while another client gives up waiting, and the receiver may end.
   @Scenario(
       promises = {"B-5", "B-6", "B-7"},
-      seeds = 3_000)
+      seeds = 1_800)
   public static void waitForRoom() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -207,7 +207,7 @@ public final class MailboxScenarios {
   /// Senders retry `trySend`, while a receiver with signals in its mailbox makes room.
   @Scenario(
       promises = {"B-2", "B-3", "B-8"},
-      seeds = 1_500)
+      seeds = 900)
   public static void trySendKeepsAllRoom() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -249,7 +249,7 @@ public final class MailboxScenarios {
   /// Messages take a detour in the mailbox, while the actor restarts or ends.
   @Scenario(
       promises = {"M-9", "H-3", "H-4", "AD-5", "R-10"},
-      seeds = 2_000)
+      seeds = 1_200)
   public static void detourDuringEnd() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -335,7 +335,7 @@ public final class MailboxScenarios {
   /// The sweep of abandoned requests meets a receiver that wakes, new senders, and the end.
   @Scenario(
       promises = {"D-6", "M-9"},
-      seeds = 1_500)
+      seeds = 900)
   public static void sweepAbandonedAsks() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();

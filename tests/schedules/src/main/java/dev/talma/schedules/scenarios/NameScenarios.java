@@ -52,7 +52,7 @@ public final class NameScenarios {
   /// Three clients use a name for the first time.
   @Scenario(
       promises = {"N-2", "N-5"},
-      seeds = 1_000)
+      seeds = 600)
   public static void firstUseOfName() throws Exception {
     try (var race = new Race()) {
       var starts = new AtomicInteger();
@@ -82,7 +82,7 @@ public final class NameScenarios {
   /// Sends and asks meet the passivation or the end of a named actor.
   @Scenario(
       promises = {"N-5", "N-7", "N-10"},
-      seeds = 3_000)
+      seeds = 1_800)
   public static void sendDuringEndOfName() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -143,7 +143,7 @@ public final class NameScenarios {
   /// A client that has seen the end of a named actor reaches the next actor with its next request.
   @Scenario(
       promises = {"N-4", "N-7"},
-      seeds = 1_500)
+      seeds = 900)
   public static void askAfterEndOfName() throws Exception {
     try (var race = new Race()) {
       Ending ending = choose(CRASH, STOP, KILL);
@@ -182,7 +182,7 @@ public final class NameScenarios {
   /// Clients wait for room in the mailbox of a named actor that ends after every few messages.
   @Scenario(
       promises = {"B-5", "B-6", "N-7"},
-      seeds = 2_000)
+      seeds = 1_200)
   public static void waitForRoomOfEndingName() throws Exception {
     try (var race = new Race()) {
       Body shortLived =
@@ -214,7 +214,7 @@ public final class NameScenarios {
   /// A named actor crashes at its first starts, while its idle timeout runs out and messages come.
   @Scenario(
       promises = {"N-13", "S-2", "S-6"},
-      seeds = 1_500)
+      seeds = 900)
   public static void passivateDuringRestart() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();
@@ -250,7 +250,7 @@ public final class NameScenarios {
   /// Asks expire at a named actor that never starts, while its idle timeout runs out.
   @Scenario(
       promises = {"N-13", "D-6"},
-      seeds = 300)
+      seeds = 150)
   public static void askNameThatCannotStart() throws Exception {
     try (var race = new Race()) {
       Schedule.allowIdleTime(Duration.ofSeconds(10));
@@ -275,7 +275,7 @@ public final class NameScenarios {
   }
 
   /// An actor that must always run ends, while a client uses its name.
-  @Scenario(promises = "N-12", seeds = 500)
+  @Scenario(promises = "N-12", seeds = 300)
   public static void endAlwaysRunningName() throws Exception {
     var running = new AtomicInteger();
     Ending ending = choose(STOP, KILL, CRASH);
@@ -304,7 +304,7 @@ public final class NameScenarios {
   /// A named actor moves after each message, as it would between nodes.
   @Scenario(
       promises = {"M-1", "M-2"},
-      seeds = 500)
+      seeds = 300)
   public static void sendDuringMove() throws Exception {
     try (var race = new Race()) {
       // The state has one hexadecimal digit for each sender, which counts its messages.

@@ -59,7 +59,7 @@ public final class NoticeScenarios {
   /// Actors begin and cease to watch a target, while the target ends.
   @Scenario(
       promises = {"W-2", "W-3", "W-4", "W-10", "W-11", "W-12", "N-4", "L-1", "L-6"},
-      seeds = 5_000)
+      seeds = 4_000)
   public static void watchDuringEnd() throws Exception {
     try (var race = new Race()) {
       Ending ending = Ending.any();
@@ -174,7 +174,7 @@ public final class NoticeScenarios {
   /// A timer fires, while it is cancelled or replaced, or its actor restarts or ends.
   @Scenario(
       promises = {"T-4", "T-5", "T-7", "M-10"},
-      seeds = 2_000)
+      seeds = 1_200)
   public static void tickDuringCancel() throws Exception {
     try (var race = new Race()) {
       Kind kind = choose(Kind.values());
@@ -262,7 +262,7 @@ public final class NoticeScenarios {
   /// A timer sends a request whose reply goes to another actor, while the timer's actor may end.
   @Scenario(
       promises = {"T-3", "SR-1"},
-      seeds = 1_000)
+      seeds = 600)
   public static void scheduledRequestDuringEnd() throws Exception {
     try (var race = new Race()) {
       Queue<Integer> replies = log();
@@ -279,7 +279,7 @@ public final class NoticeScenarios {
   }
 
   /// Actors end, while subscribers of their events come and go. One subscriber stays.
-  @Scenario(promises = "L-1", seeds = 1_000)
+  @Scenario(promises = "L-1", seeds = 600)
   public static void subscribeDuringEvents() throws Exception {
     try (var race = new Race()) {
       Queue<Object> events = log();

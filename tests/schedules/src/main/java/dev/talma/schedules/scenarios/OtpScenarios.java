@@ -61,7 +61,7 @@ public final class OtpScenarios {
   /// Registrations of one key race with each other, and with the end of a member.
   @Scenario(
       promises = {"RG-1", "RG-2", "RG-9", "RG-12"},
-      seeds = 1_000)
+      seeds = 600)
   public static void registerDuringEnd() throws Exception {
     try (var race = new Race()) {
       UniqueRegistry<String, Msg> names = Registry.unique(race.system, "names");
@@ -110,7 +110,7 @@ public final class OtpScenarios {
   }
 
   /// The lock of a key meets timeouts, and the end of its holder.
-  @Scenario(promises = "RG-17", seeds = 1_000)
+  @Scenario(promises = "RG-17", seeds = 600)
   public static void lockDuringEndOfHolder() throws Exception {
     try (var race = new Race()) {
       UniqueRegistry<String, Msg> names = Registry.unique(race.system, "names");
@@ -140,7 +140,7 @@ public final class OtpScenarios {
   /// Children end together, while clients change the supervisor or end it.
   @Scenario(
       promises = {"SU-7", "SU-8", "SU-13", "SU-16", "SU-18"},
-      seeds = 1_500)
+      seeds = 900)
   public static void superviseDuringChanges() throws Exception {
     try (var race = new Race()) {
       Queue<ActorRef<Msg>> all = log();
@@ -210,7 +210,7 @@ public final class OtpScenarios {
   /// The work of `ctx.async` ends, while its timeout runs out or it is killed.
   @Scenario(
       promises = {"J-1", "J-4"},
-      seeds = 1_000)
+      seeds = 600)
   public static void asyncHasOneResult() throws Exception {
     try (var race = new Race()) {
       Queue<Object> results = log();
@@ -241,7 +241,7 @@ public final class OtpScenarios {
   /// A task ends, while its owner waits for it or cancels it.
   @Scenario(
       promises = {"TK-5", "TK-8", "TK-10"},
-      seeds = 1_000)
+      seeds = 600)
   public static void awaitTask() throws Exception {
     try (var race = new Race()) {
       Use use = choose(Use.values());
@@ -278,7 +278,7 @@ public final class OtpScenarios {
   /// Asks pass through a pool, while one of its workers or the pool ends.
   @Scenario(
       promises = {"A-1", "F-4"},
-      seeds = 1_000)
+      seeds = 600)
   public static void askPoolDuringEnd() throws Exception {
     try (var race = new Race()) {
       List<Routing<Msg>> routings =

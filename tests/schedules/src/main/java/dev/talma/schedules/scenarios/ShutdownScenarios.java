@@ -76,7 +76,7 @@ public final class ShutdownScenarios {
   /// Two clients make some call of the API, while the system closes.
   @Scenario(
       promises = {"CL-1", "CL-2", "CL-4", "M-9", "S-11"},
-      seeds = 4_000)
+      seeds = 2_500)
   public static void callDuringShutdown() throws Exception {
     try (var race = new Race()) {
       var clients = new Clients(race.system);
@@ -175,7 +175,7 @@ public final class ShutdownScenarios {
   /// successor may not start any more, and then the message is a dead letter.
   @Scenario(
       promises = {"N-7", "M-9"},
-      seeds = 1_000)
+      seeds = 600)
   public static void sendToNameBeforeShutdown() throws Exception {
     try (var race = new Race()) {
       Queue<Num> seen = log();

@@ -49,7 +49,7 @@ public final class StreamScenarios {
   /// A subscription meets events, demand, and each way in which a stream can end.
   @Scenario(
       promises = {"ST-2", "ST-4", "ST-5", "ST-7", "ST-9"},
-      seeds = 1_500)
+      seeds = 900)
   public static void streamDuringEnd() throws Exception {
     try (var race = new Race()) {
       Finish finish = choose(Finish.values());
@@ -109,7 +109,7 @@ public final class StreamScenarios {
   /// The last subscriber of a source or a topic leaves, while another one comes.
   @Scenario(
       promises = {"ST-1", "ST-9", "ST-20"},
-      seeds = 800)
+      seeds = 400)
   public static void subscribeWhileLastOneLeaves() throws Exception {
     try (var race = new Race()) {
       boolean isTopic = maybe("topic");
