@@ -150,7 +150,10 @@ class ReleasedWorkflowsTest extends ReleasedDatabase {
   @Test
   void earlyMessageIsReceivedAfterTheAwaitedOne() {
     startAfter(MINUTE);
-    job("receiving").deliver("note 1", new Note("a repeat, which is ignored"));
+    job("receiving").deliver("note 1", new Note("an early note")); // a repeat, which is ignored
+    assertThrows(
+        IllegalStateException.class,
+        () -> job("receiving").deliver("note 1", new Note("another note")));
     job("receiving").deliver("mail 1", new Approved("Ada"));
     awaitResult("receiving", "first by old", "approved by Ada", "an early note", "last by new");
     assertNewSteps("receiving", "last");
