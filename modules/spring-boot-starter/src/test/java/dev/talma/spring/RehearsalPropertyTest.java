@@ -79,9 +79,14 @@ class RehearsalPropertyTest {
     Path file = folder.resolve("shop.db");
     Path json = folder.resolve("report.json");
     Path log = folder.resolve("log");
+    WorkflowType<String, Done> orders = sleeping(() -> "old");
     try (var system =
-        TestSystem.create("shop", test -> test.withSystem(s -> s.withStore(Stores.sqlite(file))))) {
-      TestWorkflows.settle(system, sleeping(() -> "old").on(system, "o-1").start(""));
+        TestSystem.create(
+            "shop",
+            test ->
+                test.withSystem(
+                    s -> s.withStore(Stores.sqlite(file)).withTypes(orders.actors())))) {
+      TestWorkflows.settle(system, orders.on(system, "o-1").start(""));
     }
     try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         var sql = connection.createStatement()) {

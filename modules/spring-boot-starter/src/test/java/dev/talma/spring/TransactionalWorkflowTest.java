@@ -145,15 +145,16 @@ class TransactionalWorkflowTest {
           try {
             flow.run(
                 "b",
-                QUICK,
                 _ -> {
                   insert("b");
                   throw new IOException("after the insert");
-                });
+                },
+                QUICK.thenFail());
           } catch (StepFailedException _) {
             flow.run("c", _ -> insert("c"));
           }
-          flow.run("again", QUICK, _ -> insert("a")); // only the commit notices the duplicate
+          flow.run(
+              "again", _ -> insert("a"), QUICK.thenFail()); // only the commit notices the duplicate
           return "placed";
         },
         system -> {
@@ -243,11 +244,11 @@ class TransactionalWorkflowTest {
           flow.sleep("cooling off", Duration.ofMillis(50));
           flow.run(
               "b",
-              QUICK,
               _ -> {
                 insert("b");
                 assertThrows(DataAccessException.class, () -> sql.execute("select 1 / 0"));
-              });
+              },
+              QUICK.thenFail());
           return "placed";
         };
     inTransaction(
