@@ -23,6 +23,7 @@ final class ClassInitializer implements Runnable {
       Supervision$Plain
       SystemSettings
       admin.Bound$Reason
+      admin.Operation
       admin.Operation$Verb
       admin.Release
       admin.ReservedNames
