@@ -7,6 +7,7 @@ import static dev.talma.benchmarks.Side.PEKKO;
 import static dev.talma.benchmarks.Side.PEKKO_TUNED;
 
 import dev.talma.benchmarks.workload.Ask;
+import dev.talma.benchmarks.workload.AskAsync;
 import dev.talma.benchmarks.workload.AskingActors;
 import dev.talma.benchmarks.workload.AskingThreads;
 import dev.talma.benchmarks.workload.BacklogProbe;
@@ -43,6 +44,7 @@ final class Catalogue {
     return Stream.of(
             local(),
             Stream.of(CooperationRow.row()),
+            FeatureRows.all(),
             ClusterRows.all(),
             DurableRows.all(),
             DataRows.all(),
@@ -69,7 +71,8 @@ final class Catalogue {
           "big",
           "skynet" ->
           Tuning.BEAM_MESSAGES.addTo(Tuning.PEKKO_MESSAGES.addTo(row));
-      case "ask", "ask-partners", "ask-random", "ask-named" -> Tuning.PEKKO_ASKS.addTo(row);
+      case "ask", "ask-async", "ask-partners", "ask-random", "ask-named" ->
+          Tuning.PEKKO_ASKS.addTo(row);
       case "blocked-sleep", "blocked-lock", "blocked-monitor" -> Tuning.PEKKO_BLOCKING.addTo(row);
       case "mixed" -> Tuning.PEKKO_MIXED.addTo(row);
       case "cluster-messages", "cluster-messages-tls" -> Tuning.PEKKO_CLUSTER.addTo(row);
@@ -131,6 +134,10 @@ final class Catalogue {
             "200 virtual threads ask named actors, as in a web server; ns per ask",
             jmh("200 virtual threads ask named actors", AskingThreads.class, Map.of())
                 .target(EVENTS, ofPekko(0.5))),
+        classic(
+            "ask-async",
+            "a thread makes 1,000 asks that return futures, and waits for all; ns per ask",
+            jmh("asks with futures", AskAsync.class, Map.of()).target(EVENTS, ofPekko(1))),
         genServer(),
         heap(),
         blocked(

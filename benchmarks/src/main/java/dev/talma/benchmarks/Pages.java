@@ -19,6 +19,9 @@ final class Pages {
   /// The samples of the published figures, relative to the project's root.
   static final String SAMPLES = "benchmarks/published.json";
 
+  /// The samples of the table about instruments, relative to the project's root.
+  private static final String INSTRUMENTS = "benchmarks/instruments.json";
+
   private final Report report;
 
   Pages(Report report) {
@@ -33,6 +36,9 @@ final class Pages {
     for (PublishedTable table : PublishedTables.ALL) {
       text = withTable(text, table.name(), table.markdown(report));
     }
+    var instruments = new Report(Files.readString(root.resolve(INSTRUMENTS)));
+    text = withTable(text, "instruments", PublishedTables.instruments().markdown(instruments));
+    text = withTable(text, "instruments-run", run(instruments));
     var files = new TreeMap<Path, String>();
     files.put(page, text);
     files.put(readme, withTable(Files.readString(readme), "headline", headline()));
@@ -50,6 +56,16 @@ final class Pages {
           "no page has the line %s and an empty line after it".formatted(comment.strip()));
     }
     return page.substring(0, old.start()) + comment + table + page.substring(old.end());
+  }
+
+  private static String run(Report other) {
+    return "| commit | date | machine | JDK |\n|---|---|---|---|\n| `%s` | %s | %s cores, %s | %s |\n"
+        .formatted(
+            other.fact("commit"),
+            other.fact("date"),
+            other.fact("cores"),
+            other.fact("processor"),
+            other.fact("jdk"));
   }
 
   private String conditions() {

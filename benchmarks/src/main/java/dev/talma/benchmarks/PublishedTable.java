@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /// @param name the name in the comment that marks the table's place on the page
 record PublishedTable(String name, List<Column> columns, List<Entry> entries) {
   /// Plain JDBC shows what the database can do. It does not do a library's work, so it cannot win.
-  private static final Set<Side> BASELINES = Set.of(Side.GROUPS, Side.SINGLE);
+  /// Neither does Talma compete with itself.
+  private static final Set<Side> BASELINES = Set.of(Side.GROUPS, Side.SINGLE, Side.BASELINE);
 
   record Column(Side side, String title) {}
 

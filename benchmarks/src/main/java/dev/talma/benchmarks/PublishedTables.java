@@ -62,6 +62,14 @@ final class PublishedTables {
         .toList();
   }
 
+  /// {@return the table that has a run of its own} It needs no peer, and takes two minutes.
+  static PublishedTable instruments() {
+    return new PublishedTable(
+        "instruments",
+        List.of(new Column(Side.BASELINE, "without instruments"), new Column(EVENTS, "with them")),
+        FeatureRows.instruments().lines().stream().map(it -> entry(it.title(), it.key())).toList());
+  }
+
   static PublishedTable messages() {
     return table(
         "messages",

@@ -18,7 +18,7 @@ enum Side {
   DBOS_50("DBOS, 50 connections"),
   /// A sink of Reactor behind Spring MVC, without actors.
   SINK("Reactor sink"),
-  /// Another version of Talma, such as the last release.
+  /// Another version or set-up of Talma, such as the last release, or a system without instruments.
   BASELINE("Talma baseline"),
   EVENTS("Talma handler"),
   LOOP("Talma loop"),

@@ -3,6 +3,7 @@ package dev.talma.benchmarks.workload;
 import dev.talma.benchmarks.workload.Ask.Answers;
 import dev.talma.benchmarks.workload.Ask.Start;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -33,6 +34,10 @@ public class AskOnPekko extends PekkoState {
 
   int askFromThread() {
     return askAndWait(target, scheduler);
+  }
+
+  CompletableFuture<Integer> askForFuture() {
+    return AskPattern.<Get, Integer>ask(target, Get::new, TIMEOUT, scheduler).toCompletableFuture();
   }
 
   static int askAndWait(ActorRef<Get> target, Scheduler scheduler) {

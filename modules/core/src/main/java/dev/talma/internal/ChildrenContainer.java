@@ -54,6 +54,14 @@ public final class ChildrenContainer {
   @GuardedBy("this")
   private int actors;
 
+  /// How many children have ever been added.
+  @GuardedBy("this")
+  private long additions;
+
+  /// @param children the living children among the new ones, and perhaps older children
+  /// @param additions the argument for the next call of [#addedSince]
+  public record Added(List<ActorCell<?>> children, long additions) {}
+
   /// Removes the name of an actor that ends, and adds its successor: the next actor with the same
   /// name.
   public synchronized void replace(ActorCell<?> former, ActorCell<?> child) {
@@ -78,6 +86,7 @@ public final class ChildrenContainer {
       lastOfPlace.put(place, child);
     }
     actors += isActor(child) ? 1 : 0;
+    additions++;
     if (unnamed != null && child.givenName == null) {
       unnamed.put(child.segment(), child);
     }
@@ -205,6 +214,16 @@ public final class ChildrenContainer {
       list.add(child);
     }
     return list;
+  }
+
+  /// @param known how many additions the caller knows; 0 at its first call
+  public synchronized Added addedSince(long known) {
+    long most = lastOfPlace == null ? additions - known : Long.MAX_VALUE; // then not the last ones
+    List<ActorCell<?>> newest = new ArrayList<>();
+    for (ActorCell<?> child = last; child != null && newest.size() < most; child = child.before) {
+      newest.add(child);
+    }
+    return new Added(newest, additions);
   }
 
   synchronized @Nullable ActorCell<?> last() {

@@ -27,6 +27,11 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
   }
 
   @Override
+  public void onBusy() {
+    cell.system.activeActors.mark(cell);
+  }
+
+  @Override
   public Optional<ExitReason> exitReason() {
     return cell.exitReason();
   }

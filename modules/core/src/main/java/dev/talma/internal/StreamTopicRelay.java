@@ -59,10 +59,9 @@ public final class StreamTopicRelay<M> implements Consumer<M> {
     if (behindSince.isPresent() && child.waiting() < MOST_QUEUED / 2) {
       behindSince = OptionalLong.empty();
     }
-    Inbox.Push push = subscriber.inbox.push(envelope);
+    Inbox.Push push = subscriber.push(envelope);
     while (push == Inbox.Push.REJECTED) {
-      push =
-          staysBehind(child) || !awaitRoom() ? Inbox.Push.DROPPED : subscriber.inbox.push(envelope);
+      push = staysBehind(child) || !awaitRoom() ? Inbox.Push.DROPPED : subscriber.push(envelope);
     }
     if (push == Inbox.Push.WAKE) {
       subscriber.wakeOrStrand();

@@ -9,6 +9,7 @@ import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Context;
@@ -59,7 +60,7 @@ final class ContextTrace implements Tracing.Trace {
   /// {@return the trace of an ask, with a new span that ends with the ask}
   static Tracing.Trace ofAsk(
       TalmaTracing tracing, Context context, String type, ActorRef<?> target, Object request) {
-    if (!hasSpan(context)) {
+    if (!hasSpan(context) || isDropped(context)) {
       return of(tracing, context);
     }
     Span span =
@@ -69,6 +70,14 @@ final class ContextTrace implements Tracing.Trace {
 
   private static boolean hasSpan(Context context) {
     return Span.fromContext(context).getSpanContext().isValid();
+  }
+
+  /// Whether the sampler of this process has dropped the current span. Its children need no spans then,
+  /// and share its ids. The decision of another process is left to the sampler.
+  private static boolean isDropped(Context context) {
+    Span span = Span.fromContext(context);
+    SpanContext ids = span.getSpanContext();
+    return !ids.isSampled() && !ids.isRemote() && !span.isRecording();
   }
 
   @Override
@@ -81,12 +90,15 @@ final class ContextTrace implements Tracing.Trace {
     if (begin != null && now - begin > TimeUnit.NANOSECONDS.convert(tracing.timeLimit)) {
       return Tracing.Span.NONE;
     }
+    Context within = begin == null ? context.with(BEGIN, now) : context;
+    if (isDropped(context)) {
+      return new ActiveSpanScope(tracing, within, Span.getInvalid());
+    }
     String name = nameOf(type, message);
     boolean wantsReply = message instanceof Request || message instanceof SystemRequest;
     SpanBuilder builder =
         wantsReply ? requestSpan(tracing, SpanKind.SERVER, name) : messageSpan(tracing, type, name);
     Span span = start(context, builder, actor);
-    Context within = begin == null ? context.with(BEGIN, now) : context;
     return new ActiveSpanScope(tracing, within.with(span), span);
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.Request;
@@ -14,13 +15,21 @@ import dev.talma.testkit.junit.TalmaExtension;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.TraceFlags;
+import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
+import io.opentelemetry.sdk.OpenTelemetrySdk;
+import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.data.StatusData;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +107,44 @@ class ContextTraceTest {
     assertSame(Trace.NONE, tracing.current());
     assertSame(Trace.NONE, tracing.ask("cart", cart, new Cart.Total()));
     assertSame(Trace.NONE, tracing.read(Map.of()));
+  }
+
+  @Test
+  void messageOfADroppedSpanKeepsItsIdsAndBeginsNoSpan() {
+    SpanContext dropped =
+        SpanContext.create(
+            "1".repeat(32), "2".repeat(16), TraceFlags.getDefault(), TraceState.getDefault());
+    Trace asked;
+    try (Scope _ = Span.wrap(dropped).makeCurrent()) {
+      asked = tracing.ask("cart", cart, new Cart.Total());
+    }
+
+    var handling = asked.handle("cart", cart, new Cart.Total());
+    assertEquals(dropped, Span.current().getSpanContext());
+    assertEquals(dropped.getTraceId(), MDC.get("traceId"));
+    assertEquals(asked.fields(), tracing.current().fields());
+    handling.end(Optional.empty());
+    assertSame(Trace.NONE, tracing.current());
+  }
+
+  @Test
+  void samplerDecidesAboutATraceThatAnotherProcessHasDropped() {
+    try (var sdk =
+        OpenTelemetrySdk.builder()
+            .setPropagators(OTEL.getOpenTelemetry().getPropagators())
+            .setTracerProvider(
+                SdkTracerProvider.builder()
+                    .setSampler(Sampler.alwaysOn())
+                    .addSpanProcessor(SimpleSpanProcessor.create(InMemorySpanExporter.create()))
+                    .build())
+            .build()) {
+      String unsampled = "00-%s-%s-00".formatted("1".repeat(32), "2".repeat(16));
+      Trace received = TalmaTracing.of(sdk).read(Map.of("traceparent", unsampled));
+
+      var handling = received.handle("cart", cart, new Cart.Add("pen"));
+      assertTrue(Span.current().getSpanContext().isSampled());
+      handling.end(Optional.empty());
+    }
   }
 
   @Test

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -168,6 +170,40 @@ class IdleDetectorTest {
       system.advance(Duration.ofSeconds(4), printer);
 
       Await.until("the timer has fired four times", () -> handled.get() == 4);
+    }
+  }
+
+  /// Each timer wakes one of many idle actors, which sends a chain of messages through the others.
+  @Test
+  void advanceWaitsAtEachInstantForActorsThatWereIdleAtTheLastOne() {
+    try (var system = TestSystem.create("hops", TestSettings::withVirtualTime)) {
+      spawnAll(system, CrashScript.onDemand());
+      List<Long> seen = new CopyOnWriteArrayList<>();
+      int instants = 200;
+      for (int number = 1; number <= instants; number++) {
+        Duration delay = Duration.ofSeconds(number);
+        boolean hasTimer = number % 2 == 0;
+        Actor<String> sleeper =
+            (mailbox, ctx) -> {
+              if (hasTimer) {
+                var _ = ctx.schedule("wake", delay);
+                var _ = mailbox.take();
+              } else {
+                var _ = mailbox.poll(delay);
+              }
+              seen.add(handled.get());
+              ctx.system()
+                  .spawn(Actor.<Hop>handler(() -> (hop, _) -> actors.getFirst().send(hop)))
+                  .send(new Hop(3, 1));
+            };
+        system.spawn(sleeper);
+      }
+
+      system.advance(Duration.ofSeconds(instants));
+
+      long ofOne = handled.get() / instants;
+      assertTrue(ofOne > 1, "hops for each instant");
+      assertEquals(LongStream.range(0, instants).map(n -> n * ofOne).boxed().toList(), seen);
     }
   }
 

@@ -16,6 +16,8 @@ import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -162,6 +164,37 @@ class RunningNamesTest {
               .toList();
       cluster.crash(cluster.node(1));
       assertEquals(kept, asker.runningNames(ROOM, "", 100));
+    }
+  }
+
+  @Test
+  @Tag("N-16")
+  void eachPageHasTheNamesThatRunAtItsTime() throws InterruptedException {
+    long seed = Long.getLong("talma.seed", 1);
+    var random = new SplittableRandom(seed);
+    var running = new TreeSet<String>();
+    try (var system = ActorSystem.create("rooms")) {
+      for (int step = 0; step < 3_000; step++) {
+        String name = "r" + random.nextInt(60);
+        switch (random.nextInt(5)) {
+          case 0, 1 -> {
+            var _ = system.actor(ROOM, name).ask(new Visit(), LONG);
+            running.add(name);
+          }
+          case 2 -> {
+            var room = system.actor(ROOM, name);
+            room.stop();
+            assertTrue(room.awaitTermination(LONG));
+            running.remove(name);
+          }
+          case 3 -> system.actor(HALL, name).stop();
+          default ->
+              assertEquals(
+                  running.tailSet(name, false).stream().limit(7).toList(),
+                  system.runningNames(ROOM, name, 7),
+                  "step " + step + ", seed " + seed);
+        }
+      }
     }
   }
 }

@@ -60,6 +60,9 @@ final class Modules {
                   "store",
                   "postgres",
                   "observer",
+                  "testkit",
+                  "micrometer",
+                  "opentelemetry",
                   "workflow")));
 
   /// The packages of core, below `dev.talma`.

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /// The messages that led to a message. While a system records histories, each message that an actor
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// *Memory*: a history contains only the names of classes, and no messages. Otherwise, a full
 /// mailbox would keep many old messages in memory. Messages with the same cause share their
 /// histories.
-public final class CausalMessageChain implements Trace {
+public sealed class CausalMessageChain implements Trace {
   /// A history has between `SHORTEST` and `2 * SHORTEST` entries if there were so many messages.
   private static final int SHORTEST = 8;
 
@@ -40,6 +41,34 @@ public final class CausalMessageChain implements Trace {
 
   private final @Nullable CausalMessageChain before;
   private final int length;
+
+  /// The lines of this history for other nodes; null until a message that it has caused needs them.
+  /// Two threads may both compute the same string.
+  private @Nullable String lines;
+
+  /// The history of a message from another node. Most histories are never read, so this one is parsed
+  /// only when its message causes another message, or a crash.
+  private static final class Received extends CausalMessageChain {
+    private final String text;
+    private @Nullable CausalMessageChain parsed;
+
+    Received(Trace traced, String text) {
+      super(traced, "", "", null);
+      this.text = text;
+    }
+
+    @Nullable CausalMessageChain parsed() {
+      CausalMessageChain history = parsed;
+      if (history == null) {
+        String[] parts = text.split("\n", 4 * SHORTEST + 1);
+        for (int i = Math.min(parts.length, 4 * SHORTEST) / 2 * 2 - 2; i >= 0; i -= 2) {
+          history = new CausalMessageChain(NONE, parts[i], parts[i + 1], history);
+        }
+        parsed = history;
+      }
+      return history;
+    }
+  }
 
   private CausalMessageChain(
       Trace traced, Object actor, Object message, @Nullable CausalMessageChain before) {
@@ -78,7 +107,11 @@ public final class CausalMessageChain implements Trace {
   }
 
   private static @Nullable CausalMessageChain of(Trace trace) {
-    return trace instanceof CausalMessageChain history ? history : null;
+    return switch (trace) {
+      case Received received -> received.parsed();
+      case CausalMessageChain history -> history;
+      default -> null;
+    };
   }
 
   /// {@return the messages that led to a message, the first message first}
@@ -99,28 +132,38 @@ public final class CausalMessageChain implements Trace {
 
   /// {@return the fields of the user's trace, and the field of this history}
   public Map<String, String> write(Map<String, String> ofTrace) {
-    Map<String, String> fields = new HashMap<>(ofTrace);
-    List<String> lines = new ArrayList<>(); // the texts of actors and classes have only one line
-    for (CausalMessageChain each = this; each != null; each = each.before) {
-      lines.add(each.actor.toString());
-      lines.add(each.messageType());
+    String text = this instanceof Received received ? received.text : text();
+    if (ofTrace.isEmpty()) {
+      return Map.of(RoutableEnvelope.HISTORY, text);
     }
-    fields.put(RoutableEnvelope.HISTORY, String.join("\n", lines));
+    Map<String, String> fields = new HashMap<>(ofTrace);
+    fields.put(RoutableEnvelope.HISTORY, text);
     return fields;
+  }
+
+  /// {@return two lines for each of the last [#SHORTEST] entries, the newest first} The texts of actors and classes have only one
+  /// line.
+  private String text() {
+    if (before == null) {
+      return actor + "\n" + messageType();
+    }
+    String earlier = before.lines;
+    if (earlier == null) { // all messages with the same cause share these lines
+      var joined = new StringJoiner("\n");
+      CausalMessageChain each = before;
+      for (int entries = 1; each != null && entries < SHORTEST; entries++, each = each.before) {
+        joined.add(each.actor.toString()).add(each.messageType());
+      }
+      earlier = joined.toString();
+      before.lines = earlier;
+    }
+    return actor + "\n" + messageType() + "\n" + earlier;
   }
 
   /// {@return the history of a message from another node; the given trace if there is none}
   public static Trace read(Trace traced, Map<String, String> fields) {
     String text = fields.get(RoutableEnvelope.HISTORY);
-    if (text == null) {
-      return traced;
-    }
-    String[] lines = text.split("\n", 4 * SHORTEST + 1);
-    CausalMessageChain history = null;
-    for (int i = Math.min(lines.length, 4 * SHORTEST) / 2 * 2 - 2; i >= 0; i -= 2) {
-      history = new CausalMessageChain(traced, lines[i], lines[i + 1], history);
-    }
-    return history == null ? traced : history;
+    return text == null ? traced : new Received(traced, text);
   }
 
   // --- the trace of the user

@@ -1,6 +1,7 @@
 package dev.talma.actors.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
@@ -8,17 +9,22 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.Handler;
 import dev.talma.Restart;
 import dev.talma.Selection;
+import dev.talma.internal.dispatch.CoarseClock;
 import dev.talma.spi.Metrics;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -214,5 +220,46 @@ class SlowMessagesTest {
 
     assertEquals("all", handle.result(Duration.ofMinutes(1)));
     assertEquals(List.of(), slow);
+  }
+
+  /// The message lasts for 20 ms after the end of the tick in which it has begun.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void slowMessageOfABusySystemIsReportedWithAtMostItsRealTime(boolean isLoop) {
+    Handler<Job> work =
+        (_, _) -> {
+          CoarseClock.Tick tick = CoarseClock.current();
+          Await.until("the tick has ended", () -> tick == null || tick != CoarseClock.current());
+          long since = System.nanoTime();
+          Await.until("20 ms are over", () -> System.nanoTime() - since > 20_000_000);
+        };
+    Actor<Job> handler = Actor.handler(() -> work);
+    Actor<Job> actor = isLoop ? (mailbox, ctx) -> handler.run(mailbox, ctx) : handler;
+    try (var real =
+        TestSystem.create("real", t -> t.withSystem(s -> s.withMetrics(this::recorder)))) {
+      var isOver = new AtomicBoolean();
+      Handler<Job> keepsMonitorAwake =
+          (tick, ctx) -> {
+            if (!isOver.get()) {
+              ctx.self().send(tick);
+            }
+          };
+      real.spawn(Actor.handler(() -> keepsMonitorAwake)).send(new Tick());
+      Await.until("the coarse clock runs", () -> CoarseClock.current() != null);
+
+      long begin = System.nanoTime();
+      real.actor(ActorType.of("worker", Job.class, () -> actor), "one").send(new Work());
+      String line =
+          Await.value(
+                  "the message is reported",
+                  () -> slow.stream().filter(it -> it.startsWith("worker ")).findAny(),
+                  Optional::isPresent)
+              .orElseThrow();
+      long most = Duration.ofNanos(System.nanoTime() - begin).toMillis();
+      isOver.set(true);
+
+      long millis = Long.parseLong(line.substring("worker Work ".length()));
+      assertTrue(millis > 10 && millis <= most, millis + " ms of at most " + most);
+    }
   }
 }

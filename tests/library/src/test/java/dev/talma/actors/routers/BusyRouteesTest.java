@@ -1,6 +1,7 @@
 package dev.talma.actors.routers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -12,8 +13,10 @@ import dev.talma.routing.Routing;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,6 +62,33 @@ class BusyRouteesTest {
       slow.open();
       assertEquals(List.of("worker-2", "worker-3", "worker-2", "worker-3"), chosen);
       assertEquals("worker-1", held.join());
+    }
+  }
+
+  @Test
+  void longQueuesStayEquallyLongAndAWorkerThatHasCaughtUpGetsTheNextJobs() {
+    try (var system = TestSystem.create("pool")) {
+      List<Gate> gates = Stream.of("a", "b", "c").map(system::gate).toList();
+      List<ActorRef<Job>> workers =
+          gates.stream()
+              .map(gate -> system.spawn(Actor.<Job>handler(() -> (_, _) -> gate.pass())))
+              .toList();
+      workers.forEach(worker -> worker.send(new Job(true)));
+      gates.forEach(Gate::awaitArrival);
+      ActorRef<Job> router = system.spawn(Router.group(workers, Routing.leastLoaded()));
+
+      Collections.nCopies(300, new Job(true)).forEach(router::send);
+      system.settle();
+      assertEquals(List.of(100, 100, 100), workers.stream().map(ActorRef::waiting).toList());
+
+      for (int job = 1; job <= 60; job++) {
+        gates.getFirst().letOnePass();
+        gates.getFirst().awaitPassed(job);
+      }
+      system.settle();
+      Collections.nCopies(30, new Job(true)).forEach(router::send);
+      system.settle();
+      assertTrue(workers.getFirst().waiting() >= 40 + 30 - workers.size(), "all but one round");
     }
   }
 }

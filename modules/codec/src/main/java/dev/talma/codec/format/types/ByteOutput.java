@@ -209,7 +209,7 @@ public final class ByteOutput {
     if (position + (long) more > most) {
       throw tooLarge();
     }
-    long next = Math.max(2L * buffer.length, (long) position + more);
+    long next = Math.max(2L * buffer.length, (long) position + more + LEAST); // for what follows
     buffer = Arrays.copyOf(buffer, (int) Math.min(next, most));
   }
 

@@ -311,6 +311,9 @@ public final class Outbox {
     }
     channel.isSending = true;
     senders++;
+    if (holder != null) {
+      holder.onBusy();
+    }
     return true;
   }
 

@@ -15,6 +15,9 @@ public interface ActorHost {
   /// Any thread may call this.
   boolean isKilled();
 
+  /// Called when a commit or the sending of stored messages begins, perhaps while the actor is idle.
+  void onBusy();
+
   /// {@return why the actor has ended; empty while it lives} Any thread may call this.
   Optional<ExitReason> exitReason();
 
