@@ -59,11 +59,16 @@ final class DurableDownOrder {
     ActorId sender =
         receiver == null ? null : watcher.system.registry().durableId(down.watch.watched);
     if (receiver == null || sender == null || storage == null || !mayHaveLeftMessages(down)) {
-      watcher.deliver(down);
+      enqueue(down);
     } else {
       down.watch.isDownDelayed = true;
       new DurableDownOrder(down, storage.durable.writer, sender, receiver).read();
     }
+  }
+
+  private static void enqueue(SignalEnvelope.WatchDown down) {
+    down.watch.hasDownArrived = true;
+    down.watch.watcher.deliver(down);
   }
 
   /// After a lost connection, the watched actor may still run, and may send further messages.
@@ -76,7 +81,7 @@ final class DurableDownOrder {
 
   private void read() {
     if (watch.watcher.isEnding() || watch.watcher.system.isClosing()) {
-      watch.watcher.deliver(down);
+      enqueue(down);
       return;
     }
     store.inOrder(
@@ -92,7 +97,7 @@ final class DurableDownOrder {
   /// An actor takes the messages of one sender in their order, so the last one of a page decides.
   private void probe(List<StoredMessage> page) {
     if (page.isEmpty() || watch.watcher.isEnding()) {
-      watch.watcher.deliver(down);
+      enqueue(down);
       return;
     }
     long number = page.getLast().number();
@@ -104,7 +109,7 @@ final class DurableDownOrder {
                 first = number + 1;
                 read();
               } else if (watch.isHoldingMessages) {
-                watch.watcher.deliver(down);
+                enqueue(down);
               } else {
                 readAfterPause();
               }

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.support.Nanos;
 import dev.talma.Cancellable;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -15,6 +16,8 @@ final class RestartDelay {
   private final Runnable wake;
   private volatile @Nullable Cancellable timer;
 
+  private volatile long nanos;
+
   /// @param wake runs once, when the wait ends; lets the actor continue
   RestartDelay(Runnable wake) {
     this.wake = wake;
@@ -22,6 +25,11 @@ final class RestartDelay {
 
   boolean isOver() {
     return over.get();
+  }
+
+  /// {@return the whole length of a wait that [has begun][#isWaiting()]}
+  long nanos() {
+    return nanos;
   }
 
   /// Returns whether the timer is set, and has not ended yet.
@@ -36,6 +44,7 @@ final class RestartDelay {
       end();
       return;
     }
+    nanos = Nanos.of(delay);
     Cancellable set = time.schedule(delay, this::end);
     timer = set;
     if (isOver()) {

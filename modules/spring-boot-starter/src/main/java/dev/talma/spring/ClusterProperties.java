@@ -28,7 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param minMembers With fewer members, named actors stop.
 /// @param lease How long a silent node stays a member. The same on all nodes.
 /// @param rejoinInterval Pause between two attempts to connect to a seed.
-/// @param leaveTimeout How long a closing node waits for its actors to move.
+/// @param leaveTimeout How long a closing node waits for its actors to move. If not set, the node
+///   waits for 10 seconds, and up to five minutes for states in memory.
 /// @param readyTimeout How long the start of the application waits for the cluster.
 /// @param insecure Whether the node may listen without TLS where other machines reach it.
 /// @param ssl Certificates for the connections between nodes.
@@ -49,7 +50,7 @@ record ClusterProperties(
     @DefaultValue("1") int minMembers,
     @DefaultValue("3s") Duration lease,
     @DefaultValue("250ms") Duration rejoinInterval,
-    @DefaultValue("10s") Duration leaveTimeout,
+    @Nullable Duration leaveTimeout,
     @DefaultValue("10s") Duration readyTimeout,
     @DefaultValue("false") boolean insecure,
     @DefaultValue SslProperties ssl) {
@@ -85,8 +86,10 @@ record ClusterProperties(
         checks.apply(changed, PREFIX + "roles", s -> s.withRoles(roles.toArray(String[]::new)));
     changed = checks.apply(changed, PREFIX + "weight", s -> s.withWeight(weight));
     changed = checks.apply(changed, PREFIX + "min-members", s -> s.withMinMembers(minMembers));
-    changed =
-        checks.apply(changed, PREFIX + "leave-timeout", s -> s.withLeaveTimeout(leaveTimeout));
+    Duration leave = leaveTimeout;
+    if (leave != null) {
+      changed = checks.apply(changed, PREFIX + "leave-timeout", s -> s.withLeaveTimeout(leave));
+    }
     Address outer = advertised;
     if (outer != null) {
       changed =
