@@ -111,6 +111,36 @@ class ShutdownInOutageTest {
     }
   }
 
+  /// The default leave timeout of 10 s is over when the node logs its warning.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("C-91")
+  void nodeWithoutALeaveTimeoutWaitsForItsDatabaseOrItsBusyActor(boolean hasOutage) throws Exception {
+    PGSimpleDataSource source = TestPostgres.newDatabase("");
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.WARN);
+        Nodes nodes = on(source, s -> s.withTypes(type)).start(2)) {
+      nodes.awaitEndOfMoves();
+      Cluster leaving = nodes.get(0);
+      Cluster staying = nodes.get(1);
+      String name = namesOn(leaving, 1).getFirst();
+      assertEquals(7, leaving.actor(type, name).ask(new Add(7, !hasOutage), LONG));
+      var spawned = leaving.spawn(Actor.<String>handler(() -> (_, _) -> {}));
+      if (hasOutage) {
+        allowConnections(source, false);
+        Await.until("the node has no lease", LONG, () -> !leaving.isReady());
+      }
+
+      Thread shutdown = Thread.ofPlatform().start(() -> nodes.leave(leaving));
+      assertTrue(spawned.awaitTermination(LONG));
+      assertEquals(1, log.lines("WARN This node waits up to five minutes").size());
+      allowConnections(source, true);
+      mayFinish.release();
+      shutdown.join();
+
+      assertEquals(7, staying.actor(type, name).ask(new Add(0, false), LONG));
+    }
+  }
+
   private List<String> namesOn(Cluster node, int count) {
     return IntStream.range(0, 1_000)
         .mapToObj(i -> "n" + i)

@@ -555,6 +555,11 @@ final class NodeWiring {
     new GracefulLeave(id, settings, this).leave();
   }
 
+  /// See [GracefulLeave#moveStatesAway].
+  void moveStatesAway(BooleanSupplier isSettled) {
+    new GracefulLeave(id, settings, this).moveStatesAway(isSettled);
+  }
+
   String closedNow() {
     return "The node " + id.name() + " is closed";
   }

@@ -1,0 +1,163 @@
+package dev.talma.actors.contract;
+
+import org.junit.jupiter.api.AfterEach;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Done;
+import dev.talma.ExitReason;
+import dev.talma.Handler;
+import dev.talma.Backoff;
+import dev.talma.Restart;
+import dev.talma.Request;
+import dev.talma.Selection;
+import dev.talma.cluster.Cluster;
+import dev.talma.otp.Task;
+import dev.talma.otp.TaskSupervisor;
+import dev.talma.support.JavaProcess;
+import dev.talma.support.LoggedErrors;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
+import dev.talma.testkit.TestSettings;
+import dev.talma.testkit.TestSystem;
+import java.io.BufferedReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/// Tests for which receives a stop waits. The stop timeout is 5 s.
+class StopInAReceiveTest {
+  private final List<String> seen = new CopyOnWriteArrayList<>();
+  private final TestSystem system = TestSystem.create("shop", TestSettings::withVirtualTime);
+
+  @AfterEach
+  void close() {
+    system.close();
+  }
+
+  /// {@return a loop that was stopped in the first of the receives of its message}
+  private ActorRef<String> stoppedIn(long... millis) {
+    ActorRef<String> loop =
+        system.spawn(
+            (mailbox, _) -> {
+              for (String _ : mailbox) {
+                for (long timeout : millis) {
+                  seen.add(mailbox.poll(Duration.ofMillis(timeout)).orElse("timeout"));
+                }
+                seen.add("done");
+              }
+            });
+    loop.send("begin");
+    system.settle();
+    loop.stop();
+    return loop;
+  }
+
+  private void assertEnds(ActorRef<?> loop, String... expected) {
+    Await.until("the loop has ended", () -> !loop.isAlive());
+    assertEquals(List.of(expected), seen);
+    assertEquals(Optional.of(ExitReason.shutdown()), loop.exitReason());
+  }
+
+  @Test
+  @Tag("E-11")
+  void stopWaitsForTheWholeTimeoutOfAShortReceive() {
+    ActorRef<String> loop = stoppedIn(4_000);
+    system.time().advance(Duration.ofMillis(3_999));
+    assertEquals(List.of(), seen);
+    system.time().advance(Duration.ofMillis(1));
+    assertEnds(loop, "timeout", "done");
+  }
+
+  @Test
+  @Tag("E-11")
+  void receivesTakeMessagesThatComeAfterTheStop() {
+    ActorRef<String> loop = stoppedIn(1_000, 1_000);
+    loop.send("charged");
+    loop.send("shipped");
+    assertEnds(loop, "charged", "shipped", "done");
+  }
+
+  @Test
+  @Tag("E-11")
+  void stopEndsALongReceiveAtOnce() {
+    assertEnds(stoppedIn(4_001));
+  }
+
+  @Test
+  @Tag("E-11")
+  void stopWaitsForNoReceiveAfterATimeout() {
+    ActorRef<String> loop = stoppedIn(1_000, 1_000);
+    system.time().advance(Duration.ofSeconds(1));
+    assertEnds(loop, "timeout");
+  }
+
+  @Test
+  void emptyLookAtTheMailboxIsNoTimeout() {
+    ActorRef<String> loop = stoppedIn(0, 1_000);
+    loop.send("reply");
+    assertEnds(loop, "timeout", "reply", "done");
+  }
+
+  @Test
+  @Tag("E-11")
+  void stopWaitsOnlyForFourFifthsOfTheStopTimeout() {
+    ActorRef<String> loop = stoppedIn(3_000, 3_000, 3_000);
+    loop.send("first");
+    Await.until("the second receive waits", () -> seen.size() == 1 && system.time().pending() == 1);
+    system.time().advance(Duration.ofSeconds(2));
+    loop.send("second");
+    assertEnds(loop, "first", "second");
+  }
+
+  @Test
+  void receiveFromAMarkSeesAStopThatHasWaited() {
+    ActorRef<String> loop =
+        system.spawn(
+            (mailbox, _) -> {
+              for (String _ : mailbox) {
+                seen.add(mailbox.poll(Duration.ofSeconds(1)).orElseThrow());
+                seen.add(mailbox.receive(mailbox.mark(), Selection::take));
+              }
+            });
+    loop.send("begin");
+    loop.stop();
+    loop.send("reply");
+    assertEnds(loop, "reply");
+  }
+
+  @Test
+  void stopEndsAWatchdogOutsideOfAnyMessage() {
+    ActorRef<String> loop =
+        system.spawn(
+            (mailbox, _) -> {
+              while (true) {
+                seen.add(mailbox.poll(Duration.ofSeconds(1)).orElse("alarm"));
+              }
+            });
+    loop.stop();
+    assertEnds(loop);
+  }
+}

@@ -1,0 +1,154 @@
+package dev.talma.cluster.engines;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Done;
+import dev.talma.ExitReason;
+import dev.talma.Handler;
+import dev.talma.Backoff;
+import dev.talma.Restart;
+import dev.talma.Request;
+import dev.talma.Selection;
+import dev.talma.cluster.Cluster;
+import dev.talma.otp.Task;
+import dev.talma.otp.TaskSupervisor;
+import dev.talma.support.JavaProcess;
+import dev.talma.support.LoggedErrors;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
+import dev.talma.testkit.TestSettings;
+import dev.talma.testkit.TestSystem;
+import java.io.BufferedReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/// A JVM exits while its system is open, and the program has no hook that closes it.
+@Tag("long")
+@Timeout(120)
+class JvmExitTest {
+  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final int CARTS = 20;
+
+  record Add(int more) implements Request<Add, Integer> {}
+
+  private static final ActorType<Add> CART =
+      ActorType.stateful(
+          "cart",
+          Add.class,
+          Integer.class,
+          () -> 0,
+          (sum, add, ctx) -> {
+            ctx.reply(add, sum + add.more());
+            return sum + add.more();
+          });
+
+  private static Cluster join(String name, String url) {
+    var database = new PGSimpleDataSource();
+    database.setUrl(url);
+    return Cluster.join(c -> c.withNode(name).withPostgres(database).withTypes(CART));
+  }
+
+  private static List<Integer> addToAll(Cluster node, int more) {
+    return IntStream.range(0, CARTS)
+        .mapToObj(cart -> node.actor(CART, "c" + cart).ask(new Add(more), LONG))
+        .toList();
+  }
+
+  /// Its hook asks all carts when they have left this node, and does not close the node.
+  static final class Node {
+    public static void main(String[] args) throws InterruptedException {
+      Cluster node = join("leaves", args[0]);
+      Runnable hook =
+          () -> {
+            Await.until("the carts have left", LONG, () -> node.snapshot().children().stream().noneMatch(it -> it.path().startsWith("/cart:")));
+            IO.println("the hook has got " + addToAll(node, 0).stream().distinct().toList());
+          };
+      Runtime.getRuntime().addShutdownHook(new Thread(hook));
+      boolean _ = node.awaitMembers(2, LONG);
+      IO.println("joined");
+      new CountDownLatch(1).await();
+    }
+  }
+
+  /// Its messages can be handled only when the JVM has begun to exit.
+  static final class Batch {
+    public static void main(String[] args) {
+      var exits = new CountDownLatch(1);
+      Runtime.getRuntime().addShutdownHook(new Thread(exits::countDown));
+      ActorSystem system = ActorSystem.create("batch");
+      ActorRef<Integer> writer =
+          system.spawn(
+              Actor.handler(
+                  () ->
+                      (row, _) -> {
+                        exits.await();
+                        IO.println("row " + row);
+                      }));
+      IntStream.range(0, 2_000).forEach(writer::send);
+      if (args.length > 0) {
+        system.spawn(Actor.<String>handler(() -> (_, _) -> System.exit(0))).send("exit");
+        LockSupport.park();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("CL-7")
+  void acceptedMessagesAreHandledAtTheEndOfMainOrAtAnExit(boolean actorExits) throws Exception {
+    String[] args = actorExits ? new String[] {"exit"} : new String[0];
+    Process batch = JavaProcess.start(Batch.class, ProcessBuilder.Redirect.DISCARD, args);
+    try (BufferedReader out = batch.inputReader()) {
+      assertEquals(2_000, out.lines().filter(line -> line.startsWith("row ")).count());
+      assertEquals(0, batch.waitFor());
+    } finally {
+      batch.destroyForcibly();
+    }
+  }
+
+  @Test
+  @Tag("CL-7")
+  void statesMoveAtASigtermAndAHookOfTheProgramCanStillAsk() throws Exception {
+    PGSimpleDataSource source = TestPostgres.newDatabase("");
+    String url = source.getUrl();
+    Process other = JavaProcess.start(Node.class, ProcessBuilder.Redirect.DISCARD, url);
+    try (Cluster stays = join("stays", url);
+        BufferedReader out = other.inputReader()) {
+      assertEquals("joined", out.readLine());
+      assertTrue(stays.awaitMembers(2, LONG));
+      List<Integer> filled = addToAll(stays, 7);
+
+      assertTrue(other.toHandle().destroy());
+      assertEquals("the hook has got [7]", out.readLine());
+      other.waitFor();
+
+      assertEquals(filled, addToAll(stays, 0));
+    } finally {
+      other.destroyForcibly();
+    }
+  }
+}
