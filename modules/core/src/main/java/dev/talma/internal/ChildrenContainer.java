@@ -25,8 +25,8 @@ public final class ChildrenContainer {
   @GuardedBy("this")
   private final Map<String, ActorCell<?>> named = new HashMap<>(4);
 
-  @GuardedBy("this")
-  private @Nullable ActorCell<?> first;
+  /// Written under the lock. [#isEmpty] reads it without the lock.
+  private volatile @Nullable ActorCell<?> first;
 
   @GuardedBy("this")
   private @Nullable ActorCell<?> last;
@@ -224,7 +224,8 @@ public final class ChildrenContainer {
     awaited = null;
   }
 
-  synchronized boolean isEmpty() {
+  /// Takes no lock, because a sender that waits for room calls it under the lock of an inbox.
+  boolean isEmpty() {
     return first == null;
   }
 }

@@ -11,14 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// it compares kinds of locks, because the two sides of a cycle may be in different scenarios. The
 /// JDK's collections are left out, because all their users share one class.
 public final class LockOrder {
-  /// Pairs of kinds that may occur in both orders, because the tree of actors orders their single
-  /// locks. The children of an owner are locked before the inbox of a child, and the inbox of an
-  /// actor before its own children. The check of single locks still covers these pairs.
-  private static final List<List<String>> ORDERED_BY_THE_TREE =
-      List.of(
-          List.of(
-              "dev.talma.internal.mailbox.BoundedInbox", "dev.talma.internal.ChildrenContainer"));
-
   private final LockGraph<Lock> singleLocks = new LockGraph<>();
   private final LockGraph<String> kinds = new LockGraph<>();
   private final Function<ControlledThread, String> placeOf;
@@ -59,9 +51,7 @@ public final class LockOrder {
     if (!thread.locks.contains(inner)) { // a second entry cannot block
       Supplier<String> place = () -> placeOf.apply(thread);
       for (Lock outer : thread.locks) {
-        if (!ORDERED_BY_THE_TREE.contains(List.of(outer.kind, kind))) {
-          kinds.add(outer.kind, kind, place);
-        }
+        kinds.add(outer.kind, kind, place);
         if (singleLocks.add(outer, inner, place)) {
           String cycle = String.join("\n  ", singleLocks.describe(true));
           Schedule.fail("the order of locks has a cycle\n  " + cycle, null);
