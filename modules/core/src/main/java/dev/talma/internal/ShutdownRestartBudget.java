@@ -41,7 +41,7 @@ final class ShutdownRestartBudget {
   /// On a virtual clock, a back-off would not end.
   boolean areFor(ActorCell<?> child) {
     return mayRestart(child)
-        && child.waiting() > 0
+        && child.mayHaveBacklog()
         && budgetOf(child).hasTime()
         && system.time() == RuntimeTimers.SHARED
         && (child.lifecycle == LifecycleState.RUNNING || ((ActorRuntime<?>) child).hasServed());
