@@ -13,13 +13,17 @@ final class Catalog {
   private static final List<String> CLASSES =
       List.of(
           "AskScenarios",
+          "DeadlineScenarios",
           "DispatcherScenarios",
           "DurableScenarios",
+          "EndScenarios",
           "LifeCycleScenarios",
           "MailboxScenarios",
           "NameScenarios",
           "NoticeScenarios",
           "OtpScenarios",
+          "ReceiveScenarios",
+          "ReplyScenarios",
           "ShutdownScenarios",
           "StreamScenarios",
           "WorkflowScenarios");

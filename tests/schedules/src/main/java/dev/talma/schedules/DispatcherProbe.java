@@ -19,11 +19,10 @@ final class DispatcherProbe {
     dispatcher = type.getField("SHARED").get(null);
     hasWorkForIdleSlot = open(type.getDeclaredMethod("hasWorkForIdleSlot"));
 
-    // The dispatcher watches the JDK's pool of carriers, whose threads are not controlled. It gets
-    // a
-    // pool in which no thread ever waits for a carrier, as on a large server.
+    // The dispatcher watches the JDK's pool of carriers, whose threads are not controlled. In
+    // this pool, a thread waits for a carrier only if a scenario has stalled it.
     Object queues = read(read(dispatcher, "carriers"), "queues");
-    open(queues.getClass().getDeclaredField("pool")).set(queues, new IdlePool());
+    open(queues.getClass().getDeclaredField("pool")).set(queues, new SimulatedPool());
   }
 
   /// Call this when no thread can run. The dispatcher's monitor would repair a lost wake-up a little
@@ -47,8 +46,13 @@ final class DispatcherProbe {
     return member;
   }
 
-  private static final class IdlePool extends ForkJoinPool {
+  private static final class SimulatedPool extends ForkJoinPool {
     @Override
     public void execute(ForkJoinTask<?> task) {}
+
+    @Override
+    public long getQueuedTaskCount() {
+      return Schedule.stalledThreads();
+    }
   }
 }

@@ -34,6 +34,7 @@ public final class Schedule {
   /// The library's own platform threads, such as that of the timers.
   final List<Thread> sharedThreads = new ArrayList<>();
 
+  private final List<ControlledThread> stalledByScenario = new ArrayList<>();
   private final List<String> choices = new ArrayList<>();
   private @Nullable Failure failure;
 
@@ -124,6 +125,22 @@ public final class Schedule {
   public static void awaitQuiet() {
     requireNonNull(SCHEDULER.current()).awaitsQuiet = true;
     Thread.yield();
+  }
+
+  /// Keeps a thread from running for a time, as a machine without a free core does.
+  public static void stall(Thread thread, Duration time) {
+    for (ControlledThread each : SCHEDULER.threads) {
+      if (each.thread == thread) {
+        each.stalledUntil = SCHEDULER.clock.after(time.toNanos());
+        current.stalledByScenario.add(each);
+      }
+    }
+  }
+
+  /// {@return how many threads [#stall] still keeps from running}
+  public static int stalledThreads() {
+    current.stalledByScenario.removeIf(it -> it.stalledUntil <= SCHEDULER.clock.now());
+    return current.stalledByScenario.size();
   }
 
   /// Sets how long the threads may wait for nothing but timers, in sum, before that is a hang. The

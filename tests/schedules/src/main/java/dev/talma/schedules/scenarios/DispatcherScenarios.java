@@ -191,4 +191,65 @@ public final class DispatcherScenarios {
       checkOrder(seen, true);
     }
   }
+
+  /// A worker gets no core for so long that the monitor wakes the spare workers, while messages come.
+  @Scenario(
+      promises = {"L-8", "M-1", "ES-1"},
+      seeds = 300)
+  public static void sendWhileWorkerStarves() throws Exception {
+    try (var race = new Race()) {
+      Queue<Thread> workers = log();
+      Queue<Num> seen = log();
+      var gate = new CountDownLatch(1);
+      Body block =
+          (_, _) -> {
+            workers.add(Thread.currentThread());
+            gate.await();
+          };
+      for (int i = 0; i < 3; i++) {
+        race.system.spawn(handler(block)).send(new Note(0));
+      }
+      await(() -> workers.size() == 3);
+      gate.countDown();
+      Schedule.awaitQuiet();
+      var target = race.system.spawn(handler(recording(seen)));
+      for (Thread worker : workers) {
+        Schedule.stall(worker, Duration.ofMillis(choose(0, 103, 120)));
+      }
+      race.forkSenders(target);
+      race.join();
+      await(() -> seen.size() >= 6);
+      checkOrder(seen, true);
+    }
+  }
+
+  /// A handler wakes another one, and then blocks until that one has run.
+  @Scenario(
+      promises = {"L-8", "B-7"},
+      seeds = 900)
+  public static void blockAfterWakingAnother() throws Exception {
+    try (var race = new Race()) {
+      var done = new Semaphore(0);
+      for (int pair = choose(1, 2); pair > 0; pair--) {
+        var handled = new Semaphore(0);
+        var second = race.system.spawn(handler((_, _) -> handled.release()));
+        Body wakeAndWait =
+            (message, _) -> {
+              second.send(message);
+              handled.acquire();
+              done.release();
+            };
+        var first = race.system.spawn(handler(wakeAndWait));
+        race.fork(
+            () -> {
+              for (int n = 0; n < 3; n++) {
+                first.send(new Note(n));
+                done.acquire();
+                jitter();
+              }
+            });
+      }
+      race.join();
+    }
+  }
 }

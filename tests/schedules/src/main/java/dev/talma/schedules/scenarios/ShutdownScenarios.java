@@ -1,11 +1,14 @@
 package dev.talma.schedules.scenarios;
 
+import static dev.talma.schedules.scenarios.Actors.ECHO;
+import static dev.talma.schedules.scenarios.Actors.IGNORE;
 import static dev.talma.schedules.scenarios.Actors.NO_INIT;
 import static dev.talma.schedules.scenarios.Actors.RESTART;
 import static dev.talma.schedules.scenarios.Actors.actor;
 import static dev.talma.schedules.scenarios.Actors.echo;
 import static dev.talma.schedules.scenarios.Actors.recording;
 import static dev.talma.schedules.scenarios.Actors.typeOf;
+import static dev.talma.schedules.scenarios.Checks.await;
 import static dev.talma.schedules.scenarios.Checks.check;
 import static dev.talma.schedules.scenarios.Checks.checkNoneAlive;
 import static dev.talma.schedules.scenarios.Checks.checkOrder;
@@ -13,6 +16,7 @@ import static dev.talma.schedules.scenarios.Checks.log;
 import static dev.talma.schedules.scenarios.Choices.LONG;
 import static dev.talma.schedules.scenarios.Choices.choose;
 import static dev.talma.schedules.scenarios.Choices.jitter;
+import static dev.talma.schedules.scenarios.Choices.maybe;
 import static dev.talma.schedules.scenarios.Choices.maybeAwaitQuiet;
 import static dev.talma.schedules.scenarios.Choices.moment;
 import static dev.talma.schedules.scenarios.Choices.momentOrLong;
@@ -23,6 +27,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorScope;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.ExitReason;
 import dev.talma.NoProcessException;
 import dev.talma.Supervision;
 import dev.talma.SystemClosedException;
@@ -33,6 +38,7 @@ import dev.talma.otp.StartFailedException;
 import dev.talma.otp.Strategy;
 import dev.talma.otp.Supervisor;
 import dev.talma.schedules.Scenario;
+import dev.talma.schedules.control.Schedule;
 import dev.talma.schedules.scenarios.Msg.Crash;
 import dev.talma.schedules.scenarios.Msg.Do;
 import dev.talma.schedules.scenarios.Msg.Get;
@@ -42,6 +48,7 @@ import dev.talma.streams.TopicType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
@@ -188,6 +195,69 @@ public final class ShutdownScenarios {
       race.system.close();
       check(seen.size() + race.deadLetterCount() == 1, "a message is lost or doubled", seen);
       check(seen.size() == 1 || !idle.equals(LONG), "the shutdown has overtaken a message");
+    }
+  }
+
+  /// An actor crashes at a message of its backlog, while the system closes.
+  @Scenario(
+      promises = {"E-6", "M-9"},
+      seeds = 900)
+  public static void crashDuringShutdown() throws Exception {
+    try (var race = new Race()) {
+      Queue<Num> seen = log();
+      var target = race.system.spawn(actor(recording(seen)).supervised(RESTART));
+      target.ask(new Get(0));
+      for (int n = 0; n < 2; n++) {
+        target.send(new Do(_ -> Thread.sleep(maybe("slow") ? Duration.ofMillis(25) : moment())));
+        target.send(new Crash());
+        target.send(new Num(0, n));
+      }
+      jitter();
+      race.system.close();
+      checkOrder(seen, true);
+      check(seen.size() == 2, "a crash has lost the backlog", seen);
+    }
+  }
+
+  /// An interrupt reaches a thread that closes a scope or the system, and waits for a busy actor.
+  @Scenario(
+      promises = {"O-5", "CL-3"},
+      seeds = 600)
+  public static void interruptDuringClose() throws Exception {
+    try (var race = new Race()) {
+      ActorScope scope = race.system.scope();
+      Runnable close = maybe("scope") ? scope::close : race.system::close;
+      var gate = new Semaphore(0);
+      var busy = scope.spawn(actor(_ -> gate.acquire(), IGNORE));
+      var idle = scope.spawn(echo());
+      await(gate::hasQueuedThreads);
+      race.fork(
+          () -> {
+            close.run();
+            check(Thread.interrupted(), "the interrupt flag is lost");
+            checkNoneAlive(List.of(busy, idle), "close() has returned early");
+          });
+      jitter();
+      race.interruptLastThread();
+      race.join();
+      check(busy.exitReason().orElseThrow() instanceof ExitReason.Killed, "no kill", busy);
+    }
+  }
+
+  /// Two readers use up the time of the shutdown. The writer behind them still cleans up, once.
+  @Scenario(promises = "CL-3", seeds = 100)
+  public static void cleanUpInTheExtraSecond() throws Exception {
+    try (var race = new Race()) {
+      Schedule.allowIdleTime(Duration.ofSeconds(15));
+      var cleanUps = new AtomicInteger();
+      var gate = new Semaphore(0);
+      race.system.spawn(actor(NO_INIT, ECHO, cleanUps::incrementAndGet)).ask(new Get(0));
+      for (int i = 0; i < 2; i++) {
+        race.system.spawn((_, _) -> gate.acquire());
+      }
+      await(() -> gate.getQueueLength() == 2);
+      race.system.close();
+      check(cleanUps.get() == 1, "not one clean-up", cleanUps);
     }
   }
 }
