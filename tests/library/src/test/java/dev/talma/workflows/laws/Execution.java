@@ -77,6 +77,11 @@ final class Execution {
     return used;
   }
 
+  /// Whether the function has caught a cancellation, which stays even if the function returns.
+  boolean hasSwallowedCancellation() {
+    return swallowed > 0;
+  }
+
   boolean hasReturned() {
     return hasReturned;
   }

@@ -1,6 +1,7 @@
 package dev.talma.workflows.laws;
 
 import static dev.talma.workflows.laws.History.Option.*;
+import static dev.talma.workflows.laws.History.Option.MAX_RUNNING;
 import static dev.talma.workflows.laws.History.Verb.*;
 import static dev.talma.workflows.laws.History.order;
 import static dev.talma.workflows.laws.Op.*;
@@ -10,6 +11,7 @@ import static dev.talma.workflows.laws.Op.catchFailure;
 import static dev.talma.workflows.laws.Trait.*;
 import static dev.talma.workflows.laws.Trait.LOSES_ANSWER;
 import static dev.talma.workflows.laws.Trait.REFUSED;
+import static dev.talma.workflows.laws.Trait.SLOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -83,6 +85,15 @@ class FoundHistoriesTest {
         order(step("charge", UNDO), step("mail", ASYNC, DOWN))
             .with(DEADLINE, HELP)
             .after(45, DELIVER));
+  }
+
+  @Test
+  void functionThatSwallowsItsDeadlineAndReturnsIsUndone() {
+    holds(order(step("charge", UNDO), catchAll(sleep(Execution.LONG_SLEEP))).with(DEADLINE));
+    holds(
+        order(step("s1", SLOW), catchAll(step("s2", UNDO, SLOW), step("s3")))
+            .with(DEADLINE, MAX_RUNNING, CROWD)
+            .faults(5L));
   }
 
   @Test

@@ -120,7 +120,10 @@ final class Judge {
     own.hasUndone = true;
     require(!own.kept.contains(step), 4, "%s of %s is undone behind a pivot", step, own.name);
     require(
-        !execution.hasReturned() || execution.mayFailAfterReturn() || isCancelled(own),
+        !execution.hasReturned()
+            || execution.mayFailAfterReturn()
+            || execution.hasSwallowedCancellation()
+            || isCancelled(own),
         1,
         "%s of %s is undone after the function has returned",
         step,
@@ -185,6 +188,11 @@ final class Judge {
           kept);
     }
     if (phase == Phase.DONE) {
+      require(
+          !own.last.orElseThrow().hasSwallowedCancellation(),
+          1,
+          "%s is DONE after its function has caught a cancellation",
+          workflow);
       for (String step : own.last.orElseThrow().uncompensatedSteps().toList()) {
         require(
             ledger.standingAt(new Place(workflow, step)) == 0 || own.waived.contains(step),
