@@ -3,6 +3,7 @@ package dev.talma.workflows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.talma.durable.ActorId;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Promise;
@@ -67,6 +68,11 @@ class ChildAsStepTest extends WorkflowTestBase {
     return child(flow, payments, "1-payment", "card");
   }
 
+  private String entriesOfPayment() {
+    var id = new ActorId("payment", "1-payment");
+    return system().settings().store().orElseThrow().entries(id, 0, 99).toString();
+  }
+
   private static String failAtNote(Workflow flow) {
     throw new WorkflowFailedException(flow.receive(Note.class).text());
   }
@@ -86,6 +92,27 @@ class ChildAsStepTest extends WorkflowTestBase {
     await(payment(), Phase.DONE, "");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
     assertEquals(List.of("charge", "refund charge"), effects);
+  }
+
+  @Test
+  void childThatEndsDuringTheCancellationGivesItsResultToTheUndo() {
+    child =
+        (_, flow) -> {
+          flow.run("charge", _ -> gate.pass());
+          return "17";
+        };
+    var refundIt = StepOptions.<String>undo((_, paid) -> refund(paid.orElse("nothing")));
+    start(
+        (_, flow) -> {
+          flow.child(payments, "1-payment", "card", refundIt).get();
+          return step(flow, "ship");
+        });
+    gate.awaitArrival();
+    job().cancel();
+    advanceUntil("the child has the cancellation", () -> entriesOfPayment().contains("CANCEL"));
+    gate.open();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("refund 17"), effects);
   }
 
   @Test

@@ -217,6 +217,8 @@ class ForkTest extends ForkTestBase {
     fork("child", "again", "ship");
     assertEquals("ship", job().result(LONG));
     assertEquals(List.of("quote", "charge", "address", "ship", "ship"), effects);
+    await(job("child"), Phase.ABANDONED, "job:again");
+    assertKeys(List.of(1), "ship");
   }
 
   @Test

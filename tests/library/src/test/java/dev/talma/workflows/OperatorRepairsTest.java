@@ -17,8 +17,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,27 @@ class OperatorRepairsTest extends WorkflowTestBase {
     assertEquals(List.of("quote", "charge", "ship", "ship", "ship"), effects);
     assertEquals(List.of(1), distinctKeys("ship"));
     assertRefused("has ended", job()::retry);
+  }
+
+  @Test
+  @Tag("WF-27")
+  void retryThatMeetsReplayMakesItsAttempt() {
+    var mayReplay = new AtomicReference<>(CompletableFuture.completedFuture(true));
+    start(
+        (_, flow) -> {
+          assertTrue(mayReplay.get().join());
+          return flow.step("ship", String.class, ONCE, this::ship);
+        });
+    await(Phase.STUCK, "waits for help");
+    mayReplay.set(new CompletableFuture<>());
+    crashAndRestart();
+    isDown = false;
+
+    job().retry();
+    mayReplay.get().complete(true);
+
+    assertEquals("ship", job().result(LONG));
+    assertEquals(List.of("ship", "ship"), effects);
   }
 
   @Test
