@@ -527,6 +527,7 @@
         <module>examples/spring-service</module>
         <module>examples/template</module>
         <module>benchmarks</module>
+        <module>tests/instruments</module>
         <module>tests/jcstress</module>
         <module>tests/schedules</module>
         <module>tests/project</module>

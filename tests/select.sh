@@ -1,5 +1,5 @@
 # The selection of tests and modules for ./talma, which reads this file. Plain POSIX sh.
-# shellcheck shell=sh disable=SC2154 # ./talma sets root, jdk, lock and huge_pages
+# shellcheck shell=sh disable=SC2154 # ./talma sets root, jdk, lock, out and huge_pages
 #
 # These functions turn the arguments into one call of Maven. The profiles "tier-…" in pom.xml select
 # the tests of each tier; docs/contributors/testing.md explains them.
@@ -104,6 +104,14 @@ run_tool() {
 # Runs the classes in $classes, or the tests of the modules and subjects in $names, or all tests, with these
 # arguments for Maven. Then sums up the reports and the log, and fails if anything has failed.
 run_tests() {
+  agent=
+  case " $* " in
+    *' -Dtalma.instruments '*)
+      build tests/instruments
+      agent="\"-javaagent:$out/talma-instruments.jar=$logs/instruments.txt\""
+      set -- -Dsurefire.useModulePath=false "$@" # the agent's libraries use packages that only modules may read
+      ;;
+  esac
   begin_tests
   show=progress after_failure=--fail-never
   for argument in "$@"; do
@@ -130,12 +138,26 @@ run_tests() {
     set -- -Dsurefire.excludesFile="$logs/left-out.txt" "$@"
   fi
   {
-    maven -Dtalma.jvm.local="\"-Djava.io.tmpdir=$scratch\" $huge_pages" ${TALMA_COMPILED:+-Dtalma.compiled} \
+    maven -Dtalma.jvm.local="\"-Djava.io.tmpdir=$scratch\" $huge_pages $agent" ${TALMA_COMPILED:+-Dtalma.compiled} \
       "$after_failure" test "$@" 2>&1 ||
       printf '\nMaven has ended with the exit code %s\n' $?
   } | tee "$logs/tests.log" | if [ $show = log ]; then cat; else run_tool "$tools/RunProgress.java"; fi
   run_tool "$tools/RunSummary.java" "$root" "$repeat" "$tier"
   require_methods
+  [ -z "$agent" ] || require_instruments
+}
+
+# A run with the agent proves nothing if the systems have not used the instruments. Each JVM has added a
+# line with its counts to the file.
+require_instruments() {
+  touch "$logs/instruments.txt"
+  awk '{ systems += $1; meters += $2; spans += $3; contexts += $4 }
+    END {
+      failed = !(systems && meters && spans && contexts)
+      printf "%s%d systems had instruments: %d meters, %d spans, %d of them with their actor in the MDC\n",
+        failed ? "FAIL  no count may be 0, but " : "", systems, meters, spans, contexts
+      exit failed
+    }' "$logs/instruments.txt"
 }
 
 # Surefire accepts a method that does not exist. So each method must be in the report of its class.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Level;
 import dev.talma.durable.Index;
 import dev.talma.support.LoggedErrors;
+import dev.talma.support.NeedsBareSystem;
 import dev.talma.testkit.TestWorkflows;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.StepOptions;
@@ -32,6 +33,7 @@ class LoggerTest extends WorkflowTestBase {
 
   @Test
   @Tag("WF-41")
+  @NeedsBareSystem("expects an empty MDC")
   void eachLineOfALoopAppearsOnceThroughReplaysAndACrash() {
     start(
         (input, flow) -> {
@@ -102,6 +104,7 @@ class LoggerTest extends WorkflowTestBase {
 
   @Test
   @Tag("WF-41")
+  @NeedsBareSystem("expects an MDC without the ids of a trace")
   void linesOfTheWorkflowAndAboutItHaveItsNameAndKeys() {
     settings = it -> it.withLogContext(true);
     type = type.withIndex(Index.of("tenant", String.class, Set::of));

@@ -11,6 +11,7 @@ import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.observation.HandledMessage;
 import dev.talma.observation.SystemEvent;
+import dev.talma.support.NeedsBareSystem;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +66,7 @@ class CrashTest extends StyledContract {
 
   @Test
   @Tag("V-15")
+  @NeedsBareSystem("expects no history, but a system with tracing always records one")
   void crashShowsMessagesThatLedToIt() {
     ActorRef<Cue> a = start("a");
     ActorRef<Cue> b = start("b");

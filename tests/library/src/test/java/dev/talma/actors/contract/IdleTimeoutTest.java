@@ -112,6 +112,10 @@ class IdleTimeoutTest extends StyledContract {
       assertTrue(i < 1_000_000, "the actors are never idle");
       old.send(Cue.act(_ -> seen.add(i)));
       system.time().advance(Duration.ofMillis(10)); // does not wait for the actor
+      if (sent % 1_000 == 0) {
+        settled(old); // an actor that is slower than its sender would never be idle
+        system.time().advance(Duration.ofMillis(10));
+      }
     }
     settled(old);
     assertEquals(IntStream.range(0, sent).boxed().toList(), seen);

@@ -13,6 +13,7 @@ import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.support.LoggedErrors;
+import dev.talma.support.NeedsBareSystem;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
@@ -212,6 +213,7 @@ class LogTest extends StyledContract {
 
   @Test
   @Tag("V-10")
+  @NeedsBareSystem("expects the default, in which the MDC has no actor")
   void logContextHasNoActorByDefault() {
     ActorRef<Cue> actor = start("actor");
     assertEquals(Optional.empty(), in(actor, _ -> Optional.ofNullable(MDC.get("actor"))));

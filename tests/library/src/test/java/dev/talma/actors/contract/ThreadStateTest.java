@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Restart;
+import dev.talma.support.NeedsBareSystem;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,7 @@ class ThreadStateTest extends StyledContract {
   /// Only the second system has the logging context. So nothing cleans the threads after the first.
   @Test
   @Tag("G-3")
+  @NeedsBareSystem("expects an MDC without the ids of a trace")
   void logContextOfSystemBeginsWithoutEntriesOfOtherSystems() {
     try (var marking = ActorSystem.create("marking", s -> s.withLogContext(true))) {
       for (int i = 0; i < ACTORS; i++) {
