@@ -129,9 +129,10 @@ public final class DispatcherScenarios {
   }
 
   /// Handlers are killed, or leave an interrupt, just before their worker runs another handler.
+  /// A missing lock between the two shows in one of about 2,500 schedules, and mostly with one core.
   @Scenario(
       promises = {"K-6", "G-3"},
-      seeds = 2_500)
+      seeds = 12_000)
   public static void interruptBesideOthers() throws Exception {
     try (var race = new Race()) {
       var bystander =
