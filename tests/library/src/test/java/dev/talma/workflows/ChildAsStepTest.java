@@ -3,7 +3,6 @@ package dev.talma.workflows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.talma.durable.ActorId;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Promise;
@@ -68,11 +67,6 @@ class ChildAsStepTest extends WorkflowTestBase {
     return child(flow, payments, "1-payment", "card");
   }
 
-  private String entriesOfPayment() {
-    var id = new ActorId("payment", "1-payment");
-    return system().settings().store().orElseThrow().entries(id, 0, 99).toString();
-  }
-
   private static String failAtNote(Workflow flow) {
     throw new WorkflowFailedException(flow.receive(Note.class).text());
   }
@@ -109,7 +103,7 @@ class ChildAsStepTest extends WorkflowTestBase {
         });
     gate.awaitArrival();
     job().cancel();
-    advanceUntil("the child has the cancellation", () -> entriesOfPayment().contains("CANCEL"));
+    payment().cancel(); // returns when the child has the cancellation, unlike the call above
     gate.open();
     await(Phase.CANCELLED, "");
     assertEquals(List.of("refund 17"), effects);
