@@ -89,6 +89,27 @@ class ChildAsStepTest extends WorkflowTestBase {
   }
 
   @Test
+  void childThatEndsDuringTheCancellationGivesItsResultToTheUndo() {
+    child =
+        (_, flow) -> {
+          flow.run("charge", _ -> gate.pass());
+          return "17";
+        };
+    var refundIt = StepOptions.<String>undo((_, paid) -> refund(paid.orElse("nothing")));
+    start(
+        (_, flow) -> {
+          flow.child(payments, "1-payment", "card", refundIt).get();
+          return step(flow, "ship");
+        });
+    gate.awaitArrival();
+    job().cancel();
+    payment().cancel(); // returns when the child has the cancellation, unlike the call above
+    gate.open();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("refund 17"), effects);
+  }
+
+  @Test
   void pivotOfTheParentProtectsAnEarlierChild() {
     child = (_, flow) -> charge(flow) + flow.receive(Note.class).text();
     start(
