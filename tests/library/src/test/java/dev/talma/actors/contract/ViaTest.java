@@ -230,14 +230,15 @@ class ViaTest extends SystemContract {
 
   @Test
   @Tag("Z-3")
-  void routerKeepsActorThatLookupFoundAtItsStart() {
+  void routerKeepsTheActorThatItHasFoundUntilThatActorEnds() {
     ActorRef<Cue> first = register("first");
     ActorRef<Cue> router = system.spawn("router", Router.group(List.of(via), Routing.roundRobin()));
     assertEquals("first", router.ask(who(), AGES));
     register("second");
     assertEquals("first", router.ask(who(), AGES));
     first.stop();
-    awaitEnd(router); // the router ends, because its last routee has ended
+    awaitEnd(first);
+    assertEquals("second", router.ask(who(), AGES));
   }
 
   // --- forwarding and senders
