@@ -83,7 +83,6 @@ void main() throws InterruptedException {
               PayWithFee.class,
               () ->
                   Actor.handler(PayWithFee.class, WalletWithFees::new)
-                      .keepsAskTimeouts()
                       .supervised(Supervision.resume()))
           .withState(Long.class)
           .durable();

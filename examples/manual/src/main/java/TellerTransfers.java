@@ -36,9 +36,7 @@ Actor<Transfer> teller() {
         to.askOnce("into " + transfer.id(), new Add(transfer.cents()), timeout);
         ctx.reply(transfer);
       };
-  return Actor.handler(Transfer.class, () -> handler)
-      .keepsAskTimeouts()
-      .supervised(Supervision.resume());
+  return Actor.handler(Transfer.class, () -> handler).supervised(Supervision.resume());
 }
 
 void main() {

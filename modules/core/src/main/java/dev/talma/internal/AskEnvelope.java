@@ -143,10 +143,4 @@ public class AskEnvelope extends Envelope {
       pending.releaseAfterForward();
     }
   }
-
-  /// {@return the longest timeout, in nanoseconds, of the asks that the actor makes while it
-  /// handles this request} After the actor has replied, there is no limit.
-  final long nanosLeft() {
-    return duty == Duty.ANSWERED ? Long.MAX_VALUE : pending.nanosGranted();
-  }
 }

@@ -11,28 +11,21 @@ import java.time.Duration;
 ///
 /// *Threading*: any thread.
 final class AskTimeoutReasons {
-  private static final String OPTION =
-      "To let a handler finish after its caller has given up, start the asking actor with keepsAskTimeouts()";
-
   private AskTimeoutReasons() {}
 
   /// @param delayed why the asked actor handles no messages now; may be empty
   static AskException explain(PendingAsk ask, String delayed) {
     String request = ask.request.getClass().getName();
-    RequestsInProgress.Caller caller = ask.limitedBy();
-    if (caller != null && ask.timeoutNanos <= 0) {
+    if (ask.timeoutNanos <= 0) {
       return new AskTimeoutException(
-          "%s was not sent to %s, because %s has given up. %s"
-              .formatted(request, ask.asked, caller, OPTION));
+          "%s was not sent to %s, because its timeout is zero: the caller of the asking actor has given up"
+              .formatted(request, ask.asked));
     }
     Duration timeout = Duration.ofNanos(ask.timeoutNanos);
     boolean isOverload = AskTimeoutDiagnosis.explains(ask);
     String reasons = ofTarget(ask, isOverload);
     if (ask.asked instanceof RemoteRef<?> remote && remote.id() != null) {
       reasons += ask.system.extension().flatMap(Extension::outage).map(". "::concat).orElse("");
-    }
-    if (caller != null) {
-      reasons += ". The ask has inherited the deadline of %s. %s".formatted(caller, OPTION);
     }
     if (ask.holdsOutputs) {
       reasons +=

@@ -238,12 +238,12 @@ final class LoadShedder {
   }
 
   /// Whether a crash only shows that the current request has come too late: an ask of the actor has
-  /// inherited the little time that was left.
+  /// timed out after the request's own deadline, as when the actor passes `ctx.timeLeft()` on.
   static boolean isCausedByLateRequest(ActorRuntime<?> cell, Throwable thrown) {
     return cell.latest() instanceof AskEnvelope request
         && request.pending.isLate
-        && !cell.blueprint().ownAskTimeouts()
-        && request.nanosLeft() == 0
+        && request.duty != AskEnvelope.Duty.ANSWERED
+        && request.pending.nanosGranted() == 0
         && TimeoutCauseFinder.ofAsk(thrown).isPresent();
   }
 

@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.ActorRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -64,48 +63,5 @@ final class RequestsInProgress {
       case AskEnvelope ask -> ask.isOpen() ? 3 : 1;
       default -> 2;
     };
-  }
-
-  /// {@return the longest timeout, in nanoseconds, of an ask that the actor makes now} If the actor
-  /// is handling a request, its own ask ends at the latest with the timeout of that request,
-  /// unless the actor keeps its ask timeouts.
-  static long nanosLeft(ActorRuntime<?> cell) {
-    long left = Math.min(nanosLeft(cell.received), nanosLeft(cell.current));
-    return left == Long.MAX_VALUE || cell.blueprint().ownAskTimeouts() ? Long.MAX_VALUE : left;
-  }
-
-  /// Describes a caller for an error. It keeps no request in memory, so asks form no chain.
-  record Caller(@Nullable ActorRef<?> sender, Object asked, Class<?> request) {
-    @Override
-    public String toString() {
-      return "%s that asked %s for %s"
-          .formatted(
-              sender == null ? "the caller" : "the actor " + sender, asked, request.getName());
-    }
-  }
-
-  /// {@return the caller whose deadline an ask has inherited; null if the ask has its own timeout}
-  static @Nullable Caller limiting(@Nullable ActorCell<?> asker, PendingAsk inner) {
-    if (!(asker instanceof ActorRuntime<?> cell) || cell.blueprint().ownAskTimeouts()) {
-      return null;
-    }
-    Caller found = ifLimiting(cell.received, inner);
-    return found != null ? found : ifLimiting(cell.current, inner);
-  }
-
-  private static @Nullable Caller ifLimiting(@Nullable Envelope envelope, PendingAsk inner) {
-    if (!(envelope instanceof AskEnvelope outer) || outer.duty == AskEnvelope.Duty.ANSWERED) {
-      return null;
-    }
-    boolean limits =
-        inner.timeoutNanos <= 0
-            ? outer.nanosLeft() == 0
-            : inner.deadline - outer.pending.deadline >= 0
-                && (outer.pending.outcome() == null || outer.pending.isAbandoned());
-    return limits ? new Caller(outer.sender, outer.pending.asked, outer.message.getClass()) : null;
-  }
-
-  private static long nanosLeft(@Nullable Envelope envelope) {
-    return envelope instanceof AskEnvelope ask ? ask.nanosLeft() : Long.MAX_VALUE;
   }
 }

@@ -27,19 +27,17 @@ final class Shop {
   }
 
   static Actor<Order> order(String number) {
-    Actor<Order> loop =
-        (mailbox, ctx) -> {
-          for (var msg : mailbox) {
-            switch (msg) {
-              case Order.Place order -> {
-                ctx.system().actor(STOCK, order.article()).ask(new Stock.Reserve(order.article()));
-                ctx.system().actor(MAIL, "customers").send(new Mail.Confirm(number));
-                ctx.reply(order);
-              }
-            }
+    return (mailbox, ctx) -> {
+      for (var msg : mailbox) {
+        switch (msg) {
+          case Order.Place order -> {
+            ctx.system().actor(STOCK, order.article()).ask(new Stock.Reserve(order.article()));
+            ctx.system().actor(MAIL, "customers").send(new Mail.Confirm(number));
+            ctx.reply(order);
           }
-        };
-    return loop.keepsAskTimeouts();
+        }
+      }
+    };
   }
 
   static Actor<Stock> stock() {

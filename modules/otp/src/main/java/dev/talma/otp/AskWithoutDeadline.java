@@ -4,8 +4,6 @@ import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
 import dev.talma.Request;
 import dev.talma.plumbing.SneakyThrow;
-import dev.talma.plumbing.SystemMessages;
-import dev.talma.plumbing.SystemRequest;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -16,28 +14,25 @@ import java.util.concurrent.TimeoutException;
 
 /// Makes asks without a time limit, to start and stop actors.
 ///
-/// While an actor handles a request, it can ask another actor. This second ask normally ends when
-/// the asker of the first request stops waiting. An ask that starts an actor must not end early:
-/// the new actor would run, and the caller would have no reference to it. So this class makes the
-/// ask on another thread. That thread handles no request, so the ask has no time limit.
+/// An ask that starts an actor must not end early: the new actor would run, and the caller would have
+/// no reference to it. This class makes the ask on another thread, so that the caller can check
+/// meanwhile whether the target [waits for the caller][SupervisorWait].
 final class AskWithoutDeadline {
+  /// A timeout that each ask rejects.
+  static final Duration NO_TIME = Duration.ofNanos(-1);
+
   private AskWithoutDeadline() {}
 
   /// As [ActorRef#ask(Request, Duration)], without a time limit.
   static <M, R> R ask(ActorRef<M> target, Request<M, R> request) {
     if (Thread.currentThread().isVirtual()) {
-      refuseItself(() -> target.ask(request, Duration.ZERO));
+      refuseItself(() -> target.ask(request, NO_TIME));
     }
     return elsewhere(target, () -> target.ask(request, Start.FOREVER));
   }
 
-  /// As [SystemMessages#ask(ActorRef, SystemRequest, Duration)], without a time limit.
-  static <R> R askSystem(ActorRef<?> target, SystemRequest<R> request) {
-    return elsewhere(target, () -> SystemMessages.ask(target, request, Start.FOREVER));
-  }
-
   /// Throws a [dev.talma.AskException] if the caller asks itself. To check this, the method makes
-  /// an ask with a timeout of zero, which sends no message. [#elsewhere] cannot make the check,
+  /// an ask with [#NO_TIME], which sends no message. [#elsewhere] cannot make the check,
   /// because its thread runs no actor.
   static void refuseItself(Callable<?> askWithoutTime) {
     try {
@@ -47,7 +42,7 @@ final class AskWithoutDeadline {
     }
   }
 
-  /// Runs an ask on a thread that handles no request, and waits for the result.
+  /// Runs an ask on another thread, and waits for the result.
   ///
   /// @param target the actor that the caller waits for
   static <R> R elsewhere(ActorRef<?> target, Callable<R> ask) {

@@ -273,15 +273,10 @@ public abstract sealed class Registry<K, M> permits UniqueRegistry, DuplicateReg
   /// An actor may keep the lock while it handles several messages. Locks are independent of
   /// registrations: a caller can lock a key that no member has.
   ///
-  /// If the caller is an actor that handles a request, it stops waiting for the lock when the asker
-  /// of that request stops waiting.
-  ///
   /// @param key the key
   /// @return the lock; close the lock to release it
   /// @throws IllegalStateException if the caller already has this lock, or the registry was never
   ///   started
-  /// @throws dev.talma.AskTimeoutException if the caller is an actor that handles a request, and
-  ///   the asker of that request no longer waits
   /// @throws dev.talma.AskInterruptedException if the waiting thread is interrupted
   /// @throws dev.talma.AskException if the registry has ended, or the registry's actor crashes
   ///   during the wait

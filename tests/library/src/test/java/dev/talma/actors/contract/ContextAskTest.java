@@ -212,7 +212,7 @@ class ContextAskTest extends StyledContract {
 
   @Test
   @Tag("CA-3")
-  void askWaitsNoLongerThanAskerOfRequestInHand() {
+  void askOutlastsTheAskerOfTheCurrentRequest() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> target = start("target");
     Cue.Question never = Cue.question((asked, ctx) -> ctx.deferReply(asked));
@@ -227,6 +227,8 @@ class ContextAskTest extends StyledContract {
     settled(asker);
     system.advance(SECOND);
     failure(dev.talma.AskTimeoutException.class, outer);
+    assertEquals(List.of(), journal.of("asker:"));
+    system.advance(AGES);
     journal.awaitLine("asker: AskTimeoutException");
   }
 

@@ -18,8 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Tests that the deadline of an ask also limits the asks that the receiver makes while it handles
-/// the request.
+/// Tests what the receiver of a request learns of its deadline, and how it passes that deadline on.
 @BothStyles
 class DeadlineTest extends StyledContract {
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -73,29 +72,8 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
-  @Tag("D-2")
-  void innerAskGetsNoMoreTimeThanIsLeft() {
-    ActorRef<Cue> inner = start("inner");
-    ActorRef<Cue> outer = start("outer");
-    hold(inner);
-    CompletableFuture<AskTimeoutException> timeout = new CompletableFuture<>();
-    outer.askAsync(
-        Cue.question(
-            (question, ctx) ->
-                timeout.complete(
-                    assertThrows(
-                        AskTimeoutException.class, () -> inner.ask(Cue.echo("late"), AGES)))),
-        Duration.ofSeconds(3));
-    Await.until("the request waits in the inner actor's mailbox", () -> inner.waiting() == 1);
-    system.time().advance(Duration.ofMillis(2999));
-    assertFalse(timeout.isDone());
-    system.time().advance(Duration.ofMillis(1));
-    assertSays(value(timeout), "contract:/inner", "3 s");
-  }
-
-  @Test
-  @Tag("D-2")
-  void deadlineTravelsOverTwoHops() {
+  @Tag("D-1")
+  void timeLeftPassesADeadlineOverTwoHops() {
     ActorRef<Cue> third = start("third");
     ActorRef<Cue> second = start("second");
     ActorRef<Cue> first = start("first");
@@ -110,9 +88,11 @@ class DeadlineTest extends StyledContract {
                             Cue.question(
                                 (two, atSecond) -> {
                                   gate.pass();
-                                  atSecond.reply(two, third.ask(timeLeft(), AGES));
+                                  atSecond.reply(
+                                      two,
+                                      third.ask(timeLeft(), atSecond.timeLeft().orElseThrow()));
                                 }),
-                            AGES))),
+                            atFirst.timeLeft().orElseThrow()))),
             Duration.ofSeconds(10));
     gate.awaitArrival();
     system.time().advance(Duration.ofSeconds(4));
@@ -133,58 +113,15 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
-  @Tag("D-3")
-  void deferredRequestStillLimitsInnerAsks() {
+  @Tag("D-2")
+  void longerTimeoutOfInnerAskHolds() {
     ActorRef<Cue> inner = start("inner");
     ActorRef<Cue> outer = start("outer");
     var answer =
         outer.askAsync(
-            Cue.question(
-                (question, ctx) -> ctx.deferReply(question).reply(inner.ask(timeLeft(), AGES))),
+            Cue.question((question, ctx) -> ctx.reply(question, inner.ask(timeLeft(), AGES))),
             SECOND);
-    assertEquals("PT1S", value(answer));
-  }
-
-  @Test
-  @Tag("D-4")
-  void innerAsksAreNotLimitedAfterReply() {
-    ActorRef<Cue> inner = start("inner");
-    ActorRef<Cue> outer = start("outer");
-    CompletableFuture<String> left = new CompletableFuture<>();
-    outer.ask(
-        Cue.question(
-            (question, ctx) -> {
-              ctx.reply(question, "answered");
-              left.complete(inner.ask(timeLeft(), AGES));
-            }),
-        SECOND);
-    assertEquals(AGES.toString(), value(left));
-  }
-
-  @Test
-  @Tag("D-5")
-  void innerAskFailsAtOnceAfterAskerGaveUp() {
-    ActorRef<Cue> inner = start("inner");
-    ActorRef<Cue> outer = start("outer");
-    Gate gate = system.gate("busy");
-    CompletableFuture<AskTimeoutException> timeout = new CompletableFuture<>();
-    CompletableFuture<Optional<Duration>> left = new CompletableFuture<>();
-    var answer =
-        outer.askAsync(
-            Cue.question(
-                (question, ctx) -> {
-                  gate.pass();
-                  left.complete(ctx.timeLeft());
-                  timeout.complete(
-                      assertThrows(
-                          AskTimeoutException.class, () -> inner.ask(Cue.echo("late"), AGES)));
-                }),
-            AGES);
-    gate.awaitArrival();
-    answer.cancel(false);
-    gate.open();
-    assertEquals(Optional.of(Duration.ZERO), value(left));
-    value(timeout);
+    assertEquals(AGES.toString(), value(answer));
   }
 
   @Test

@@ -1,24 +1,21 @@
 package dev.talma.actors.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Context;
-import dev.talma.Overflow;
-import dev.talma.Restart;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Tests `keepsAskTimeouts()`, and the errors that advise it.
+/// Tests that the asks of an actor do not depend on its caller, unless it passes the caller's time on.
 @BothStyles
 class OwnAskTimeoutsTest extends StyledContract {
   private static final Duration SHORT = Duration.ofSeconds(1);
@@ -55,86 +52,50 @@ class OwnAskTimeoutsTest extends StyledContract {
     outcomes().forEach(it -> assertSays(assertInstanceOf(AskTimeoutException.class, it), parts));
   }
 
-  private void askAfterCallerHasLeft(Actor<Cue> teller) {
+  private void askAfterCallerHasLeft(Function<Context<Cue>, Duration> timeout) {
     ActorRef<Cue> account = start("account");
     Gate gate = system.gate("work");
     var reply =
-        start("teller", teller)
+        start("teller")
             .askAsync(
                 Cue.question(
                     (_, ctx) -> {
                       gate.pass();
-                      askInAllWays(account, LONG, ctx);
+                      askInAllWays(account, timeout.apply(ctx), ctx);
                     }));
     gate.awaitArrival();
     reply.cancel(true);
     gate.open();
   }
 
-  private void askBusyAccount(Actor<Cue> teller, Duration ofCaller, Duration ofTeller) {
+  private void askBusyAccount(Duration ofCaller, Duration ofTeller) {
     ActorRef<Cue> account = start("account");
     Gate _ = hold(account);
     var _ =
-        start("teller", teller)
+        start("teller")
             .askAsync(Cue.question((_, ctx) -> askInAllWays(account, ofTeller, ctx)), ofCaller);
     system.await("all asks wait", () -> account.waiting() == 3);
   }
 
   @Test
-  @Tag("D-7")
-  void asksAreSentAfterTheCallerHasLeftAndOtherSettingsKeepTheOption() {
-    askAfterCallerHasLeft(
-        puppet("teller")
-            .keepsAskTimeouts()
-            .supervised(Restart.always())
-            .bounded(9, Overflow.REJECT)
-            .stopTimeout(LONG)
-            .place(1)
-            .stopsChildrenTogether());
+  @Tag("D-2")
+  void asksAreSentAfterTheCallerHasLeft() {
+    askAfterCallerHasLeft(_ -> LONG);
     assertEquals(List.of("done", "done", "done"), outcomes());
   }
 
   @Test
-  @Tag("D-7")
+  @Tag("D-2")
   void asksTimeOutAtTheirOwnTimeouts() {
-    askBusyAccount(puppet("teller").keepsAskTimeouts(), SHORT, LONG);
+    askBusyAccount(SHORT, LONG);
     system.time().advance(LONG);
     assertTimeoutsSay("within 30 s", "a longer timeout");
   }
 
   @Test
-  @Tag("D-7")
-  void requestThatWasAbandonedInTheMailboxIsStillSkipped() {
-    ActorRef<Cue> teller = start("teller", puppet("teller").keepsAskTimeouts());
-    Gate gate = hold(teller);
-    teller.askAsync(Cue.question((_, _) -> blocking.complete("handled"))).cancel(true);
-    gate.open();
-    settled(teller);
-    assertFalse(blocking.isDone());
-  }
-
-  @Test
-  @Tag("D-7")
-  void errorOfAnAskThatWasNotSentNamesTheCallerAndTheOption() {
-    askAfterCallerHasLeft(puppet("teller"));
-    assertTimeoutsSay(
-        "was not sent", "the caller that asked contract:/teller", "keepsAskTimeouts()");
-  }
-
-  @Test
-  @Tag("D-7")
-  void errorOfAnInheritedDeadlineNamesTheCallerAndTheOption() {
-    askBusyAccount(puppet("teller"), SHORT, LONG);
-    system.time().advance(SHORT);
-    assertTimeoutsSay("deadline of the caller that asked contract:/teller", "keepsAskTimeouts()");
-    assertFalse(outcomes().toString().contains("a longer timeout"));
-  }
-
-  @Test
-  @Tag("D-7")
-  void errorOfAShorterOwnTimeoutDoesNotBlameTheCaller() {
-    askBusyAccount(puppet("teller"), LONG, SHORT);
-    system.time().advance(SHORT);
-    assertTimeoutsSay("within 1 s", "a longer timeout");
+  @Tag("D-5")
+  void asksWithTheTimeOfACallerThatHasLeftAreNotSent() {
+    askAfterCallerHasLeft(ctx -> ctx.timeLeft().orElseThrow());
+    assertTimeoutsSay("was not sent to contract:/account", "has given up");
   }
 }

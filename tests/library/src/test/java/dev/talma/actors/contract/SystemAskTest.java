@@ -198,7 +198,7 @@ class SystemAskTest extends SystemContract {
 
   @Test
   @Tag("Y-5")
-  void timeOfAskerLimitsInnerAsks() {
+  void timeOfASystemAskerCanBePassedOn() {
     ActorRef<Cue> actor = startHeeding("actor");
     ActorRef<Cue> inner = startHeeding("inner");
     Gate gate = hold(inner);
@@ -211,7 +211,9 @@ class SystemAskTest extends SystemContract {
             Whisper.question(
                 (_, ctx) -> {
                   left.complete(ctx.timeLeft());
-                  asked.complete(SystemMessages.askAsync(inner, Whisper.echo("late"), AGES));
+                  asked.complete(
+                      SystemMessages.askAsync(
+                          inner, Whisper.echo("late"), ctx.timeLeft().orElseThrow()));
                   waits.pass();
                 }),
             Duration.ofSeconds(7));
@@ -226,7 +228,7 @@ class SystemAskTest extends SystemContract {
 
   @Test
   @Tag("Y-5")
-  void systemAskIsLimitedByDeadlineOfCurrentRequest() {
+  void systemAskKeepsItsOwnTimeout() {
     ActorRef<Cue> outer = start("outer");
     ActorRef<Cue> inner = startHeeding("inner");
     Whisper.Question timeLeft =
@@ -236,7 +238,7 @@ class SystemAskTest extends SystemContract {
                     .replySystem(question, ctx.timeLeft().orElseThrow().toString()));
     Cue.Question question =
         Cue.question((asked, ctx) -> ctx.reply(asked, SystemMessages.ask(inner, timeLeft, AGES)));
-    assertEquals("PT7S", outer.ask(question, Duration.ofSeconds(7)));
+    assertEquals(AGES.toString(), outer.ask(question, Duration.ofSeconds(7)));
     CompletableFuture<Optional<Duration>> sent = new CompletableFuture<>();
     SystemMessages.send(inner, Whisper.act(ctx -> sent.complete(ctx.timeLeft())));
     assertEquals(Optional.empty(), value(sent));
