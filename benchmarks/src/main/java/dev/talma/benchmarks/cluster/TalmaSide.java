@@ -24,7 +24,7 @@ final class TalmaSide {
   private static final String SERVER = "server";
 
   private static final ActorType<ToSink> SINK =
-      ActorType.of("sink", ToSink.class, () -> Actor.handler(Sink::new));
+      ActorType.of("sink", ToSink.class, () -> Actor.handler(Sink::new)).withConstantInitialState();
 
   private TalmaSide() {}
 

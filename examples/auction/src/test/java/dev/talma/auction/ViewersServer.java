@@ -52,7 +52,8 @@ class ViewersServer {
 
   @Bean
   static ActorType<Ticker> ticker() {
-    return ActorType.of("ticker", Ticker.class, () -> Actor.handler(() -> ViewersServer::handle));
+    return ActorType.of("ticker", Ticker.class, () -> Actor.handler(() -> ViewersServer::handle))
+        .withConstantInitialState();
   }
 
   private static void handle(Ticker message, Context<Ticker> ctx) {

@@ -191,7 +191,7 @@ class ChangedTypesTest {
     Cluster older = join("a", s -> s.withTypes(OLD));
     deposit(older, 1);
     assertRefused(
-        ActorType.of("account", Chat.class, Chat::room),
+        ActorType.of("account", Chat.class, Chat::room).withConstantInitialState(),
         "The protocol of the actor type \"account\" is " + Chat.class.getName());
     deposit(older, 2);
   }

@@ -64,7 +64,7 @@ sealed interface Chat {
     record Boom() implements Heard {}
   }
 
-  ActorType<Chat> ROOM = ActorType.of("room", Chat.class, Chat::room);
+  ActorType<Chat> ROOM = ActorType.of("room", Chat.class, Chat::room).withConstantInitialState();
 
   private static Actor<Object> answering(ReplyTo<String> asker, Duration after) {
     return (mailbox, ctx) -> {

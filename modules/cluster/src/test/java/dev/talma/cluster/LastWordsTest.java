@@ -49,7 +49,9 @@ class LastWordsTest {
   }
 
   static final ActorType<Post> POST =
-      ActorType.of("post", Post.class, LastWordsTest::post).withRole("stays");
+      ActorType.of("post", Post.class, LastWordsTest::post)
+          .withConstantInitialState()
+          .withRole("stays");
 
   static Actor<Post> post() {
     return (mailbox, ctx) -> {

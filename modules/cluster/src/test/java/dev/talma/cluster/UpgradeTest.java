@@ -53,11 +53,16 @@ class UpgradeTest {
   }
 
   static final ActorType<Fresh> FRESH =
-      ActorType.of("fresh", Fresh.class, () -> (mailbox, _) -> mailbox.forEach(_ -> {}));
-  static final ActorType<Talk> OLD = ActorType.of("old", Talk.class, UpgradeTest::talk);
-  static final ActorType<Talk> NEW = ActorType.of("new", Talk.class, UpgradeTest::talk);
+      ActorType.of("fresh", Fresh.class, () -> (mailbox, _) -> mailbox.forEach(_ -> {}))
+          .withConstantInitialState();
+  static final ActorType<Talk> OLD =
+      ActorType.of("old", Talk.class, UpgradeTest::talk).withConstantInitialState();
+  static final ActorType<Talk> NEW =
+      ActorType.of("new", Talk.class, UpgradeTest::talk).withConstantInitialState();
   static final ActorType<Talk> BACK =
-      ActorType.of("back", Talk.class, UpgradeTest::talk).withRole("back");
+      ActorType.of("back", Talk.class, UpgradeTest::talk)
+          .withConstantInitialState()
+          .withRole("back");
 
   static Actor<Talk> talk() {
     return (mailbox, ctx) -> {

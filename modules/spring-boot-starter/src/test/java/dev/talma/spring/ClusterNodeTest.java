@@ -23,6 +23,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class ClusterNodeTest {
+  private static final ActorType<Device> DEVICE = Device.type().withConstantInitialState();
+
   private final ApplicationContextRunner runner =
       new ApplicationContextRunner()
           .withConfiguration(
@@ -31,7 +33,7 @@ class ClusterNodeTest {
                   TalmaHealthAutoConfiguration.class,
                   Boot3HealthAutoConfiguration.class,
                   SslAutoConfiguration.class))
-          .withBean("device", ActorType.class, Device::type);
+          .withBean("device", ActorType.class, () -> DEVICE);
 
   @Test
   @Tag("long")
@@ -39,11 +41,7 @@ class ClusterNodeTest {
     Tls tls = Certificates.create(folder, List.of(Certificates.Node.parse("nodes"))).getFirst();
     try (Cluster first =
         Cluster.join(
-            c ->
-                c.withNode("first")
-                    .withTls(tls)
-                    .withTiming(Timing.local())
-                    .withTypes(Device.type()))) {
+            c -> c.withNode("first").withTls(tls).withTiming(Timing.local()).withTypes(DEVICE))) {
       runner
           .withPropertyValues(
               "talma.cluster.node=second",
@@ -90,8 +88,7 @@ class ClusterNodeTest {
   @Tag("long")
   void clientReachesActorsOfMember() {
     try (Cluster member =
-        Cluster.join(
-            c -> c.withNode("member").withTiming(Timing.local()).withTypes(Device.type()))) {
+        Cluster.join(c -> c.withNode("member").withTiming(Timing.local()).withTypes(DEVICE))) {
       runner
           .withPropertyValues(
               "talma.cluster.client=yes",

@@ -21,8 +21,9 @@ import java.util.List;
 /// a higher token than the leaders before it, so the journal can refuse late messages of a former
 /// leader.
 ///
-/// In a cluster: the journal is a named actor on the only node with its role. If several nodes
-/// have that role, add `withState(Log.class)` on all nodes at once, and `durable()` for a kill.
+/// In a cluster: the journal is a named actor on the only node with its role, and begins empty
+/// with that node. If several nodes have that role, replace `withConstantInitialState()` by
+/// `withState(Log.class)` on all nodes at once, and add `durable()` for a kill.
 public final class LeaderElection {
   /// The role of the nodes that can be the leader.
   public static final String CANDIDATE = "candidate";
@@ -59,6 +60,7 @@ public final class LeaderElection {
   /// The type of the journal. The example has only one journal, named `work`.
   public static final ActorType<Journal> JOURNAL =
       ActorType.of("journal", Journal.class, () -> journal().supervised(Supervision.resume()))
+          .withConstantInitialState()
           .withRole("journal");
 
   static Actor<Journal> journal() {

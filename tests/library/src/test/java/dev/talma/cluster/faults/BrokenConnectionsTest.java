@@ -126,6 +126,7 @@ class BrokenConnectionsTest {
                 "finder",
                 Find.class,
                 () -> Actor.handler(() -> (msg, ctx) -> ctx.reply(msg, spawned.get())))
+            .withConstantInitialState()
             .withRole("log");
     try (var nodes = new ProxiedNodes(s -> s.withTypes(finder).withTiming(Timing.wan()))) {
       spawned.set(

@@ -61,6 +61,7 @@ class WaitingMessagesTest {
                       ctx.reply(items, sum);
                     }
                   })
+          .withConstantInitialState()
           .withRole("first");
 
   private static ProxiedNodes justJoined() {
@@ -119,15 +120,16 @@ class WaitingMessagesTest {
     var free = new CountDownLatch(1);
     ActorType<Text> busy =
         ActorType.of(
-            "busy",
-            Text.class,
-            () ->
-                (mailbox, ctx) -> {
-                  for (Text text : mailbox) {
-                    free.await();
-                    ctx.reply(text, text.text());
-                  }
-                });
+                "busy",
+                Text.class,
+                () ->
+                    (mailbox, ctx) -> {
+                      for (Text text : mailbox) {
+                        free.await();
+                        ctx.reply(text, text.text());
+                      }
+                    })
+            .withConstantInitialState();
     try (var cluster =
             DevelopmentCluster.start(
                 2, s -> s.withTypes(busy).withOutbound(Outbound.defaults().withFrames(1000)));
@@ -162,7 +164,9 @@ class WaitingMessagesTest {
   void messagesThatWaitForABusyActorTakeLittleMemory() throws Exception {
     var free = new CountDownLatch(1);
     ActorType<Text> busy =
-        ActorType.of("busy", Text.class, () -> (mailbox, ctx) -> free.await()).withRole("busy");
+        ActorType.of("busy", Text.class, () -> (mailbox, ctx) -> free.await())
+            .withConstantInitialState()
+            .withRole("busy");
     try (var nodes = new ProxiedNodes(s -> s.withTypes(busy).withOutbound(SMALL));
         Closeable _ = free::countDown) {
       Cluster _ = nodes.join("busy", s -> s.withRoles("busy"));
@@ -198,6 +202,7 @@ class WaitingMessagesTest {
                         replied.countDown();
                       }
                     })
+            .withConstantInitialState()
             .withRole("library");
     try (var nodes =
         new ProxiedNodes(s -> s.withTypes(library).withOutbound(SMALL).withTiming(Timing.wan()))) {

@@ -37,7 +37,8 @@ class ClusterLogTest {
   }
 
   private static <M> ActorType<M> type(Class<M> protocol) {
-    return ActorType.of("account", protocol, () -> Actor.handler(() -> (_, _) -> {}));
+    return ActorType.of("account", protocol, () -> Actor.handler(() -> (_, _) -> {}))
+        .withConstantInitialState();
   }
 
   private static Cluster node(String name, UnaryOperator<ClusterSettings> settings) {
@@ -166,7 +167,8 @@ class ClusterLogTest {
                   busy.countDown();
                   end.await();
                 });
-    ActorType<Account> type = ActorType.of("busy", Account.class, () -> works);
+    ActorType<Account> type =
+        ActorType.of("busy", Account.class, () -> works).withConstantInitialState();
     UnaryOperator<ClusterSettings> settings =
         s -> s.withTypes(type).withLeaveTimeout(Duration.ofMillis(200));
     try (var log = new LoggedErrors("dev.talma.cluster", Level.INFO);
