@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.plumbing.SystemMessage;
 import dev.talma.remote.AskFailure;
 import dev.talma.streams.Subscribe;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A trial move ends the run and begins the next one in the same cell. So the mailbox and the
 /// monitors of other actors remain, just as they survive a real move. The next run gets what a real
-/// move carries: a copy of the state that has passed the codec, and the timers with a key.
+/// move carries: a copy of the state that has passed the codec, the timers with a key, and the timeouts.
 ///
 /// A real move starts its actor on a node that continues to run. So a system completes the trial moves
 /// that have begun before it shuts down, and begins no more. Each system has one object for this.
@@ -76,6 +77,14 @@ final class HandoffSimulatorForTests {
     return has != null && has.isOnTrial();
   }
 
+  /// {@return the time since the last trial move; zero without trial moves} A test may advance its clock
+  /// during a trial move, which must not delay a timer.
+  static long nanosSinceMove(ActorRuntime<?> cell) {
+    return isFor(cell) && cell.system.extension().isEmpty()
+        ? cell.system.time().nanoTime() - cell.resources().handoff().trialMovedAt
+        : 0;
+  }
+
   /// Whether a run ends for a trial move.
   static boolean isReason(@Nullable ExitReason reason) {
     return reason == REASON;
@@ -111,6 +120,7 @@ final class HandoffSimulatorForTests {
     }
     return handled.isCounted()
         && !(handled.message instanceof MovedTimer)
+        && !HandoffTimeouts.isMoved(handled.message)
         && !(handled.message instanceof Subscribe) // each move causes the next subscription
         && handled.sender != cell
         && !(handled.sender instanceof ActorCell<?> sender && cell.owns(sender));
@@ -121,7 +131,7 @@ final class HandoffSimulatorForTests {
   static void prepareNextRun(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
     Object state = has.stateToLeave();
-    List<MovedTimer<?>> timers = TimersByKey.moving(has);
+    List<SystemMessage> timers = HandoffTimeouts.withTimers(cell, has);
     has.handoff().trialMovedAt = cell.system.time().nanoTime();
     has.endRun(new AskFailure.Stopped(cell, REASON));
     has.stateSource = null;

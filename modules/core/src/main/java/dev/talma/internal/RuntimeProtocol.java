@@ -26,6 +26,8 @@ public final class RuntimeProtocol implements SystemProtocol {
         RepeatableRequest.class,
         WaitProbe.class,
         ProgressProbe.class,
-        MovedTimer.class);
+        MovedTimer.class,
+        MovedTimeout.class,
+        MovedTimeout.WithMessage.class);
   }
 }

@@ -31,7 +31,7 @@
 /// | the system | [LocalSystem] | `LocalSystem`, `System*`, `ClassInitializer` |
 /// | shutdown | [ShutdownWaiter], [ShutdownOrder] | `Shutdown*` |
 /// | metrics and traces | [Telemetry] | `Telemetry*` |
-/// | messages between nodes | [RuntimeProtocol] | `RuntimeProtocol`, `*Probe`, `CastDelivery`, `Delivery`, `InboxFilled`, `MovedTimer`, `RepeatableRequest`, `RetryParked`, `TopicMessages`, `WakeUp` |
+/// | messages between nodes | [RuntimeProtocol] | `RuntimeProtocol`, `*Probe`, `CastDelivery`, `Delivery`, `InboxFilled`, `MovedTime*`, `RepeatableRequest`, `RetryParked`, `TopicMessages`, `WakeUp` |
 ///
 /// ## The life of an actor
 ///

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// A queue of messages and events that a server handles before it takes the next message from its
@@ -56,6 +57,21 @@ final class PendingEvents<M> {
   /// {@return the number of messages and events, including postponed messages and events}
   int size() {
     return inserted.size() + zeroTimeouts.size() + arrived.size() + postponed.size();
+  }
+
+  /// Gives the key and the content of each timeout whose event is in this queue to a function.
+  void forEachTimeout(BiConsumer<TimeoutKey, Object> action) {
+    for (var events : List.of(postponed, inserted, zeroTimeouts.values(), arrived)) {
+      for (Object event : events) {
+        switch (event) {
+          case Event.StateTimeout<?>(Object content) -> action.accept(TimeoutKey.STATE, content);
+          case Event.EventTimeout<?>(Object content) -> action.accept(TimeoutKey.EVENT, content);
+          case Event.Timeout<?>(Object name, Object content) ->
+              action.accept(TimeoutKey.named(name), content);
+          default -> {}
+        }
+      }
+    }
   }
 
   // --- adding

@@ -51,7 +51,7 @@ final class StoredTimeouts<M> {
         || !(isOwnName(state) || namesBeside(state).contains(timeout.name()));
   }
 
-  private static String nameOf(Object state) {
+  static String nameOf(Object state) {
     if (isOwnName(state)) {
       return state.toString();
     }

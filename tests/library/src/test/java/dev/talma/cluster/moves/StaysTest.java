@@ -283,13 +283,16 @@ class StaysTest {
     var type =
         patterns.type(
             "device",
-            ctx ->
-                ctx.onRestore(
-                    String.class,
-                    state -> {
-                      restored.complete(state);
-                      return state;
-                    }),
+            ctx -> {
+              ctx.schedule(new Event("idle"), SILENCE).cancel(); // permits the later timer
+
+              ctx.onRestore(
+                  String.class,
+                  state -> {
+                    restored.complete(state);
+                    return state;
+                  });
+            },
             (event, ctx) -> {
               switch (event) {
                 case "begin" -> ask(ctx, archive, "done");

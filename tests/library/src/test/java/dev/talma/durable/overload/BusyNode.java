@@ -60,7 +60,7 @@ final class BusyNode {
                   Actor.<Piece, Integer>stateful(
                       () -> 0,
                       (count, _, ctx) -> {
-                        work(() -> ctx.schedule(PIECE, Duration.ZERO));
+                        work(() -> ctx.timers().start("next", PIECE, Duration.ZERO));
                         return count + 1;
                       }))
           .withState(Integer.class)

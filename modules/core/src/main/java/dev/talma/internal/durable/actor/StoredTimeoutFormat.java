@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 ///
 /// The text is an array, because a reader that knows no timeouts could treat an object with unknown
 /// fields as a message of the protocol.
-final class StoredTimeoutFormat {
+public final class StoredTimeoutFormat {
   private static final Pattern TEXT =
       Pattern.compile(
           "\\[\\{\"(timeout|timeout of state)\":\"([^\"]*)\",(?:\"content\":\"([^\"]*)\"|\"message\":(.*))}]",
@@ -56,11 +56,21 @@ final class StoredTimeoutFormat {
                 : "\"content\":\"" + writeValue(content, "content", actor) + "\"");
   }
 
-  private static String writeValue(Object value, String role, DurableActorDependencies actor) {
+  /// {@return the text of a name or a content; empty if it has none} A moving timeout uses it, too.
+  public static Optional<String> textOf(Object value) {
     if (value instanceof Enum<?> constant) {
-      return constant.getDeclaringClass().getName() + ":" + constant.name();
-    } else if (PARSERS.containsKey(value.getClass().getName())) {
-      return value.getClass().getName() + ":" + URLEncoder.encode(value.toString(), UTF_8);
+      return Optional.of(constant.getDeclaringClass().getName() + ":" + constant.name());
+    }
+    String className = value.getClass().getName();
+    return PARSERS.containsKey(className)
+        ? Optional.of(className + ":" + URLEncoder.encode(value.toString(), UTF_8))
+        : Optional.empty();
+  }
+
+  private static String writeValue(Object value, String role, DurableActorDependencies actor) {
+    Optional<String> text = textOf(value);
+    if (text.isPresent()) {
+      return text.get();
     }
     throw new IllegalArgumentException(
         "%s is durable, and cannot store a timeout whose %s is a %s, so a restart would lose that timeout. Use a String, an enum, a Long, a UUID or a Duration; a content may also be a message of the machine's protocol"
@@ -84,7 +94,10 @@ final class StoredTimeoutFormat {
                 : translator.readMessage(parts.group(4))));
   }
 
-  private static Object readValue(String text, ActorType<?> type) {
+  /// {@return the value with this [text][#textOf]}
+  ///
+  /// @throws UnreadableStateException if the current classes lack the constant of an enum
+  public static Object readValue(String text, ActorType<?> type) {
     String className = text.substring(0, text.indexOf(':'));
     String value = URLDecoder.decode(text.substring(className.length() + 1), UTF_8);
     Function<String, Object> parser = PARSERS.get(className);

@@ -1,0 +1,199 @@
+package dev.talma.cluster.moves;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.Context;
+import dev.talma.Handler;
+import dev.talma.Request;
+import dev.talma.Restart;
+import dev.talma.Supervision;
+import dev.talma.otp.CallResult;
+import dev.talma.otp.CastResult;
+import dev.talma.otp.GenServer;
+import dev.talma.otp.InitResult;
+import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Await;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Carts in a cluster that set a timer without a key for each item with a negative number.
+@Tag("C-82")
+class RejectedTimersTest {
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  sealed interface Cart {}
+
+  record Add(int items) implements Cart, Request<Cart, Integer> {}
+
+  record Price() implements Cart {}
+
+  record Expire() implements Cart {}
+
+  private final AtomicInteger expired = new AtomicInteger();
+  private final LoggedErrors log = new LoggedErrors(Level.WARN);
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  private int step(int items, Cart message, Context<Cart> ctx) {
+    if (message instanceof Expire) {
+      expired.incrementAndGet();
+    }
+    if (!(message instanceof Add add)) {
+      return items;
+    }
+    if (add.items() < 0) {
+      try {
+        ctx.schedule(new Price(), Duration.ofDays(1));
+      } catch (IllegalStateException e) {
+        throw new IllegalArgumentException("a wrapper of the program", e);
+      }
+    } else if (add.items() > 0) {
+      ctx.timers().start("expiry", new Expire(), HOUR);
+    }
+    ctx.reply(add, items + add.items());
+    return items + add.items();
+  }
+
+  private Actor<Cart> loop() {
+    return (mailbox, ctx) -> {
+      int items = ctx.saved(Integer.class).orElse(0);
+      for (Cart message : mailbox) {
+        items = step(items, message, ctx);
+        ctx.save(items);
+      }
+    };
+  }
+
+  private final class Saving implements Handler<Cart> {
+    private int items;
+
+    @Override
+    public void init(Context<Cart> ctx) {
+      items = ctx.saved(Integer.class).orElse(0);
+    }
+
+    @Override
+    public void handle(Cart message, Context<Cart> ctx) {
+      items = step(items, message, ctx);
+      ctx.save(items);
+    }
+  }
+
+  private static final class Polling extends GenServer<Cart, Integer> {
+    @Override
+    protected InitResult<Integer> init() {
+      return ok(0, continueWith(new Price()));
+    }
+
+    @Override
+    protected CastResult<Integer> handleContinue(Cart price, Integer items) {
+      ctx().schedule(price, HOUR);
+      return noReply(items);
+    }
+
+    @Override
+    protected CallResult<Integer> handleCall(Request<Cart, ?> add, Integer items) {
+      ctx().schedule(new Price(), HOUR);
+      return reply((Add) add, -1, -1);
+    }
+  }
+
+  private static ActorType<Cart> type(String name, Supplier<Actor<Cart>> code) {
+    return ActorType.of(name, Cart.class, code).withRole("worker");
+  }
+
+  @Test
+  void actorKeepsItsStateAndItsTimersAfterTheRejectionUnderEachSupervision() {
+    Map<String, Supplier<Actor<Cart>>> styles =
+        Map.of(
+            "loop", this::loop,
+            "handler", () -> Actor.handler(Saving::new),
+            "stateful", () -> Actor.<Cart, Integer>stateful(() -> 0, this::step));
+    Map<String, Supervision> supervisions =
+        Map.of(
+            "stop",
+            Supervision.stop(),
+            "restart",
+            Restart.always(),
+            "escalate",
+            Supervision.escalate());
+    List<ActorType<Cart>> types = new ArrayList<>();
+    styles.forEach(
+        (style, code) ->
+            supervisions.forEach(
+                (name, it) ->
+                    types.add(
+                        type(style + "-" + name, () -> code.get().supervised(it))
+                            .withState(Integer.class))));
+    try (var cluster = new Deploys(1, types)) {
+      for (var type : types) {
+        ActorRef<Cart> cart = cluster.caller().actor(type, "1");
+        assertEquals(2, cart.ask(new Add(2)));
+        assertThrows(AskException.class, () -> cart.ask(new Add(-1)), type::name);
+        assertEquals(2, cart.ask(new Add(0)), type::name);
+      }
+      cluster.time.advance(HOUR);
+      Await.until("each timer with a key has fired", () -> expired.get() == types.size());
+    }
+  }
+
+  @Test
+  void rejectionNamesTheActorTheMessageAndTheRemedy() {
+    var type =
+        ActorType.stateful(
+            "cart",
+            Cart.class,
+            Integer.class,
+            () -> 0,
+            (items, _, ctx) -> {
+              ctx.scheduleEvery(new Price(), HOUR);
+              return items;
+            });
+    try (var cluster = new Deploys(1, List.of(type))) {
+      var cart = cluster.caller().actor(type, "ada");
+      String text = assertThrows(AskException.class, () -> cart.ask(new Add(1))).toString();
+      for (String part : List.of("cart:ada", "for Price", "ctx.timers()")) {
+        assertTrue(text.contains(part), text);
+      }
+    }
+  }
+
+  @Test
+  void timerIsAllowedIfTheStartSchedulesItsClassOrNoStateMovesInMemory() {
+    Actor<Cart> polling =
+        (mailbox, ctx) -> {
+          ctx.schedule(new Price(), HOUR);
+          loop().run(mailbox, ctx);
+        };
+    List<ActorType<Cart>> types =
+        List.of(
+            type("polling", () -> polling).withState(Integer.class),
+            type("server", () -> GenServer.actor(Polling::new)).withState(Integer.class),
+            type("durable", this::loop).withState(Integer.class).durable(),
+            type("plain", this::loop),
+            type("empty", this::loop).withConstantInitialState());
+    try (var cluster = new Deploys(1, types)) {
+      for (var type : types) {
+        assertEquals(-1, cluster.caller().actor(type, "1").ask(new Add(-1)), type::name);
+      }
+      assertEquals(-1, cluster.caller().spawn(loop()).ask(new Add(-1)));
+    }
+  }
+}
