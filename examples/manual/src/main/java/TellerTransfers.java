@@ -2,6 +2,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Handler;
 import dev.talma.Request;
@@ -37,6 +38,10 @@ Actor<Transfer> teller() {
         ctx.reply(transfer);
       };
   return Actor.handler(Transfer.class, () -> handler).supervised(Supervision.resume());
+}
+
+long balanceOf(ActorRef<Add> account, Context<?> ctx) {
+  return account.ask(new Add(0), ctx.timeLeft().orElse(Duration.ofSeconds(5)));
 }
 
 void main() {

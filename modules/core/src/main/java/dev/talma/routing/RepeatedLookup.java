@@ -4,13 +4,12 @@ import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.plumbing.BehaviourContext;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /// A routee that a group has received as a reference by lookup, such as the child of a supervisor.
 /// When the actor that the lookup has found ends, the lookup may find its successor.
 final class RepeatedLookup<M> {
   /// A lookup may be slow, and a missing actor must not cost a lookup for each message.
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long PAUSE_NANOS = 100_000_000;
 
   private final ActorRef<M> lookup;
   private ActorRef<M> actor;
