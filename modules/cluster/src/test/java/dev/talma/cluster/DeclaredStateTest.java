@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which nodes accept a type whose actors keep their data in a local variable.
-@Tag("C-80")
 class DeclaredStateTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -41,6 +40,7 @@ class DeclaredStateTest {
   }
 
   @Test
+  @Tag("C-72")
   void nodeWithSeedsOrPostgresNamesEachUndeclaredTypeAndBothRemedies() {
     var unused =
         (DataSource)
@@ -75,6 +75,7 @@ class DeclaredStateTest {
   }
 
   @Test
+  @Tag("C-72")
   void declaredTypesJoinAndAClientNeedsNoDeclaration() {
     ActorType<Count> plain = counter("counter");
     ActorType<?>[] declared = {
@@ -93,6 +94,7 @@ class DeclaredStateTest {
   }
 
   @Test
+  @Tag("C-72")
   void developmentClusterAcceptsAnUndeclaredTypeEvenWithSeeds() {
     ActorType<Count> plain = counter("counter");
     try (var cluster =

@@ -72,7 +72,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
-  @Tag("D-1")
+  @Tag("D-3")
   void timeLeftPassesADeadlineOverTwoHops() {
     ActorRef<Cue> third = start("third");
     ActorRef<Cue> second = start("second");

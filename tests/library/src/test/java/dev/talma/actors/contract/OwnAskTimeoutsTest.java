@@ -78,7 +78,7 @@ class OwnAskTimeoutsTest extends StyledContract {
   }
 
   @Test
-  @Tag("D-2")
+  @Tag("D-4")
   void asksAreSentAfterTheCallerHasLeft() {
     askAfterCallerHasLeft(_ -> LONG);
     assertEquals(List.of("done", "done", "done"), outcomes());

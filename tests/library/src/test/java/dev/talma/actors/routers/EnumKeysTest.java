@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the routee of a key does not depend on the identity of an enum constant.
-@Tag("S-21")
 class EnumKeysTest {
   record Job(Object key) implements Request<Job, String> {}
 
@@ -67,6 +66,7 @@ class EnumKeysTest {
   }
 
   @Test
+  @Tag("S-21")
   void enumCountsByItsNameAloneAndInsideOfOtherKeys() {
     for (Month month : Month.values()) {
       assertSameWorker(month.name(), month);
@@ -75,6 +75,7 @@ class EnumKeysTest {
   }
 
   @Test
+  @Tag("S-21")
   void keyWithoutAnEnumCountsByItsHashCode() {
     for (Month month : Month.values()) {
       for (var shape : SHAPES) {
@@ -85,6 +86,7 @@ class EnumKeysTest {
   }
 
   @Test
+  @Tag("S-21")
   void equalRecordsWithTheirOwnHashCodeHaveOneWorker() {
     for (Month month : Month.values()) {
       assertSameWorker(new Mail("ada", Month.MAY), new Mail("Ada", month));

@@ -34,7 +34,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Servers and machines that move while their timeouts run.
-@Tag("C-81")
 class MovedTimeoutsTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration HALF = Duration.ofSeconds(30);
@@ -144,6 +143,7 @@ class MovedTimeoutsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("C-73")
   void timeoutsKeepTheirTimesNamesAndContentsAtTrialMoves(boolean isSessionDurable) {
     try (var system = system()) {
       ActorRef<Seat> seat = moving(system, seats);
@@ -159,6 +159,7 @@ class MovedTimeoutsTest {
   }
 
   @Test
+  @Tag("C-73")
   void changeOfTheStateCancelsAMovedTimeoutAndAPostponedOneComesAgain() {
     try (var system = system()) {
       ActorRef<Seat> seat = moving(system, seats);
@@ -176,6 +177,7 @@ class MovedTimeoutsTest {
 
   @Test
   @Tag("long")
+  @Tag("C-73")
   void timeoutsKeepTheirRemainingTimesBetweenNodes() {
     try (var cluster = new Deploys(1, List.of(seats, sessions))) {
       ActorRef<Seat> seat = cluster.caller().actor(seats, "1");
@@ -206,6 +208,7 @@ class MovedTimeoutsTest {
   }
 
   @Test
+  @Tag("C-73")
   void transitionWithATimeoutThatCannotMoveFailsAndKeepsTheMachine() {
     try (var _ = new LoggedErrors(Level.ERROR);
         var cluster = new Deploys(1, List.of(seats))) {

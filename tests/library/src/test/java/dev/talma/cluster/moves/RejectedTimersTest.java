@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Carts in a cluster that set a timer without a key for each item with a negative number.
-@Tag("C-82")
 class RejectedTimersTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
@@ -120,6 +119,7 @@ class RejectedTimersTest {
   }
 
   @Test
+  @Tag("C-74")
   void actorKeepsItsStateAndItsTimersAfterTheRejectionUnderEachSupervision() {
     Map<String, Supplier<Actor<Cart>>> styles =
         Map.of(
@@ -155,6 +155,7 @@ class RejectedTimersTest {
   }
 
   @Test
+  @Tag("C-74")
   void rejectionNamesTheActorTheMessageAndTheRemedy() {
     var type =
         ActorType.stateful(
@@ -176,6 +177,7 @@ class RejectedTimersTest {
   }
 
   @Test
+  @Tag("C-74")
   void timerIsAllowedIfTheStartSchedulesItsClassOrNoStateMovesInMemory() {
     Actor<Cart> polling =
         (mailbox, ctx) -> {

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Servers and machines that count records, and save a count of zero when they have flushed them.
-@Tag("GS-31")
 class SaveInCleanUpTest {
   /// The reply is the number of records that are not flushed.
   record Add(int records) implements Request<Add, Integer> {}
@@ -102,6 +101,7 @@ class SaveInCleanUpTest {
   }
 
   @Test
+  @Tag("GS-31")
   void saveCountsAtATrialMove() {
     for (var type : types("")) {
       ActorRef<Add> meter = system.actor(type.withTrialMoves(), "1");
@@ -110,6 +110,7 @@ class SaveInCleanUpTest {
   }
 
   @Test
+  @Tag("GS-31")
   void saveIsStoredAtAStopButNotAfterACrash() {
     for (var type : types("")) {
       ActorRef<Add> meter = system.actor(type.durable(), "1");
@@ -122,6 +123,7 @@ class SaveInCleanUpTest {
   }
 
   @Test
+  @Tag("GS-31")
   void machineThatSavesOnlyItsDataKeepsItsState() {
     ActorRef<Add> moving = system.actor(machine("moving", _ -> 0).withTrialMoves(), "1");
     assertEquals(List.of(5, 6), List.of(moving.ask(new Add(5)), moving.ask(new Add(1))));
@@ -133,6 +135,7 @@ class SaveInCleanUpTest {
 
   @Test
   @Tag("long")
+  @Tag("GS-31")
   void saveCountsAtAMoveToAnotherNode() {
     var types = new ArrayList<>(types(""));
     types("durable-").forEach(it -> types.add(it.durable()));

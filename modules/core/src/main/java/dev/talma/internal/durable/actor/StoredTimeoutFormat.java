@@ -1,21 +1,11 @@
 package dev.talma.internal.durable.actor;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.talma.ActorType;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.support.TimeoutValueFormat;
 import dev.talma.plumbing.StoredTimeout;
-import java.math.BigDecimal;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,23 +14,11 @@ import java.util.regex.Pattern;
 ///
 /// The text is an array, because a reader that knows no timeouts could treat an object with unknown
 /// fields as a message of the protocol.
-public final class StoredTimeoutFormat {
+final class StoredTimeoutFormat {
   private static final Pattern TEXT =
       Pattern.compile(
           "\\[\\{\"(timeout|timeout of state)\":\"([^\"]*)\",(?:\"content\":\"([^\"]*)\"|\"message\":(.*))}]",
           Pattern.DOTALL);
-
-  private static final Map<String, Function<String, Object>> PARSERS =
-      Map.of(
-          String.class.getName(), text -> text,
-          Integer.class.getName(), Integer::valueOf,
-          Long.class.getName(), Long::valueOf,
-          Double.class.getName(), Double::valueOf,
-          BigDecimal.class.getName(), BigDecimal::new,
-          Boolean.class.getName(), Boolean::valueOf,
-          UUID.class.getName(), UUID::fromString,
-          Duration.class.getName(), Duration::parse,
-          Instant.class.getName(), Instant::parse);
 
   private StoredTimeoutFormat() {}
 
@@ -56,19 +34,8 @@ public final class StoredTimeoutFormat {
                 : "\"content\":\"" + writeValue(content, "content", actor) + "\"");
   }
 
-  /// {@return the text of a name or a content; empty if it has none} A moving timeout uses it, too.
-  public static Optional<String> textOf(Object value) {
-    if (value instanceof Enum<?> constant) {
-      return Optional.of(constant.getDeclaringClass().getName() + ":" + constant.name());
-    }
-    String className = value.getClass().getName();
-    return PARSERS.containsKey(className)
-        ? Optional.of(className + ":" + URLEncoder.encode(value.toString(), UTF_8))
-        : Optional.empty();
-  }
-
   private static String writeValue(Object value, String role, DurableActorDependencies actor) {
-    Optional<String> text = textOf(value);
+    Optional<String> text = TimeoutValueFormat.write(value);
     if (text.isPresent()) {
       return text.get();
     }
@@ -94,27 +61,13 @@ public final class StoredTimeoutFormat {
                 : translator.readMessage(parts.group(4))));
   }
 
-  /// {@return the value with this [text][#textOf]}
-  ///
-  /// @throws UnreadableStateException if the current classes lack the constant of an enum
-  public static Object readValue(String text, ActorType<?> type) {
-    String className = text.substring(0, text.indexOf(':'));
-    String value = URLDecoder.decode(text.substring(className.length() + 1), UTF_8);
-    Function<String, Object> parser = PARSERS.get(className);
-    if (parser != null) {
-      return parser.apply(value);
-    }
+  private static Object readValue(String text, ActorType<?> type) {
     try {
-      ClassLoader loader = Thread.currentThread().getContextClassLoader();
-      Object[] constants = Class.forName(className, false, loader).getEnumConstants();
-      return Arrays.stream(constants == null ? new Object[0] : constants)
-          .filter(it -> ((Enum<?>) it).name().equals(value))
-          .findAny()
-          .orElseThrow(ClassNotFoundException::new);
+      return TimeoutValueFormat.read(text);
     } catch (ClassNotFoundException missing) {
       throw new UnreadableStateException(
-          "A stored timeout of the type \"%s\" has the constant %s.%s, which the program lacks"
-              .formatted(type.name(), className, value),
+          "A stored timeout of the type \"%s\" has the constant %s, which the program lacks"
+              .formatted(type.name(), text.replace(':', '.')),
           missing);
     }
   }
