@@ -81,7 +81,7 @@ final class AcceptedWork {
     }
     // An actor that has never got a message, such as the reader of a socket, has accepted nothing.
     return actor.hasServed()
-        || actor.hasWaitingMessages()
+        || actor.mayHaveBacklog()
         || actor.runningThread() == null; // it has not begun, or does the work of the runtime
   }
 
@@ -90,10 +90,11 @@ final class AcceptedWork {
     return storage != null && DurableEffectGate.of(actor) != null && storage.isFailing();
   }
 
+  /// An ask without a deadline is a subscription.
   private static boolean awaitsReply(ActorResources has) {
     return has.isAsking()
         && has.asksOfMessages().stream()
-            .anyMatch(ask -> !ask.hasNoDeadline() && !(ask.request instanceof Poll));
+            .anyMatch(ask -> ask.timeoutNanos < PendingAsk.LONGEST_NANOS && !(ask.request instanceof Poll));
   }
 
   private static boolean isStored(Envelope message) {
@@ -107,12 +108,16 @@ final class AcceptedWork {
   }
 
   private static boolean hasWaiting(ActorRuntime<?> actor) {
+    // The checks follow the way of a message.
+    if (actor.inbox.has(AcceptedWork::isAccepted) || actor.inbox.isTaking()) {
+      return true;
+    }
     for (Envelope each = actor.front; each != null; each = each.next) {
       if (isAccepted(each)) {
         return true;
       }
     }
-    return actor.inbox.has(AcceptedWork::isAccepted);
+    return false;
   }
 
   /// {@return a number that changes when an actor has handled a message that is no timer} It is

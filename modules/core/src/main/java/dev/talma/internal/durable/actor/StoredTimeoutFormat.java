@@ -1,21 +1,11 @@
 package dev.talma.internal.durable.actor;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.talma.ActorType;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.support.TimeoutValueFormat;
 import dev.talma.plumbing.StoredTimeout;
-import java.math.BigDecimal;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,18 +19,6 @@ final class StoredTimeoutFormat {
       Pattern.compile(
           "\\[\\{\"(timeout|timeout of state)\":\"([^\"]*)\",(?:\"content\":\"([^\"]*)\"|\"message\":(.*))}]",
           Pattern.DOTALL);
-
-  private static final Map<String, Function<String, Object>> PARSERS =
-      Map.of(
-          String.class.getName(), text -> text,
-          Integer.class.getName(), Integer::valueOf,
-          Long.class.getName(), Long::valueOf,
-          Double.class.getName(), Double::valueOf,
-          BigDecimal.class.getName(), BigDecimal::new,
-          Boolean.class.getName(), Boolean::valueOf,
-          UUID.class.getName(), UUID::fromString,
-          Duration.class.getName(), Duration::parse,
-          Instant.class.getName(), Instant::parse);
 
   private StoredTimeoutFormat() {}
 
@@ -57,10 +35,9 @@ final class StoredTimeoutFormat {
   }
 
   private static String writeValue(Object value, String role, DurableActorDependencies actor) {
-    if (value instanceof Enum<?> constant) {
-      return constant.getDeclaringClass().getName() + ":" + constant.name();
-    } else if (PARSERS.containsKey(value.getClass().getName())) {
-      return value.getClass().getName() + ":" + URLEncoder.encode(value.toString(), UTF_8);
+    Optional<String> text = TimeoutValueFormat.write(value);
+    if (text.isPresent()) {
+      return text.get();
     }
     throw new IllegalArgumentException(
         "%s is durable, and cannot store a timeout whose %s is a %s, so a restart would lose that timeout. Use a String, an enum, a Long, a UUID or a Duration; a content may also be a message of the machine's protocol"
@@ -85,23 +62,12 @@ final class StoredTimeoutFormat {
   }
 
   private static Object readValue(String text, ActorType<?> type) {
-    String className = text.substring(0, text.indexOf(':'));
-    String value = URLDecoder.decode(text.substring(className.length() + 1), UTF_8);
-    Function<String, Object> parser = PARSERS.get(className);
-    if (parser != null) {
-      return parser.apply(value);
-    }
     try {
-      ClassLoader loader = Thread.currentThread().getContextClassLoader();
-      Object[] constants = Class.forName(className, false, loader).getEnumConstants();
-      return Arrays.stream(constants == null ? new Object[0] : constants)
-          .filter(it -> ((Enum<?>) it).name().equals(value))
-          .findAny()
-          .orElseThrow(ClassNotFoundException::new);
+      return TimeoutValueFormat.read(text);
     } catch (ClassNotFoundException missing) {
       throw new UnreadableStateException(
-          "A stored timeout of the type \"%s\" has the constant %s.%s, which the program lacks"
-              .formatted(type.name(), className, value),
+          "A stored timeout of the type \"%s\" has the constant %s, which the program lacks"
+              .formatted(type.name(), text.replace(':', '.')),
           missing);
     }
   }
