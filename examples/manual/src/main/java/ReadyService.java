@@ -19,7 +19,6 @@ void main() throws Exception {
               c.withClusterName("shop-production")
                   .withNode("shop-1") // register your types with withTypes(...)
                   .withPostgres(database)
-                  .withLeaveTimeout(Duration.ofSeconds(30)) // outlasts a short outage
                   .withSystem(s -> s.withStore(Stores.postgres(database))));
   addProbesAndShutdown(web, node);
   web.start(); // add your own routes before this call

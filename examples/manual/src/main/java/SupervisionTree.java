@@ -6,8 +6,13 @@ import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.Supervision;
+import dev.talma.otp.CastResult;
+import dev.talma.otp.GenServer;
+import dev.talma.otp.InitResult;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 record Add(String number) implements Request<Add, Integer> {}
 
@@ -33,6 +38,33 @@ Actor<Add> loopingAdder() {
       }
     }
   };
+}
+
+static void write(String key, List<String> rows) {
+  IO.println(key + ": " + rows);
+}
+
+record Pending(long batch, List<String> rows) {}
+
+final class Exporter extends GenServer<String, Pending> {
+  @Override
+  protected InitResult<Pending> init() {
+    return ok(new Pending(1, List.of()));
+  }
+
+  @Override
+  protected CastResult<Pending> handleCast(String row, Pending pending) {
+    var rows = Stream.concat(pending.rows().stream(), Stream.of(row)).toList();
+    return noReply(new Pending(pending.batch(), rows));
+  }
+
+  @Override
+  protected void terminate(ExitReason reason, Pending pending) {
+    if (!(reason instanceof ExitReason.Crashed) && !pending.rows().isEmpty()) {
+      write(self().path() + "/" + pending.batch(), pending.rows()); // your call, with its key
+      ctx().save(new Pending(pending.batch() + 1, List.of()));
+    }
+  }
 }
 
 record Ended(ExitReason reason) {}

@@ -36,7 +36,9 @@ public interface Mailbox<M> extends Iterable<M> {
   ///   the messages that were sent before the stop. Do not catch this exception
   <T> T receive(Function<? super M, Selection<T>> selector);
 
-  /// As [#receive(Function)], but with a timeout.
+  /// As [#receive(Function)], but with a timeout. In the middle of a message of the loop, a stop waits for
+  /// this call if the timeout ends within four fifths of the stop timeout, and no earlier receive of that
+  /// message has timed out.
   ///
   /// @param selector decides whether to take a message
   /// @param timeout the longest wait; with zero, the call looks only at the waiting messages
@@ -87,7 +89,8 @@ public interface Mailbox<M> extends Iterable<M> {
   /// {@return the next message; empty after the timeout}
   ///
   /// @param timeout the longest wait; with zero, the call looks only at the waiting messages
-  /// @throws ActorStoppingException as for [#take()]
+  /// @throws ActorStoppingException as for [#take()], unless the stop
+  ///   [waits for this call][#receive(Function, Duration)]
   default Optional<M> poll(Duration timeout) {
     return receive(Selection::take, timeout);
   }

@@ -9,7 +9,6 @@ import dev.talma.store.Stores;
 import dev.talma.workflow.WorkflowType;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 
 final class Main {
   static void main(String[] args) throws Exception { // a JDBC URL, the node's name, an HTTP port
@@ -32,7 +31,6 @@ final class Main {
                 c.withClusterName("tickets-dev")
                     .withNode(args[1])
                     .withPostgres(pool) // keeps the members
-                    .withLeaveTimeout(Duration.ofSeconds(30))
                     .withSystem(s -> s.withStore(Stores.postgres(pool))) // keeps the states
                     .withTypes(
                         Show.TYPE,

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.talma.cluster.ClusterSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
@@ -14,24 +13,11 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The manual's Kubernetes manifest, in Fabric8's model of the Kubernetes API.
 record Manifest(Deployment deployment, PodDisruptionBudget budget, Service service) {
   static String text() throws IOException {
     return Files.readString(Path.of("kubernetes.yaml"));
-  }
-
-  /// {@return the leave timeout of the skeleton, which the grace period has to fit}
-  static Duration leaveTimeout() throws IOException {
-    Matcher call =
-        Pattern.compile("withLeaveTimeout\\(Duration.ofSeconds\\((\\d+)\\)")
-            .matcher(Files.readString(Path.of("src/main/java/ReadyService.java")));
-    return call.find()
-        ? Duration.ofSeconds(Long.parseLong(call.group(1)))
-        : ClusterSettings.defaults().leaveTimeout();
   }
 
   /// Rejects unknown and repeated fields, and values of a wrong type.

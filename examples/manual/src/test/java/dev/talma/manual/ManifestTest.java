@@ -94,15 +94,16 @@ class ManifestTest {
   }
 
   @Test
-  void gracePeriodCoversTheSleepAndTheShutdown() throws IOException {
+  void gracePeriodCoversTheSleepAndTheShutdown() {
     var defaults = ClusterSettings.defaults();
     long sleep = manifest.container().getLifecycle().getPreStop().getSleep().getSeconds();
     long requests = 5;
     long steps = 10;
-    long actors = Manifest.leaveTimeout().plus(defaults.system().shutdownTimeout()).toSeconds();
+    long work = 5;
+    long actors = defaults.leaveTimeout().plus(defaults.system().shutdownTimeout()).toSeconds();
     long margin = 5;
     assertTrue(
         manifest.pod().getTerminationGracePeriodSeconds()
-            >= sleep + requests + steps + actors + margin);
+            >= sleep + requests + steps + work + actors + margin);
   }
 }

@@ -142,7 +142,8 @@ class RolloutTest {
       sql.execute(
           "select pg_terminate_backend(pid) from pg_stat_activity where datname = '" + name + "'");
       leaves.sigterm();
-      // The outage lasts well beyond the default, at whose end the pod would give up.
+      // The outage lasts well beyond the leave timeout, at whose end a pod without states would
+      // give up.
       Duration outage = ClusterSettings.defaults().leaveTimeout().plusSeconds(8);
       assertFalse(leaves.process.waitFor(outage), "the pod has not waited for the database");
       sql.execute("alter database " + name + " allow_connections true");

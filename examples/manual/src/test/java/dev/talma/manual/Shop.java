@@ -43,7 +43,6 @@ final class Shop {
     database.setUser("postgres");
     var carts = counters("cart");
     var wallets = counters("wallet").durable();
-    var leaveTimeout = Manifest.leaveTimeout();
     HttpServer web = HttpServer.create(new InetSocketAddress("localhost", FreePort.find()), 0);
     Cluster node =
         Cluster.join(
@@ -51,7 +50,6 @@ final class Shop {
                 c.withNode(args[0])
                     .withTiming(Timing.wan()) // the manual's advice for small pods
                     .withPostgres(database)
-                    .withLeaveTimeout(leaveTimeout)
                     .withSystem(s -> s.withStore(Stores.postgres(database)))
                     .withTypes(carts, wallets));
     applySkeleton(web, node);

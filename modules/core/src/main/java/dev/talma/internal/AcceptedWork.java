@@ -77,7 +77,8 @@ final class AcceptedWork {
     }
     if (DurableEffectGate.of(actor) != null) { // it may be between two stored messages
       return hasWaiting(actor)
-          || (actor.inbox.isAsleep() && !actor.commitHooks().has(DurableActorWaitCondition.SETTLED));
+          || (actor.inbox.isAsleep()
+              && !actor.commitHooks().has(DurableActorWaitCondition.SETTLED));
     }
     // An actor that has never got a message, such as the reader of a socket, has accepted nothing.
     return actor.hasServed()
@@ -94,7 +95,9 @@ final class AcceptedWork {
   private static boolean awaitsReply(ActorResources has) {
     return has.isAsking()
         && has.asksOfMessages().stream()
-            .anyMatch(ask -> ask.timeoutNanos < PendingAsk.LONGEST_NANOS && !(ask.request instanceof Poll));
+            .anyMatch(
+                ask ->
+                    ask.timeoutNanos < PendingAsk.LONGEST_NANOS && !(ask.request instanceof Poll));
   }
 
   private static boolean isStored(Envelope message) {

@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
-import dev.talma.internal.support.Nanos;
 import dev.talma.Cancellable;
+import dev.talma.internal.support.Nanos;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -23,6 +23,7 @@ final class Catalog {
           "NoticeScenarios",
           "OtpScenarios",
           "ReceiveScenarios",
+          "ShutdownScenarios",
           "ReplyScenarios",
           "ShutdownScenarios",
           "StreamScenarios",

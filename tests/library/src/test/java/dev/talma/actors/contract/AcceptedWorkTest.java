@@ -1,6 +1,5 @@
 package dev.talma.actors.contract;
 
-import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,42 +10,26 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
-import dev.talma.Done;
-import dev.talma.ExitReason;
 import dev.talma.Handler;
-import dev.talma.Backoff;
 import dev.talma.Restart;
-import dev.talma.Request;
-import dev.talma.Selection;
 import dev.talma.TaskResult;
-import dev.talma.cluster.Cluster;
 import dev.talma.otp.Task;
 import dev.talma.otp.TaskSupervisor;
-import dev.talma.support.JavaProcess;
 import dev.talma.support.LoggedErrors;
-import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
-import dev.talma.testkit.Gate;
-import dev.talma.testkit.TestSettings;
-import dev.talma.testkit.TestSystem;
-import java.io.BufferedReader;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests the work that `close()` lets finish before it stops any actor. Each test releases its work only
 /// when the closing thread waits for it.
@@ -100,7 +83,8 @@ class AcceptedWorkTest {
 
   @ParameterizedTest
   @EnumSource
-  void backgroundWorkOfAMessageFinishesAndItsResultIsHandled(Style style) throws InterruptedException {
+  void backgroundWorkOfAMessageFinishesAndItsResultIsHandled(Style style)
+      throws InterruptedException {
     var system = ActorSystem.create("shop");
     Handler<String> mailer =
         (text, ctx) -> {
@@ -194,14 +178,17 @@ class AcceptedWorkTest {
       try (var system = ActorSystem.create("shop", s -> s.withStopTimeout(SHORT))) {
         TaskSupervisor.start(system, "mails").start(AcceptedWorkTest::forever);
         system
-            .spawn(style.<String>of((_, ctx) -> {
-              ctx.async(AcceptedWorkTest::forever, _ -> "");
-              release.countDown();
-            }))
+            .spawn(
+                style.<String>of(
+                    (_, ctx) -> {
+                      ctx.async(AcceptedWorkTest::forever, _ -> "");
+                      release.countDown();
+                    }))
             .send("begin");
         Await.until("the work has begun", () -> release.getCount() == 0);
       }
-      log.awaitLine("WARN The system shop stops its actors, although 0 messages and 2 tasks are unfinished");
+      log.awaitLine(
+          "WARN The system shop stops its actors, although 0 messages and 2 tasks are unfinished");
     }
   }
 
@@ -259,13 +246,15 @@ class AcceptedWorkTest {
   void hungActorLeavesTimeForTheCleanUpsWithinAShutdownTimeout() {
     Duration stop = Duration.ofSeconds(2);
     try (var system =
-        ActorSystem.create("shop", s -> s.withStopTimeout(stop).withShutdownTimeout(stop.multipliedBy(2)))) {
+        ActorSystem.create(
+            "shop", s -> s.withStopTimeout(stop).withShutdownTimeout(stop.multipliedBy(2)))) {
       system.spawn(
-          (Actor<String>) (mailbox, _) -> {
-            mailbox.forEach(seen::add);
-            assertFalse(release.await(300, TimeUnit.MILLISECONDS));
-            seen.add("flushed");
-          });
+          (Actor<String>)
+              (mailbox, _) -> {
+                mailbox.forEach(seen::add);
+                assertFalse(release.await(300, TimeUnit.MILLISECONDS));
+                seen.add("flushed");
+              });
       system.spawn(Style.HANDLER.<String>of((_, _) -> forever())).send("hang");
     }
     assertEquals(List.of("flushed"), seen);

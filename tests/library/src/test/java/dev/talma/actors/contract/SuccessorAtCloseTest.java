@@ -49,7 +49,7 @@ class SuccessorAtCloseTest {
       actor.stop();
       ending.awaitArrival();
       var reply = actor.askAsync(new Ping());
-      Thread _ = Thread.ofVirtual().start(system::close);
+      system.terminate();
       Await.untilPasses(
           () -> assertThrows(SystemClosedException.class, () -> system.<Ping>spawn((_, _) -> {})));
       ending.open();
@@ -58,5 +58,23 @@ class SuccessorAtCloseTest {
       assertEquals(
           ExitReason.shutdown(), assertInstanceOf(NoProcessException.class, failure).reason());
     }
+  }
+
+  @Test
+  @Tag("CL-6")
+  void closeLetsTheSuccessorAnswer() throws InterruptedException {
+    var type = ActorType.of("slow", Ping.class, () -> Actor.handler(SlowToEnd::new));
+    var system = ActorSystem.create("test");
+    ActorRef<Ping> actor = system.actor(type, "a");
+    var first = actor.ask(new Ping());
+    actor.stop();
+    ending.awaitArrival();
+    var reply = actor.askAsync(new Ping());
+    Thread closing = Thread.ofPlatform().start(system::close);
+    Await.until("close() waits", () -> closing.getState() == Thread.State.TIMED_WAITING);
+    ending.open();
+    closing.join();
+
+    assertEquals(first, reply.join());
   }
 }

@@ -1,48 +1,28 @@
 package dev.talma.cluster.engines;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.Context;
-import dev.talma.Done;
-import dev.talma.ExitReason;
-import dev.talma.Handler;
-import dev.talma.Backoff;
-import dev.talma.Restart;
 import dev.talma.Request;
-import dev.talma.Selection;
 import dev.talma.cluster.Cluster;
-import dev.talma.otp.Task;
-import dev.talma.otp.TaskSupervisor;
+import dev.talma.cluster.Timing;
 import dev.talma.support.JavaProcess;
-import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
-import dev.talma.testkit.Gate;
-import dev.talma.testkit.TestSettings;
-import dev.talma.testkit.TestSystem;
 import java.io.BufferedReader;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -69,7 +49,14 @@ class JvmExitTest {
   private static Cluster join(String name, String url) {
     var database = new PGSimpleDataSource();
     database.setUrl(url);
-    return Cluster.join(c -> c.withNode(name).withPostgres(database).withTypes(CART));
+    database.setUser("postgres");
+    return Cluster.join(
+        c ->
+            c.withNode(name)
+                .withBind("127.0.0.1", 0)
+                .withTiming(Timing.wan())
+                .withPostgres(database)
+                .withTypes(CART));
   }
 
   private static List<Integer> addToAll(Cluster node, int more) {
@@ -84,12 +71,16 @@ class JvmExitTest {
       Cluster node = join("leaves", args[0]);
       Runnable hook =
           () -> {
-            Await.until("the carts have left", LONG, () -> node.snapshot().children().stream().noneMatch(it -> it.path().startsWith("/cart:")));
+            Await.until(
+                "the carts have left",
+                LONG,
+                () ->
+                    node.snapshot().children().stream()
+                        .noneMatch(it -> it.path().startsWith("/cart:")));
             IO.println("the hook has got " + addToAll(node, 0).stream().distinct().toList());
           };
       Runtime.getRuntime().addShutdownHook(new Thread(hook));
-      boolean _ = node.awaitMembers(2, LONG);
-      IO.println("joined");
+      IO.println(node.awaitMembers(2, LONG) ? "joined" : "alone");
       new CountDownLatch(1).await();
     }
   }

@@ -115,7 +115,8 @@ class ShutdownInOutageTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("C-91")
-  void nodeWithoutALeaveTimeoutWaitsForItsDatabaseOrItsBusyActor(boolean hasOutage) throws Exception {
+  void nodeWithoutALeaveTimeoutWaitsForItsDatabaseOrItsBusyActor(boolean hasOutage)
+      throws Exception {
     PGSimpleDataSource source = TestPostgres.newDatabase("");
     try (var log = new LoggedErrors("dev.talma.cluster", Level.WARN);
         Nodes nodes = on(source, s -> s.withTypes(type)).start(2)) {

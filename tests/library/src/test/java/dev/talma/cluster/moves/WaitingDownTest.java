@@ -1,50 +1,21 @@
 package dev.talma.cluster.moves;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
-import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
-import dev.talma.ExitReason;
-import dev.talma.Handler;
-import dev.talma.Backoff;
-import dev.talma.Restart;
 import dev.talma.Request;
-import dev.talma.Selection;
 import dev.talma.cluster.Cluster;
-import dev.talma.otp.Task;
-import dev.talma.otp.TaskSupervisor;
-import dev.talma.support.JavaProcess;
-import dev.talma.support.LoggedErrors;
-import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
-import dev.talma.testkit.TestSettings;
-import dev.talma.testkit.TestSystem;
-import java.io.BufferedReader;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /// A room monitors its member, which ends while the room is busy and has to move.
 class WaitingDownTest {
