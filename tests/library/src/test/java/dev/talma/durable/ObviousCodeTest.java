@@ -150,6 +150,7 @@ class ObviousCodeTest {
   void backgroundWorkThatStopEndsIsReported() {
     ask(voucher(() -> "code"), Voucher.WORK);
     try (LoggedErrors log = new LoggedErrors(Level.WARN)) {
+      system.terminate();
       system.close();
       assertEquals(1, log.messages().size(), log.messages()::toString);
       assertTrue(log.messages().getFirst().contains("voucher:a does not get the results of 1"));
