@@ -1,6 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.RuntimeTimers;
+import dev.talma.internal.support.VirtualThreads;
 import dev.talma.observation.ActorSnapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Finds the actors that are not idle, without a look at each idle actor.
 ///
@@ -34,6 +37,9 @@ public final class ActiveActors {
 
   /// Whether an active actor may lack its mark, so that the next look has to read the whole tree.
   private volatile boolean isIncomplete;
+
+  /// The threads from [#startCourier] that have not ended. Empty in production.
+  private final Set<Thread> couriers = ConcurrentHashMap.newKeySet(0);
 
   ActiveActors(LocalSystem system) {
     this.system = system;
@@ -104,6 +110,43 @@ public final class ActiveActors {
       }
     }
     return active;
+  }
+
+  /// Starts a thread that may give actors work, for example one that completes a future, or starts an
+  /// actor for its reminder. No actor is active meanwhile, so a test has to know of this thread. On a
+  /// test's own clock, it is recorded even before a watch begins.
+  public void startCourier(String name, Runnable task) {
+    if (!isWatched && system.time() == RuntimeTimers.SHARED) {
+      VirtualThreads.virtual(name, system.loader, task).start();
+      return;
+    }
+    Thread courier =
+        VirtualThreads.virtual(
+            name,
+            system.loader,
+            () -> {
+              try {
+                task.run();
+              } finally {
+                couriers.remove(Thread.currentThread());
+              }
+            });
+    couriers.add(courier);
+    try {
+      courier.start();
+    } catch (VirtualMachineError notStarted) {
+      couriers.remove(courier);
+      throw notStarted;
+    }
+  }
+
+  /// Whether another thread from [#startCourier] is running. One that waits does not count, because it
+  /// may wait for the test.
+  public boolean hasRunningCourier() {
+    return couriers.stream()
+        .filter(thread -> thread != Thread.currentThread())
+        .map(Thread::getState)
+        .anyMatch(state -> state != Thread.State.WAITING && state != Thread.State.TIMED_WAITING);
   }
 
   private boolean isOfProgram(ActorCell<?> actor) {

@@ -26,6 +26,11 @@ public final class ActivityWatch implements AutoCloseable {
     return actors.look().stream().map(ActorTreeSnapshots::withoutChildren).toList();
   }
 
+  /// {@return whether a thread of the runtime is about to give actors work}
+  public boolean isWorkOnItsWay() {
+    return actors.hasRunningCourier();
+  }
+
   /// Ends this watch. Call it once.
   @Override
   public void close() {

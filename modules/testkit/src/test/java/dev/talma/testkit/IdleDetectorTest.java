@@ -9,6 +9,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Backoff;
 import dev.talma.Handler;
+import dev.talma.Request;
 import dev.talma.Restart;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -204,6 +205,30 @@ class IdleDetectorTest {
       long ofOne = handled.get() / instants;
       assertTrue(ofOne > 1, "hops for each instant");
       assertEquals(LongStream.range(0, instants).map(n -> n * ofOne).boxed().toList(), seen);
+    }
+  }
+
+  /// The code that depends on a future runs on a thread that is no actor.
+  @Test
+  void settleWaitsForTheThreadsThatCompleteFutures() {
+    record Get() implements Request<Get, Integer> {}
+    try (var system = TestSystem.create("futures", TestSettings::withVirtualTime)) {
+      ActorRef<Object> counter =
+          system.spawn(Actor.handler(() -> (_, _) -> handled.incrementAndGet()));
+      for (int round = 1; round <= 1_000; round++) {
+        ActorRef<Get> brief =
+            system.spawn(
+                Actor.handler(
+                    () ->
+                        (get, ctx) -> {
+                          ctx.reply(get, 1);
+                          ctx.stop();
+                        }));
+        var _ = brief.onExit().thenAccept(counter::send);
+        var _ = brief.askAsync(new Get()).thenAccept(counter::send);
+        system.settle();
+        assertEquals(2L * round, handled.get());
+      }
     }
   }
 

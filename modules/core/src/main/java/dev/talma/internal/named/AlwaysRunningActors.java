@@ -7,7 +7,6 @@ import dev.talma.internal.ActorCell;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.ActorNames;
-import dev.talma.internal.support.VirtualThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +45,7 @@ final class AlwaysRunningActors {
   /// example in a slow factory, it looks once more afterwards.
   void lookNow() {
     if (requests.getAndIncrement() == 0) {
-      VirtualThreads.virtual("talma-always-running", system.loader, this::lookAsRequested).start();
+      system.activeActors.startCourier("talma-always-running", this::lookAsRequested);
     }
   }
 

@@ -196,7 +196,12 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
 
   @Override
   public void inBackground(String name, Runnable task) {
-    new Background(name, system, task).beginAgain();
+    new Background(() -> system.activeActors.startCourier(name, task)).beginAgain();
+  }
+
+  @Override
+  public void inBackgroundAsSearch(String name, Runnable task) {
+    new Background(() -> VirtualThreads.virtual(name, system.loader, task).start()).beginAgain();
   }
 
   @Override
@@ -236,21 +241,17 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
 
   /// A task that gets its thread as soon as there is memory for it.
   private static final class Background implements OutOfMemoryRetryQueue.Retry {
-    private final String name;
-    private final LocalSystem system;
-    private final Runnable task;
+    private final Runnable start;
     private OutOfMemoryRetryQueue.@Nullable Retry nextRetry;
 
-    Background(String name, LocalSystem system, Runnable task) {
-      this.name = name;
-      this.system = system;
-      this.task = task;
+    Background(Runnable start) {
+      this.start = start;
     }
 
     @Override
     public void beginAgain() {
       try {
-        VirtualThreads.virtual(name, system.loader, task).start();
+        start.run();
       } catch (OutOfMemoryError noThread) {
         OutOfMemoryRetryQueue.add(this);
       }

@@ -102,6 +102,12 @@ public interface SystemHost {
   /// block, and may call code of the program.
   void inBackground(String name, Runnable task);
 
+  /// As [#inBackground], for the regular searches of the store. A test that moves its clock by a year does
+  /// not wait for each of them.
+  default void inBackgroundAsSearch(String name, Runnable task) {
+    inBackground(name, task);
+  }
+
   /// {@return a new platform thread that runs no code of the program, not started}
   Thread sharedThread(String name, Runnable task);
 
