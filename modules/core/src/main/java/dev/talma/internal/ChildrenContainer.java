@@ -87,6 +87,7 @@ public final class ChildrenContainer {
     }
     actors += isActor(child) ? 1 : 0;
     additions++;
+    child.system.activeActors.mark(child); // a test that finds the child has to wait for its start
     if (unnamed != null && child.givenName == null) {
       unnamed.put(child.segment(), child);
     }
