@@ -2,7 +2,7 @@ package dev.talma;
 
 /// An ask got no reply. Each kind of failure has its own subclass, so `catch (AskException e)`
 /// catches all of them. An actor that asks itself gets a plain `AskException`. The stack trace is
-/// the stack trace of the asker. If the asked actor has thrown an exception, this exception is the
+/// the stack trace of the asker; [ActorRef#askAsync(Request)] has one exception. If the asked actor has thrown an exception, this exception is the
 /// cause.
 ///
 /// Sending a message can throw some of the subclasses, too: see [ActorRef#send(Object)].

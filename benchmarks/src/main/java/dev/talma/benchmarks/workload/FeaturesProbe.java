@@ -212,7 +212,7 @@ public final class FeaturesProbe {
         key,
         MILLISECONDS,
         () -> {
-          System.gc(); // so that each listing builds its index
+          System.gc(); // so that each listing begins without a window of names
           return Batch.of(
               () -> {
                 List<String> page = system.runningNames(rooms, "", 100);

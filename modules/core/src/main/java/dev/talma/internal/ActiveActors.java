@@ -12,6 +12,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the actors that are not idle, without a look at each idle actor.
 ///
@@ -24,16 +26,17 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ActiveActors {
   private final LocalSystem system;
 
-  /// Guards the marks. No other lock is taken under it.
-  private final Object marking = new Object();
+  /// An entry of a stack. An actor can have many.
+  private record Mark(ActorCell<?> actor, @Nullable Mark next) {}
 
-  @GuardedBy("marking")
-  private Set<ActorCell<?>> marked = newSet();
+  /// Has no lock, because a thread that waits for a lock would look idle before it has left its mark.
+  private final AtomicReference<@Nullable Mark> marks = new AtomicReference<>();
 
-  @GuardedBy("marking")
+  @GuardedBy("this")
   private int watchers;
 
   private volatile boolean isWatched;
+  private volatile boolean wasWatched;
 
   /// Whether an active actor may lack its mark, so that the next look has to read the whole tree.
   private volatile boolean isIncomplete;
@@ -45,26 +48,19 @@ public final class ActiveActors {
     this.system = system;
   }
 
-  private static Set<ActorCell<?>> newSet() {
-    return Collections.newSetFromMap(new IdentityHashMap<>(4));
-  }
-
   /// Each call needs one call of [#unwatch()].
-  public void watch() {
-    synchronized (marking) {
-      if (watchers++ == 0) {
-        isWatched = true;
-        isIncomplete = true;
-      }
+  public synchronized void watch() {
+    if (watchers++ == 0) {
+      isWatched = true;
+      wasWatched = true;
+      isIncomplete = true;
     }
   }
 
-  public void unwatch() {
-    synchronized (marking) {
-      if (--watchers == 0) {
-        isWatched = false;
-        marked.clear();
-      }
+  public synchronized void unwatch() {
+    if (--watchers == 0) {
+      isWatched = false;
+      marks.set(null);
     }
   }
 
@@ -72,33 +68,29 @@ public final class ActiveActors {
   public void mark(ActorCell<?> actor) {
     if (isWatched) {
       try {
-        add(actor);
+        push(actor);
       } catch (VirtualMachineError _) {
         isIncomplete = true;
       }
     }
   }
 
-  private void add(ActorCell<?> actor) {
-    synchronized (marking) {
-      if (watchers > 0) {
-        marked.add(actor);
-      }
-    }
+  private void push(ActorCell<?> actor) {
+    Mark _ = marks.updateAndGet(top -> new Mark(actor, top));
   }
 
   /// {@return the living actors and scopes of the program that are not idle} Call this only while you
   /// watch.
   public synchronized List<ActorCell<?>> look() {
-    Set<ActorCell<?>> empty = newSet();
-    boolean readsTree;
-    Deque<ActorCell<?>> left;
-    synchronized (marking) {
-      readsTree = isIncomplete;
+    boolean readsTree = isIncomplete;
+    if (readsTree) {
       isIncomplete = false;
-      left = new ArrayDeque<>(readsTree ? List.of(system.top()) : marked);
-      marked = empty;
     }
+    Set<ActorCell<?>> marked = Collections.newSetFromMap(new IdentityHashMap<>(4));
+    for (Mark mark = marks.getAndSet(null); mark != null; mark = mark.next) {
+      marked.add(mark.actor);
+    }
+    Deque<ActorCell<?>> left = new ArrayDeque<>(readsTree ? List.of(system.top()) : marked);
     List<ActorCell<?>> active = new ArrayList<>();
     for (ActorCell<?> actor = left.poll(); actor != null; actor = left.poll()) {
       if (readsTree) {
@@ -113,10 +105,10 @@ public final class ActiveActors {
   }
 
   /// Starts a thread that may give actors work, for example one that completes a future, or starts an
-  /// actor for its reminder. No actor is active meanwhile, so a test has to know of this thread. On a
-  /// test's own clock, it is recorded even before a watch begins.
+  /// actor for its reminder. No actor is active meanwhile, so a test has to know of this thread. It is
+  /// recorded from the first watch on, and always on a test's own clock.
   public void startCourier(String name, Runnable task) {
-    if (!isWatched && system.time() == RuntimeTimers.SHARED) {
+    if (!wasWatched && system.time() == RuntimeTimers.SHARED) {
       VirtualThreads.virtual(name, system.loader, task).start();
       return;
     }

@@ -3,7 +3,7 @@ package dev.talma.internal;
 import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.spi.TimeSource;
 
-/// Decides which calls of `askAsync` record their stack, which takes longer than the rest of an ask.
+/// Decides which calls of `askAsync` for one class of requests record their stack, which takes longer than the rest of an ask.
 /// All calls do, up to 10,000 a second, or 1,000 at once. If an ask without a stack fails,
 /// all calls of the next minute do, so the next failure shows its line.
 ///

@@ -58,6 +58,8 @@ public final class ChildrenContainer {
   @GuardedBy("this")
   private long additions;
 
+  /// The result of [#addedSince].
+  ///
   /// @param children the living children among the new ones, and perhaps older children
   /// @param additions the argument for the next call of [#addedSince]
   public record Added(List<ActorCell<?>> children, long additions) {}
@@ -217,6 +219,8 @@ public final class ChildrenContainer {
     return list;
   }
 
+  /// {@return the children that were added after some earlier ones}
+  ///
   /// @param known how many additions the caller knows; 0 at its first call
   public synchronized Added addedSince(long known) {
     long most = lastOfPlace == null ? additions - known : Long.MAX_VALUE; // then not the last ones
@@ -224,7 +228,8 @@ public final class ChildrenContainer {
     for (ActorCell<?> child = last; child != null && newest.size() < most; child = child.before) {
       newest.add(child);
     }
-    return new Added(newest, additions);
+    return new Added(
+        newest.reversed(), additions); // names often rise, and then most are rejected early
   }
 
   synchronized @Nullable ActorCell<?> last() {

@@ -38,6 +38,10 @@ final class ContextTrace implements Tracing.Trace {
   /// When an actor has begun to handle the first message of the trace, by [System#nanoTime()].
   private static final ContextKey<Long> BEGIN = ContextKey.named("talma-begin");
 
+  /// The class of a span that consists only of its ids. `isRecording()` would also be false for a recorded
+  /// span that has ended.
+  private static final Class<?> ONLY_IDS = Span.getInvalid().getClass();
+
   private final TalmaTracing tracing;
   private final Context context;
 
@@ -77,7 +81,7 @@ final class ContextTrace implements Tracing.Trace {
   private static boolean isDropped(Context context) {
     Span span = Span.fromContext(context);
     SpanContext ids = span.getSpanContext();
-    return !ids.isSampled() && !ids.isRemote() && !span.isRecording();
+    return !ids.isSampled() && !ids.isRemote() && span.getClass() == ONLY_IDS;
   }
 
   @Override

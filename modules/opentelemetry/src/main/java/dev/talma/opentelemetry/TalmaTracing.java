@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// If code with a current span sends a message, the message belongs to the trace of this span. An
 /// actor that handles such a message gets a span of its own. An ask is a span, too. All other
-/// messages make no spans. The trace also crosses timers, background work and nodes.
+/// messages make no spans, and neither do those of a span that this process has not sampled. The trace also crosses timers, background work and nodes.
 ///
 /// While an actor handles a message of a trace, SLF4J's MDC has the ids of the trace and of the
 /// span, under the keys `traceId` and `spanId`.

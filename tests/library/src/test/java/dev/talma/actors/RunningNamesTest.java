@@ -190,8 +190,8 @@ class RunningNamesTest {
           case 3 -> system.actor(HALL, name).stop();
           default ->
               assertEquals(
-                  running.tailSet(name, false).stream().limit(7).toList(),
-                  system.runningNames(ROOM, name, 7),
+                  running.tailSet(name, false).stream().limit(1 + step % 7).toList(),
+                  system.runningNames(ROOM, name, 1 + step % 7),
                   "step " + step + ", seed " + seed);
         }
       }

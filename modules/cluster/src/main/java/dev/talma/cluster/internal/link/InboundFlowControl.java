@@ -21,8 +21,13 @@ public final class InboundFlowControl {
   private static final int MANY = 1_000;
 
   /// Histories do not count against the limit. They are dropped while more bytes than this wait for
-  /// an actor, so that their memory has a limit, too.
+  /// an actor.
   private static final int MAX_BYTES_WITH_HISTORIES = 1 << 20;
+
+  /// The memory for the histories of all waiting messages from the other node.
+  private static final int MAX_BYTES_OF_HISTORIES = 16 << 20;
+
+  private final AtomicLong historyBytes = new AtomicLong();
 
   private final long limit;
   private final AtomicInteger busy;
@@ -46,21 +51,23 @@ public final class InboundFlowControl {
   /// Called on the [InboundFrameExecutor] of the other node when a message has arrived.
   ///
   /// @param bytes the size of the encoded message
+  /// @param history the size of the history that the message keeps
   /// @return a task that must be run when the message does not wait any more; if the task runs
   ///   again, nothing happens
-  Runnable arrived(RemoteTarget target, int bytes) {
+  Runnable arrived(RemoteTarget target, int bytes, int history) {
     if (backlogs.size() >= next) {
       backlogs.values().removeIf(each -> each.get() == 0);
       next = Math.max(MANY, 2 * backlogs.size());
     }
-    return backlogs.computeIfAbsent(target, Backlog::new).add(bytes + OVERHEAD);
+    return backlogs.computeIfAbsent(target, Backlog::new).add(bytes + OVERHEAD, history);
   }
 
   /// {@return whether the next message for an actor keeps its history} Called on the
   /// [InboundFrameExecutor] of the other node.
   boolean keepsHistories(RemoteTarget target) {
     Backlog backlog = backlogs.get(target);
-    return backlog == null || backlog.get() <= MAX_BYTES_WITH_HISTORIES;
+    return (backlog == null || backlog.get() <= MAX_BYTES_WITH_HISTORIES)
+        && historyBytes.get() <= MAX_BYTES_OF_HISTORIES;
   }
 
   /// The number of bytes that wait for one actor.
@@ -77,7 +84,8 @@ public final class InboundFlowControl {
       this.target = target;
     }
 
-    Runnable add(int bytes) {
+    Runnable add(int bytes, int history) {
+      countHistory(history);
       long all = addAndGet(bytes);
       if (all > bytes && all > limit / (busy.get() + 1) && end.get() < 0) {
         busy.incrementAndGet();
@@ -85,7 +93,13 @@ public final class InboundFlowControl {
         end.set(all / 2);
         check(get()); // the actor may have taken its messages meanwhile
       }
-      return new Waiting(this, bytes);
+      return new Waiting(this, bytes, history);
+    }
+
+    void countHistory(int bytes) {
+      if (bytes != 0) {
+        historyBytes.addAndGet(bytes);
+      }
     }
 
     void check(long left) {
@@ -102,9 +116,11 @@ public final class InboundFlowControl {
     private static final long serialVersionUID = 1;
 
     private final transient Backlog backlog;
+    private final int history;
 
-    Waiting(Backlog backlog, int bytes) {
+    Waiting(Backlog backlog, int bytes, int history) {
       super(bytes);
+      this.history = history;
       this.backlog = backlog;
     }
 
@@ -112,6 +128,7 @@ public final class InboundFlowControl {
     public void run() {
       int bytes = getAndSet(0);
       if (bytes > 0) {
+        backlog.countHistory(-history);
         backlog.check(backlog.addAndGet(-bytes));
       }
     }

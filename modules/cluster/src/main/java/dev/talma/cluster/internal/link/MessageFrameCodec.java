@@ -207,7 +207,9 @@ public final class MessageFrameCodec {
     if (trace.containsKey(RoutableEnvelope.HISTORY) && !link.flowControl().keepsHistories(target)) {
       trace.remove(RoutableEnvelope.HISTORY);
     }
-    Runnable taken = kind.isMessage() ? link.flowControl().arrived(target, counted) : () -> {};
+    int history = trace.getOrDefault(RoutableEnvelope.HISTORY, "").length();
+    Runnable taken =
+        kind.isMessage() ? link.flowControl().arrived(target, counted, history) : () -> {};
     return new Arrival.OfEnvelope(
         new RemoteEnvelope(kind, target, from, message, askId, reason, trace, taken),
         source,
