@@ -139,7 +139,7 @@ class AcceptedWorkTest {
               (mailbox, _) -> {
                 for (String first : mailbox) {
                   var rows = new StringBuilder(first);
-                  for (Optional<String> next; (next = mailbox.poll(SHORT)).isPresent(); ) {
+                  for (var next = mailbox.poll(SHORT); next.isPresent(); next = mailbox.poll(SHORT)) {
                     rows.append(next.get());
                   }
                   seen.add(rows.toString());

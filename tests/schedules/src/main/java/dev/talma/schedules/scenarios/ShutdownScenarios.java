@@ -36,7 +36,7 @@ public final class ShutdownScenarios {
     try (var race = new Race()) {
       List<ActorRef<Msg>> last = new ArrayList<>();
       String way = choose("send", "async", "task", "child");
-      Handler<Msg> forward =
+      Actors.Body forward =
           (message, ctx) -> {
             ActorRef<Msg> next = last.getFirst();
             if (message instanceof Note(Object number)) {
@@ -80,7 +80,7 @@ public final class ShutdownScenarios {
           (mailbox, _) -> {
             for (Msg first : mailbox) {
               List<Num> rows = new ArrayList<>(List.of((Num) first));
-              for (Optional<Msg> next; (next = mailbox.poll(window)).isPresent(); ) {
+              for (var next = mailbox.poll(window); next.isPresent(); next = mailbox.poll(window)) {
                 rows.add((Num) next.get());
               }
               written.addAll(rows);
