@@ -14,7 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param enabled Whether the actor system is a cluster node, if talma-cluster is on the class
 ///   path.
 /// @param node Name of this node, unique among the living nodes of the cluster.
-/// @param name Name of the cluster. Nodes of another cluster are refused.
+/// @param name Name of the cluster. Nodes of another cluster are refused. If not set, the name is
+///   talma, and an insecure member with seeds listens only on loopback.
 /// @param bind Address at which this node listens, as host:port. Port 0 is a free port.
 /// @param advertised Address at which other nodes reach this node, as host:port.
 /// @param engine What keeps the members and locks: the seeds, or the application's PostgreSQL.
@@ -37,7 +38,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record ClusterProperties(
     @DefaultValue("true") boolean enabled,
     @DefaultValue("node") String node,
-    @DefaultValue("talma") String name,
+    @Nullable String name,
     @DefaultValue("127.0.0.1:0") Address bind,
     @Nullable Address advertised,
     @DefaultValue("seeds") Engine engine,
@@ -78,8 +79,8 @@ record ClusterProperties(
     Timing timing =
         checks.apply(leased, PREFIX + "rejoin-interval", t -> t.withRejoinInterval(rejoinInterval));
     String[] addresses = seeds.stream().map(Address::toString).toArray(String[]::new);
-    ClusterSettings changed =
-        settings.withNode(node.strip()).withClusterName(name).withTiming(timing);
+    ClusterSettings changed = settings.withNode(node.strip()).withTiming(timing);
+    changed = name == null ? changed : changed.withClusterName(name);
     changed = checks.apply(changed, PREFIX + "bind", s -> s.withBind(bind.host(), bind.port()));
     changed = checks.apply(changed, PREFIX + "seeds", s -> s.withSeeds(addresses));
     changed =

@@ -112,6 +112,19 @@ class ClusterNodeTest {
   }
 
   @Test
+  @Tag("C-92")
+  void insecureMemberWithSeedsNeedsTheNameOfItsCluster() {
+    runner
+        .withPropertyValues(
+            "talma.cluster.insecure=true",
+            "talma.cluster.bind=0.0.0.0:0",
+            "talma.cluster.seeds=127.0.0.1:1")
+        .run(
+            context ->
+                assertThat(context).getFailure().hasStackTraceContaining("neither a name nor TLS"));
+  }
+
+  @Test
   void wrongAddressNamesItsProperty() {
     runner
         .withPropertyValues("talma.cluster.bind=8001")

@@ -136,7 +136,8 @@ record NodeOptions(
       DataSource source = dataSource(postgres.get());
       made = ExampleTypes.durable(made.withPostgres(source), Stores.postgres(source));
     }
-    return insecure ? made.withInsecure() : made;
+    // The examples have only one environment, and the tools look for this name by default.
+    return insecure ? made.withInsecure().withClusterName("talma") : made;
   }
 
   private static DataSource dataSource(String url) throws UsageException {

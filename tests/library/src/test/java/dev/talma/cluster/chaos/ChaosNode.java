@@ -93,7 +93,7 @@ final class ChaosNode {
     if (pem.length > 0) {
       return made.withTls(Tls.pem(Path.of(pem[0]), Path.of(pem[1]), Path.of(pem[2])));
     }
-    return host.startsWith("127.") ? made : made.withInsecure();
+    return host.startsWith("127.") ? made : made.withInsecure().withClusterName(made.clusterName());
   }
 
   private static int number(Map<String, String> given, String what, int unless) {

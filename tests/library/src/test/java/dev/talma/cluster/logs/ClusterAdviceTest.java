@@ -82,18 +82,6 @@ class ClusterAdviceTest {
     return Cluster.join(c -> change.apply(c.withTiming(Timing.local()).withSeeds(seed)));
   }
 
-  @Test
-  void onlyInsecureMemberWithSeedsWarnsOfDefaultName() throws IOException {
-    waitingNode(c -> c).close();
-    waitingNode(c -> c.withInsecure().withClusterName("shop-staging")).close();
-    waitingNode(c -> c.withInsecure().withClient()).close();
-    Cluster.join(c -> c.withTiming(Timing.local()).withInsecure()).close();
-    assertEquals(List.of(), log.all("default name"));
-    waitingNode(ClusterSettings::withInsecure).close();
-    assertEquals(1, log.all("default name").size());
-    assertEquals(1, log.all("stop all its nodes first").size());
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void alwaysRunningLoopIsWarnedOfItsStateOnlyAfterMessage(boolean isVisited) {

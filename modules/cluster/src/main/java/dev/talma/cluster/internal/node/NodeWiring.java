@@ -316,7 +316,6 @@ final class NodeWiring {
         new TreeSet<>(settings.roles()),
         settings.weight(),
         engineInWords());
-    warnOfDefaultName();
     membership.start(network);
     views.start(NodeReport.of(capabilities()), migration());
     // Lets the thread end with the node.
@@ -336,21 +335,6 @@ final class NodeWiring {
       var _ =
           checks.scheduleWithFixedDelay(
               expiry, 1, CertificateCheck.PERIOD_SECONDS, TimeUnit.SECONDS);
-    }
-  }
-
-  /// With PostgreSQL, the database keeps two clusters apart.
-  private void warnOfDefaultName() {
-    if (hasSeeds()
-        && !isClient()
-        && settings.isInsecure()
-        && settings.tls().isEmpty()
-        && settings.clusterName().equals(ClusterSettings.defaults().clusterName())) {
-      log.warn(
-          "This cluster has the default name and no TLS. So it merges with any such cluster that"
-              + " gets the address of one of its seeds. Give each environment its own"
-              + " withClusterName, or talma.cluster.name in Spring. To rename a running cluster,"
-              + " stop all its nodes first");
     }
   }
 
