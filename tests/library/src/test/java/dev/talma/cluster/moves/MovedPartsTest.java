@@ -569,25 +569,10 @@ class MovedPartsTest {
 
   @Test
   @Tag("C-65")
-  void heldLockAndUnsendableStateAreReportedAtTheirFirstUse() {
-    var locker =
-        ActorType.of(
-                "locker",
-                Message.class,
-                () ->
-                    Actor.<Message>handler(
-                        () ->
-                            (message, ctx) -> {
-                              var _ =
-                                  ((Cluster) ctx.system()).lock("invoices", PATIENCE).orElseThrow();
-                              ctx.save(List.of("no Integer"));
-                              ctx.reply((Begin) message, 0);
-                            }))
-            .withState(Integer.class)
-            .withRole("worker");
-    cluster = new Deploys(1, List.of(locker));
-    begin(locker);
-    assertTrue(log.next("a lock").contains("Close the lease"));
+  void unsendableStateIsReportedAtItsFirstUse() {
+    var mistyped = type("mistyped", _ -> {}, _ -> {}).withState(String.class);
+    cluster = new Deploys(1, List.of(mistyped));
+    begin(mistyped);
     assertTrue(log.next("loses its state").contains("withState"));
   }
 }

@@ -151,7 +151,7 @@ public final class NamedLeases {
   public Optional<Lease> lock(String name, Duration timeout) throws InterruptedException {
     Wish wish = await(checked(name), TimeUnit.NANOSECONDS.convert(timeout), null);
     if (wish != null) {
-      wish.holder = Gateway.holdsLock();
+      wish.holder = Gateway.holdsLock(wish::close);
     }
     return Optional.ofNullable(wish);
   }
