@@ -176,10 +176,11 @@ class MovesTest {
   void stateMovesAgainIfNewActorSavesNothing() throws Exception {
     Actor<Gate> saver =
         (mailbox, ctx) -> {
+          int saved = ctx.saved(Integer.class).orElse(0);
           for (var msg : mailbox) {
             switch (msg) {
               case Gate.Add(int n) -> ctx.save(n);
-              case Gate.Sum it -> ctx.reply(it, ctx.saved(Integer.class).orElse(0));
+              case Gate.Sum it -> ctx.reply(it, saved);
               default -> throw new IllegalStateException("not expected");
             }
           }
@@ -233,6 +234,7 @@ class MovesTest {
     record Sum(int sum) {}
     Actor<Gate> leaves =
         (mailbox, ctx) -> {
+          var _ = ctx.saved(Sum.class);
           for (var msg : mailbox) {
             if (msg instanceof Gate.Host it) {
               ctx.reply(it, ctx.system().name());
@@ -323,6 +325,7 @@ class MovesTest {
     BlockingQueue<String> starts = new LinkedBlockingQueue<>();
     Actor<Gate> carrier =
         (mailbox, ctx) -> {
+          var _ = ctx.saved(Load.class);
           for (var msg : mailbox) {
             ctx.reply((Gate.Host) msg, ctx.system().name());
           }

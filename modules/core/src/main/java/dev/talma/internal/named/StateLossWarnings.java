@@ -8,12 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Warns of loops and handlers in memory that lose their state when they move. Each warning appears
+/// Warns of loops and handlers in memory that lose their state when they move. The warning appears
 /// once for each type. Only the receiver of the actor may call the methods.
 public final class StateLossWarnings {
   private final NamedActorRegistry actors;
   private final Set<String> unsaved = ConcurrentHashMap.newKeySet();
-  private final Set<String> unread = ConcurrentHashMap.newKeySet();
 
   StateLossWarnings(NamedActorRegistry actors) {
     this.actors = actors;
@@ -35,13 +34,6 @@ public final class StateLossWarnings {
     return !type.isDurable()
         && !type.hasConstantInitialState()
         && (type.state().isPresent() || type.alwaysRunning().isEmpty());
-  }
-
-  /// Called when an actor saves a state, but has not read the state that has moved with it.
-  public void replaces(ActorRuntime<?> cell) {
-    typeOf(cell)
-        .filter(type -> unread.add(type.name()))
-        .ifPresent(_ -> RuntimeLog.logMovedStateUnread(cell));
   }
 
   private Optional<ActorType<?>> typeOf(ActorRuntime<?> cell) {

@@ -58,6 +58,7 @@ class ClusterAdviceTest {
 
   private static Actor<Visit> forgetful() {
     return (mailbox, ctx) -> {
+      var _ = ctx.saved(Integer.class);
       for (Visit visit : mailbox) {
         ctx.reply(visit, 1);
       }

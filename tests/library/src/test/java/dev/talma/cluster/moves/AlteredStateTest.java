@@ -10,6 +10,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.Context;
+import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.durable.Rows;
 import dev.talma.store.MemoryStore;
@@ -86,10 +87,17 @@ class AlteredStateTest {
             () ->
                 Actor.<Save>handler(
                     () ->
-                        (save, ctx) -> {
-                          var _ = ctx.saved(Object.class);
-                          code.accept(ctx);
-                          ctx.reply(save, true);
+                        new Handler<>() {
+                          @Override
+                          public void init(Context<Save> ctx) {
+                            var _ = ctx.saved(Object.class);
+                          }
+
+                          @Override
+                          public void handle(Save save, Context<Save> ctx) {
+                            code.accept(ctx);
+                            ctx.reply(save, true);
+                          }
                         }))
         .withState(state);
   }

@@ -286,9 +286,9 @@ class BusyPatternsTest {
   void genericStateInMemoryMoves() {
     Actor<Message> machine =
         (mailbox, ctx) -> {
+          String saved = ctx.saved(StateAndData.class).map(Object::toString).orElse("new");
           for (Message read : mailbox) {
-            ctx.reply(
-                (Read) read, ctx.saved(StateAndData.class).map(Object::toString).orElse("new"));
+            ctx.reply((Read) read, saved);
             ctx.save(new StateAndData<>("open", 7));
           }
         };

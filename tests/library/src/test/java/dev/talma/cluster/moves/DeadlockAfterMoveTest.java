@@ -88,8 +88,8 @@ class DeadlockAfterMoveTest {
         ActorType.<Seller>of(
             "seller", Seller.class, () -> (mailbox, ctx) -> sell(stage, mailbox, ctx));
     Actor<Buyer> buying = Actor.handler(() -> (message, ctx) -> buy(stage, message, ctx));
-    var named = ActorType.of("buyer", Buyer.class, () -> buying).withState(String.class);
-    var buyers = asker == Asker.DURABLE ? named.durable() : named;
+    var named = ActorType.of("buyer", Buyer.class, () -> buying);
+    var buyers = asker == Asker.DURABLE ? named.withState(String.class).durable() : named;
     var store = new MemoryStore();
     try (var cluster =
         DevelopmentCluster.start(

@@ -93,9 +93,21 @@ class GeneratedFamiliesTest {
 
   private Actor<Message> parent(String name) {
     Family family = families.get(name);
-    Handler<Message> handler = (message, ctx) -> handle(family, message, ctx);
+    Handler<Message> handler =
+        new Handler<>() {
+          @Override
+          public void init(Context<Message> ctx) {
+            var _ = ctx.saved(Integer.class);
+          }
+
+          @Override
+          public void handle(Message message, Context<Message> ctx) {
+            GeneratedFamiliesTest.this.handle(family, message, ctx);
+          }
+        };
     Actor<Message> loop =
         (mailbox, ctx) -> {
+          handler.init(ctx);
           for (Message message : mailbox) {
             handle(family, message, ctx);
           }

@@ -1,11 +1,14 @@
 package dev.talma.cluster.moves;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.AskException;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
@@ -13,6 +16,7 @@ import dev.talma.support.LoggedErrors;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -44,8 +48,7 @@ class UnsavedStatesTest {
     List<ActorType<Count>> types =
         List.of(
             type("loop", () -> loop(false, false)),
-            type("handler", handler).withState(Integer.class),
-            type("unread", () -> loop(false, true)).withState(Integer.class),
+            type("reading", () -> loop(true, false)).withState(Integer.class),
             type("saving", () -> loop(true, true)).withState(Integer.class),
             type("stateless", handler).withConstantInitialState());
     try (var log = new LoggedErrors(Level.WARN);
@@ -55,11 +58,72 @@ class UnsavedStatesTest {
       countAll(cluster, types);
 
       List<String> lines = log.messages().stream().filter(it -> it.contains("ctx.saved")).toList();
-      assertEquals(3, lines.size(), lines::toString);
+      assertEquals(2, lines.size(), lines::toString);
       for (String expected :
-          List.of("loop:.* moves without", "handler:.* moves without", "unread:.* has not read")) {
+          List.of("loop:.* moves without", "reading:.* moves without")) {
         assertTrue(lines.stream().anyMatch(it -> it.matches(".*/" + expected + ".*")), expected);
       }
+    }
+  }
+
+  @Test
+  @Tag("C-94")
+  void actorThatDoesNotBeginWithItsStateIsRejectedBeforeItsFirstMessage() {
+    Actor<Count> savesFirst =
+        (mailbox, ctx) -> {
+          ctx.save(0);
+          loop(true, true).run(mailbox, ctx);
+        };
+    List<ActorType<Count>> types =
+        Stream.of(
+                type("unsaved", () -> loop(false, false)),
+                type("unread", () -> loop(false, true)),
+                type("overwriting", () -> savesFirst),
+                type("handler", () -> Actor.handler(() -> (count, ctx) -> ctx.reply(count, 1))))
+            .map(it -> it.withState(Integer.class))
+            .toList();
+    try (var _ = new LoggedErrors(Level.WARN);
+        var cluster = new Deploys(1, types)) {
+      for (ActorType<Count> type : types) {
+        var counter = cluster.caller().actor(type, "ada");
+        String text = assertThrows(AskException.class, () -> counter.ask(new Count())).toString();
+        assertTrue(text.contains(type.name() + ":ada") && text.contains("ctx.saved"), text);
+      }
+    }
+  }
+
+  @Test
+  @Tag("C-94")
+  void rejectedActorKeepsAMovedStateForTheFixedProgram() {
+    var fixed = type("counter", () -> loop(true, true)).withState(Integer.class).withRole("worker");
+    var unread =
+        type("counter", () -> loop(false, true)).withState(Integer.class).withRole("worker");
+    try (var log = new LoggedErrors(Level.WARN);
+        var cluster = DevelopmentCluster.start(1, c -> c.withRoles("caller").withTypes(fixed))) {
+      Cluster before = cluster.add(c -> c.withRoles("worker"));
+      var counter = cluster.node(0).actor(fixed, "ada");
+      assertEquals(1, counter.ask(new Count()));
+      Cluster faulty = cluster.add(c -> c.withRoles("worker").withTypes(unread));
+      cluster.leave(before);
+      String _ = log.next("crashed outside of any message");
+      Cluster _ = cluster.add(c -> c.withRoles("worker"));
+      cluster.leave(faulty);
+      assertEquals(2, counter.ask(new Count()));
+    }
+  }
+
+  @Test
+  @Tag("C-94")
+  void actorWhoseStateCannotMoveNeedsNoRead() {
+    var undeclared = type("undeclared", () -> loop(false, true));
+    var empty = type("empty", () -> loop(false, false)).withConstantInitialState();
+    try (var _ = new LoggedErrors(Level.WARN);
+        var cluster = new Deploys(1, List.of(undeclared, empty));
+        var system = ActorSystem.create("alone")) {
+      assertEquals(1, cluster.caller().actor(undeclared, "ada").ask(new Count()));
+      assertEquals(1, cluster.caller().actor(empty, "ada").ask(new Count()));
+      assertEquals(1, cluster.caller().spawn(loop(false, true)).ask(new Count()));
+      assertEquals(1, system.actor(undeclared.withState(Integer.class), "ada").ask(new Count()));
     }
   }
 

@@ -53,6 +53,7 @@ class WatchesByNameTest {
 
   private Actor<Job> job() {
     return (mailbox, ctx) -> {
+      var _ = ctx.saved(Integer.class);
       starts.incrementAndGet();
       for (var msg : mailbox) {
         switch (msg) {
