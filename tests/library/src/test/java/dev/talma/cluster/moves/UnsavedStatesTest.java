@@ -15,6 +15,7 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.support.LoggedErrors;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -59,8 +60,7 @@ class UnsavedStatesTest {
 
       List<String> lines = log.messages().stream().filter(it -> it.contains("ctx.saved")).toList();
       assertEquals(2, lines.size(), lines::toString);
-      for (String expected :
-          List.of("loop:.* moves without", "reading:.* moves without")) {
+      for (String expected : List.of("loop:.* moves without", "reading:.* moves without")) {
         assertTrue(lines.stream().anyMatch(it -> it.matches(".*/" + expected + ".*")), expected);
       }
     }
@@ -124,6 +124,58 @@ class UnsavedStatesTest {
       assertEquals(1, cluster.caller().actor(empty, "ada").ask(new Count()));
       assertEquals(1, cluster.caller().spawn(loop(false, true)).ask(new Count()));
       assertEquals(1, system.actor(undeclared.withState(Integer.class), "ada").ask(new Count()));
+    }
+  }
+
+  @Test
+  @Tag("C-96")
+  void saveOfAnotherClassFailsAndTheFormerStateMoves() {
+    var isMistyped = new AtomicBoolean();
+    Actor<Count> code =
+        (mailbox, ctx) -> {
+          int count = ctx.saved(Integer.class).orElse(0);
+          for (Count request : mailbox) {
+            count++;
+            ctx.save(isMistyped.getAndSet(false) ? "count " + count : count);
+            ctx.reply(request, count);
+          }
+        };
+    var type = type("counter", () -> code).withState(Integer.class);
+    try (var _ = new LoggedErrors(Level.WARN);
+        var cluster = new Deploys(1, List.of(type))) {
+      var counter = cluster.caller().actor(type, "ada");
+      assertEquals(1, counter.ask(new Count()));
+      isMistyped.set(true);
+      String text = assertThrows(AskException.class, () -> counter.ask(new Count())).toString();
+      assertTrue(text.contains("java.lang.String instead of java.lang.Integer"), text);
+      cluster.roll();
+      assertEquals(2, counter.ask(new Count()));
+    }
+  }
+
+  sealed interface Phase {}
+
+  record Odd() implements Phase {}
+
+  record Even() implements Phase {}
+
+  @Test
+  @Tag("C-96")
+  void eachSubtypeOfTheDeclaredClassMayBeSaved() {
+    Actor<Count> code =
+        (mailbox, ctx) -> {
+          Phase phase = ctx.saved(Phase.class).orElse(new Even());
+          for (Count request : mailbox) {
+            phase = phase instanceof Even ? new Odd() : new Even();
+            ctx.save(phase);
+            ctx.reply(request, phase instanceof Odd ? 1 : 0);
+          }
+        };
+    var type = type("parity", () -> code).withState(Phase.class);
+    try (var cluster = new Deploys(1, List.of(type))) {
+      var parity = cluster.caller().actor(type, "ada");
+      assertEquals(1, parity.ask(new Count()));
+      assertEquals(0, parity.ask(new Count()));
     }
   }
 
