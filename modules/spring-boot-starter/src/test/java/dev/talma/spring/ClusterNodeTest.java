@@ -10,11 +10,13 @@ import dev.talma.cluster.Tls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -64,6 +66,25 @@ class ClusterNodeTest {
                     .isEqualTo(Status.UP);
               });
     }
+  }
+
+  @Test
+  void nodeJoinsOnlyAfterAllBeansExist() {
+    List<String> events = new ArrayList<>();
+    runner
+        .withBean(
+            ClusterSettingsCustomizer.class,
+            () ->
+                settings -> {
+                  events.add("the node joins");
+                  return settings;
+                })
+        .withBean(SmartInitializingSingleton.class, () -> () -> events.add("all beans exist"))
+        .run(
+            context -> {
+              assertThat(context).hasNotFailed();
+              assertThat(events).containsExactly("all beans exist", "the node joins");
+            });
   }
 
   @Test
