@@ -10,11 +10,13 @@ import dev.talma.cluster.Tls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -67,6 +69,25 @@ class ClusterNodeTest {
   }
 
   @Test
+  void nodeJoinsOnlyAfterAllBeansExist() {
+    List<String> events = new ArrayList<>();
+    runner
+        .withBean(
+            ClusterSettingsCustomizer.class,
+            () ->
+                settings -> {
+                  events.add("the node joins");
+                  return settings;
+                })
+        .withBean(SmartInitializingSingleton.class, () -> () -> events.add("all beans exist"))
+        .run(
+            context -> {
+              assertThat(context).hasNotFailed();
+              assertThat(events).containsExactly("all beans exist", "the node joins");
+            });
+  }
+
+  @Test
   void engineOfPostgresNeedsItsDatabase() {
     var postgres =
         runner.withPropertyValues("talma.cluster.engine=postgres", "talma.store.enabled=false");
@@ -109,6 +130,19 @@ class ClusterNodeTest {
                 assertThat(member.members()).hasSize(1);
               });
     }
+  }
+
+  @Test
+  @Tag("C-92")
+  void insecureMemberWithSeedsNeedsTheNameOfItsCluster() {
+    runner
+        .withPropertyValues(
+            "talma.cluster.insecure=true",
+            "talma.cluster.bind=0.0.0.0:0",
+            "talma.cluster.seeds=127.0.0.1:1")
+        .run(
+            context ->
+                assertThat(context).getFailure().hasStackTraceContaining("neither a name nor TLS"));
   }
 
   @Test

@@ -58,6 +58,7 @@ class ClusterAdviceTest {
 
   private static Actor<Visit> forgetful() {
     return (mailbox, ctx) -> {
+      var _ = ctx.saved(Integer.class);
       for (Visit visit : mailbox) {
         ctx.reply(visit, 1);
       }
@@ -80,18 +81,6 @@ class ClusterAdviceTest {
   private static Cluster waitingNode(UnaryOperator<ClusterSettings> change) throws IOException {
     String seed = "127.0.0.1:" + FreePort.find();
     return Cluster.join(c -> change.apply(c.withTiming(Timing.local()).withSeeds(seed)));
-  }
-
-  @Test
-  void onlyInsecureMemberWithSeedsWarnsOfDefaultName() throws IOException {
-    waitingNode(c -> c).close();
-    waitingNode(c -> c.withInsecure().withClusterName("shop-staging")).close();
-    waitingNode(c -> c.withInsecure().withClient()).close();
-    Cluster.join(c -> c.withTiming(Timing.local()).withInsecure()).close();
-    assertEquals(List.of(), log.all("default name"));
-    waitingNode(ClusterSettings::withInsecure).close();
-    assertEquals(1, log.all("default name").size());
-    assertEquals(1, log.all("stop all its nodes first").size());
   }
 
   @ParameterizedTest
