@@ -141,7 +141,8 @@ final class AcceptedWork {
   /// {@return how many tasks and calls of `ctx.async` a stop of this actor would interrupt}
   static long tasks(ActorRuntime<?> actor) {
     ActorResources has = actor.resourcesIfAny();
-    return (isTask(actor) && actor.isAlive() ? 1L : 0) + (has == null ? 0 : has.asyncWorkOfMessages);
+    return (isTask(actor) && actor.isAlive() ? 1L : 0)
+        + (has == null ? 0 : has.asyncWorkOfMessages);
   }
 
   /// {@return about how many messages an actor handles, holds, or has in its mailbox}

@@ -19,7 +19,6 @@ import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -139,7 +138,9 @@ class AcceptedWorkTest {
               (mailbox, _) -> {
                 for (String first : mailbox) {
                   var rows = new StringBuilder(first);
-                  for (var next = mailbox.poll(SHORT); next.isPresent(); next = mailbox.poll(SHORT)) {
+                  for (var next = mailbox.poll(SHORT);
+                      next.isPresent();
+                      next = mailbox.poll(SHORT)) {
                     rows.append(next.get());
                   }
                   seen.add(rows.toString());

@@ -13,7 +13,6 @@ import static dev.talma.schedules.scenarios.Choices.maybe;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
-import dev.talma.Handler;
 import dev.talma.otp.Task;
 import dev.talma.schedules.Scenario;
 import dev.talma.schedules.scenarios.Msg.Note;
@@ -21,7 +20,6 @@ import dev.talma.schedules.scenarios.Msg.Num;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 
 /// A shutdown or a stop comes while accepted work is on its way.
