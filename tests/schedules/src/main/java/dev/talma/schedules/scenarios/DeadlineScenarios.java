@@ -27,17 +27,16 @@ public final class DeadlineScenarios {
 
   /// The deadline of a request runs out, while its receiver asks an actor that never replies.
   @Scenario(
-      promises = {"D-2", "D-5", "F-1"},
+      promises = {"D-3", "D-5", "F-1"},
       seeds = 900)
-  public static void askWithInheritedDeadline() throws Exception {
+  public static void askWithTheTimeThatIsLeft() throws Exception {
     try (var race = new Race()) {
       Queue<ReplyTo<Integer>> open = log();
       var last = race.system.spawn(actor((get, ctx) -> open.add(ctx.deferReply((Get) get))));
       Body askLast =
           (message, ctx) -> {
             if (((Get) message).id() == 0) {
-              // The scheduler reports a wait for the whole timeout as a hang.
-              Object outcome = outcomeOf(last, 0, LONG);
+              Object outcome = outcomeOf(last, 0, ctx.timeLeft().orElseThrow());
               check(outcome instanceof AskTimeoutException, "a wrong outcome", outcome);
             }
             ECHO.handle(message, ctx);
