@@ -41,6 +41,9 @@ public final class ChildrenContainer {
   /// [ChildStopDeadlockGuard].
   volatile @Nullable ActorCell<?> awaited;
 
+  /// Null unless the owner is stopping its children.
+  volatile @Nullable ChildStopper stopper;
+
   /// The children without a name, by their path segments; null until the first search for such a
   /// child.
   @GuardedBy("this")
@@ -89,7 +92,7 @@ public final class ChildrenContainer {
     }
     actors += isActor(child) ? 1 : 0;
     additions++;
-    child.system.activeActors.mark(child); // a test that finds the child has to wait for its start
+    child.system.activity.mark(child); // a test that finds the child has to wait for its start
     if (unnamed != null && child.givenName == null) {
       unnamed.put(child.segment(), child);
     }

@@ -28,7 +28,7 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
 
   @Override
   public void onBusy() {
-    cell.system.activeActors.mark(cell);
+    cell.system.activity.mark(cell);
   }
 
   @Override

@@ -56,7 +56,7 @@ final class SystemRegistry {
         if (rescue == ActorCell.NEEDS_END) {
           endOnNewThread((ActorRuntime<?>) cell);
         } else {
-          cell.system.activeActors.mark(cell);
+          cell.system.activity.mark(cell);
           cell.wake();
         }
       }

@@ -1,8 +1,8 @@
 package dev.talma.plumbing;
 
 import dev.talma.ActorSystem;
-import dev.talma.internal.ActiveActors;
 import dev.talma.internal.LocalSystem;
+import dev.talma.internal.SystemActivity;
 import dev.talma.internal.observe.ActorTreeSnapshots;
 import dev.talma.observation.ActorSnapshot;
 import java.util.List;
@@ -10,13 +10,13 @@ import java.util.List;
 /// Lets the testkit find the actors that are not idle. The first look reads all actors. While any watch
 /// of the system is open, each further look reads only the actors that have had work since.
 public final class ActivityWatch implements AutoCloseable {
-  private final ActiveActors actors;
+  private final SystemActivity actors;
 
   /// Begins to watch.
   ///
   /// @param system the system, or the node of a cluster
   public ActivityWatch(ActorSystem system) {
-    this.actors = LocalSystem.of(system).activeActors;
+    this.actors = LocalSystem.of(system).activity;
     actors.watch();
   }
 

@@ -133,7 +133,7 @@ class ClusterNodeTest {
   }
 
   @Test
-  @Tag("C-92")
+  @Tag("C-77")
   void insecureMemberWithSeedsNeedsTheNameOfItsCluster() {
     runner
         .withPropertyValues(

@@ -45,7 +45,7 @@ final class AlwaysRunningActors {
   /// example in a slow factory, it looks once more afterwards.
   void lookNow() {
     if (requests.getAndIncrement() == 0) {
-      system.activeActors.startCourier("talma-always-running", this::lookAsRequested);
+      system.activity.startCourier("talma-always-running", this::lookAsRequested);
     }
   }
 

@@ -196,7 +196,7 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
 
   @Override
   public void inBackground(String name, Runnable task) {
-    new Background(() -> system.activeActors.startCourier(name, task)).beginAgain();
+    new Background(() -> system.activity.startCourier(name, task)).beginAgain();
   }
 
   @Override

@@ -82,6 +82,7 @@ class AcceptedWorkTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("CL-6")
   void backgroundWorkOfAMessageFinishesAndItsResultIsHandled(Style style)
       throws InterruptedException {
     var system = ActorSystem.create("shop");
@@ -102,6 +103,7 @@ class AcceptedWorkTest {
   }
 
   @Test
+  @Tag("CL-6")
   void tasksFinish() throws InterruptedException {
     var system = ActorSystem.create("shop");
     var mails = TaskSupervisor.start(system, "mails");
@@ -116,6 +118,7 @@ class AcceptedWorkTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("CL-6")
   void stageThatRestartsStillReachesTheNextStage(Style style) throws InterruptedException {
     var system = ActorSystem.create("import");
     var writers = writers(style);
@@ -131,6 +134,7 @@ class AcceptedWorkTest {
   }
 
   @Test
+  @Tag("CL-6")
   void batchThatWaitsForFurtherRowsIsWritten() {
     try (var system = ActorSystem.create("import")) {
       ActorRef<String> writer =
@@ -155,6 +159,7 @@ class AcceptedWorkTest {
   @ParameterizedTest
   @EnumSource
   @Tag("gate")
+  @Tag("CL-6")
   void waitBeginsAgainWhileTheBacklogShrinks(Style style) {
     Duration period = Duration.ofSeconds(1);
     try (var system = ActorSystem.create("import", s -> s.withStopTimeout(period))) {
@@ -172,8 +177,34 @@ class AcceptedWorkTest {
     assertEquals(30, seen.size());
   }
 
+  /// The whole backlog grows for more than two waits, while that of the reader shrinks.
+  @Test
+  @Tag("gate")
+  @Tag("CL-6")
+  void waitBeginsAgainWhileAFirstStageTurnsFilesIntoRows() {
+    try (var system = ActorSystem.create("import", s -> s.withStopTimeout(Duration.ofSeconds(1)))) {
+      var writers =
+          ActorType.of(
+              "writer",
+              String.class,
+              () -> Style.HANDLER.<String>of((row, _) -> seen.add(afterRelease(row))));
+      Handler<Integer> read =
+          (filesLeft, _) -> {
+            assertFalse(release.await(100, TimeUnit.MILLISECONDS));
+            IntStream.range(0, 20).forEach(_ -> system.actor(writers, "out").send("row"));
+            if (filesLeft == 0) {
+              release.countDown();
+            }
+          };
+      ActorRef<Integer> reader = system.spawn(Style.HANDLER.of(read));
+      IntStream.iterate(29, left -> left >= 0, left -> left - 1).forEach(reader::send);
+    }
+    assertEquals(30 * 20, seen.size());
+  }
+
   @ParameterizedTest
   @EnumSource
+  @Tag("CL-6")
   void endlessWorkIsCutAndCounted(Style style) {
     try (var log = new LoggedErrors(Level.WARN)) {
       try (var system = ActorSystem.create("shop", s -> s.withStopTimeout(SHORT))) {
@@ -196,6 +227,7 @@ class AcceptedWorkTest {
   /// The shutdown would warn if it waited in vain.
   @ParameterizedTest
   @EnumSource
+  @Tag("CL-6")
   void timersAndThePollsOfInitializationCodeAreNotAwaited(Style style) throws InterruptedException {
     var polls = new Semaphore(1);
     class Poller implements Handler<String> {
@@ -230,6 +262,7 @@ class AcceptedWorkTest {
   }
 
   @Test
+  @Tag("CL-6")
   void terminateWaitsForNoTask() throws InterruptedException {
     try (var log = new LoggedErrors(Level.WARN)) {
       try (var system = ActorSystem.create("shop")) {
@@ -244,6 +277,7 @@ class AcceptedWorkTest {
   /// The wait takes one stop timeout. Without a shorter second one, the hung actor would use up the rest.
   @Test
   @Tag("gate")
+  @Tag("CL-6")
   void hungActorLeavesTimeForTheCleanUpsWithinAShutdownTimeout() {
     Duration stop = Duration.ofSeconds(2);
     try (var system =

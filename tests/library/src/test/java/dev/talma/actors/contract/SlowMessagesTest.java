@@ -225,6 +225,7 @@ class SlowMessagesTest {
   /// The message lasts for 20 ms after the end of the tick in which it has begun.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("V-20")
   void slowMessageOfABusySystemIsReportedWithAtMostItsRealTime(boolean isLoop) {
     Handler<Job> work =
         (_, _) -> {

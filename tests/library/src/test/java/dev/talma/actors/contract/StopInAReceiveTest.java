@@ -2,16 +2,19 @@ package dev.talma.actors.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Selection;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSettings;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +87,7 @@ class StopInAReceiveTest {
   }
 
   @Test
+  @Tag("E-11")
   void emptyLookAtTheMailboxIsNoTimeout() {
     ActorRef<String> loop = stoppedIn(0, 1_000);
     loop.send("reply");
@@ -101,7 +105,55 @@ class StopInAReceiveTest {
     assertEnds(loop, "first", "second");
   }
 
+  /// The buffer has started first, so it stops after eight sessions whose receives never time out.
   @Test
+  @Tag("E-11")
+  void actorsBelowOneOwnerShareTheWaitAndKeepTheTimeForTheirCleanUps() throws InterruptedException {
+    Actor<String> session =
+        (mailbox, ctx) -> {
+          ctx.self().send("open");
+          ctx.timers().startAtFixedRate("ping", "ping", Duration.ofMillis(300));
+          for (String _ : mailbox) {
+            while (true) {
+              seen.add(mailbox.poll(Duration.ofSeconds(3)).orElseThrow());
+            }
+          }
+        };
+    Gate flush = system.gate("flush");
+    Actor<String> buffer =
+        (mailbox, _) -> {
+          mailbox.forEach(seen::add);
+          flush.pass();
+          seen.add("flushed");
+        };
+    List<ActorRef<String>> sessions = new CopyOnWriteArrayList<>();
+    var scope = system.scope();
+    ActorRef<?> parent =
+        scope.spawn(
+            Actor.parent(
+                ctx -> {
+                  ctx.spawn(buffer);
+                  IntStream.range(0, 8).forEach(_ -> sessions.add(ctx.spawn(session)));
+                }));
+    system.settle();
+    ActorRef<String> newest = sessions.getLast();
+    Thread closing = Thread.ofPlatform().start(scope::close);
+    Await.until("the newest session has its stop", () -> newest.waiting() == 1);
+    newest.send("after the stop");
+    Await.until("the stop waits", () -> seen.contains("after the stop"));
+
+    system.time().advance(Duration.ofMillis(1_200));
+    flush.awaitArrival();
+    system.time().advance(Duration.ofMillis(4_500));
+    flush.open();
+    closing.join();
+
+    assertEquals("flushed", seen.getLast());
+    assertEquals(Optional.of(ExitReason.shutdown()), parent.exitReason());
+  }
+
+  @Test
+  @Tag("E-11")
   void receiveFromAMarkSeesAStopThatHasWaited() {
     ActorRef<String> loop =
         system.spawn(
@@ -118,6 +170,7 @@ class StopInAReceiveTest {
   }
 
   @Test
+  @Tag("E-11")
   void stopEndsAWatchdogOutsideOfAnyMessage() {
     ActorRef<String> loop =
         system.spawn(

@@ -114,7 +114,7 @@ class ShutdownInOutageTest {
   /// The default leave timeout of 10 s is over when the node logs its warning.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("C-91")
+  @Tag("C-76")
   void nodeWithoutALeaveTimeoutWaitsForItsDatabaseOrItsBusyActor(boolean hasOutage)
       throws Exception {
     PGSimpleDataSource source = TestPostgres.newDatabase("");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Editors that take a lock in one message, and never close it.
-@Tag("C-93")
+@Tag("C-78")
 class HeldLocksTest {
   sealed interface Edit {}
 

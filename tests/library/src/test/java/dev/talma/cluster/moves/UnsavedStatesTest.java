@@ -67,7 +67,7 @@ class UnsavedStatesTest {
   }
 
   @Test
-  @Tag("C-94")
+  @Tag("C-79")
   void actorThatDoesNotBeginWithItsStateIsRejectedBeforeItsFirstMessage() {
     Actor<Count> savesFirst =
         (mailbox, ctx) -> {
@@ -93,7 +93,7 @@ class UnsavedStatesTest {
   }
 
   @Test
-  @Tag("C-94")
+  @Tag("C-79")
   void rejectedActorKeepsAMovedStateForTheFixedProgram() {
     var fixed = type("counter", () -> loop(true, true)).withState(Integer.class).withRole("worker");
     var unread =
@@ -113,7 +113,7 @@ class UnsavedStatesTest {
   }
 
   @Test
-  @Tag("C-94")
+  @Tag("C-79")
   void actorWhoseStateCannotMoveNeedsNoRead() {
     var undeclared = type("undeclared", () -> loop(false, true));
     var empty = type("empty", () -> loop(false, false)).withConstantInitialState();
@@ -128,7 +128,7 @@ class UnsavedStatesTest {
   }
 
   @Test
-  @Tag("C-96")
+  @Tag("C-80")
   void saveOfAnotherClassFailsAndTheFormerStateMoves() {
     var isMistyped = new AtomicBoolean();
     Actor<Count> code =
@@ -160,7 +160,7 @@ class UnsavedStatesTest {
   record Even() implements Phase {}
 
   @Test
-  @Tag("C-96")
+  @Tag("C-80")
   void eachSubtypeOfTheDeclaredClassMayBeSaved() {
     Actor<Count> code =
         (mailbox, ctx) -> {

@@ -51,7 +51,7 @@ class WaitingDownTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("C-90")
+  @Tag("C-75")
   void moveWaitsForADownThatHasArrived(boolean isLoop) throws InterruptedException {
     Actor<Room> handler =
         Actor.<Room, Integer>stateful(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// No node of these tests opens a port.
-@Tag("C-92")
+@Tag("C-77")
 class ClusterNameCheckTest {
   private static final ClusterSettings NAMELESS =
       ClusterSettings.defaults()

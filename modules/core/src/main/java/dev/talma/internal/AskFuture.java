@@ -9,10 +9,10 @@ import java.util.concurrent.TimeoutException;
 /// The future of an ask, or one that depends on it. A handler that waits for such a future first gives
 /// up its slot. The asked actor usually waits for that slot, and would otherwise run only after the
 /// next look of the dispatcher's monitor.
-final class ReplyFuture<T> extends CompletableFuture<T> {
+final class AskFuture<T> extends CompletableFuture<T> {
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new ReplyFuture<>();
+    return new AskFuture<>();
   }
 
   @Override

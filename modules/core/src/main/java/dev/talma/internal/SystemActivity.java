@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Invariant*: a thread first makes an actor active, and then marks it. A look first takes the
 /// marks, and then reads the states. So an actor that becomes active keeps a mark for the next look.
-public final class ActiveActors {
+public final class SystemActivity {
   private final LocalSystem system;
 
   /// An entry of a stack. An actor can have many.
@@ -44,7 +44,7 @@ public final class ActiveActors {
   /// The threads from [#startCourier] that have not ended. Empty in production.
   private final Set<Thread> couriers = ConcurrentHashMap.newKeySet(0);
 
-  ActiveActors(LocalSystem system) {
+  SystemActivity(LocalSystem system) {
     this.system = system;
   }
 
