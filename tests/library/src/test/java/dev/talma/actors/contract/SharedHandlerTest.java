@@ -22,7 +22,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("N-15")
 class SharedHandlerTest {
   record Deposit(int cents) implements Request<Deposit, Integer> {}
 
@@ -82,6 +81,7 @@ class SharedHandlerTest {
   }
 
   @Test
+  @Tag("N-15")
   void secondNameDoesNotStartAfterAFieldHasChanged() {
     var bean = new Wallet();
     var type = type(() -> bean);
@@ -93,6 +93,7 @@ class SharedHandlerTest {
   }
 
   @Test
+  @Tag("N-15")
   void saveIsRejectedIfBothNamesHaveStartedBeforeTheChange() {
     var bean = new Wallet();
     var type = type(() -> bean);
@@ -104,6 +105,7 @@ class SharedHandlerTest {
   }
 
   @Test
+  @Tag("N-15")
   void rejectedStartKeepsAMovedStateForTheFixedProgram() {
     var bean = new Wallet();
     var fixed = type(Wallet::new).withRole("worker");
@@ -135,6 +137,7 @@ class SharedHandlerTest {
   }
 
   @Test
+  @Tag("N-15")
   void correctHandlersAreAccepted() {
     assertAccepted(Wallet::new, "ada", "bob", "eve");
     var service = new Service();

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Editors that take a lock in one message, and never close it.
-@Tag("C-78")
 class HeldLocksTest {
   sealed interface Edit {}
 
@@ -63,6 +62,7 @@ class HeldLocksTest {
   }
 
   @Test
+  @Tag("C-78")
   void moveReleasesOnlyTheLocksOfTheActorsThatLeave() throws InterruptedException {
     List<String> names = IntStream.range(0, 12).mapToObj(i -> "d" + i).toList();
     try (var cluster = DevelopmentCluster.start(1, editors)) {
@@ -82,6 +82,7 @@ class HeldLocksTest {
   }
 
   @Test
+  @Tag("C-78")
   void stopReleasesALockAfterTheCleanUp() throws InterruptedException {
     try (var cluster = DevelopmentCluster.start(1, editors)) {
       var editor = cluster.actor(editors, "ada");
@@ -93,6 +94,7 @@ class HeldLocksTest {
   }
 
   @Test
+  @Tag("C-78")
   void restartReleasesALock() throws InterruptedException {
     try (var _ = new LoggedErrors();
         var cluster = DevelopmentCluster.start(1, editors)) {
@@ -105,6 +107,7 @@ class HeldLocksTest {
   }
 
   @Test
+  @Tag("C-78")
   void leaseOutlivesASpawnedActorWhichMayHavePassedItOn() {
     try (var cluster = DevelopmentCluster.start(1, editors)) {
       var editor = cluster.node(0).spawn(editor());

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// No node of these tests opens a port.
-@Tag("C-77")
 class ClusterNameCheckTest {
   private static final ClusterSettings NAMELESS =
       ClusterSettings.defaults()
@@ -27,6 +26,7 @@ class ClusterNameCheckTest {
           .withInsecure();
 
   @Test
+  @Tag("C-77")
   void reachableMemberWithSeedsNeedsANameOrTls() {
     String text =
         assertThrows(IllegalArgumentException.class, () -> Cluster.join(_ -> NAMELESS)).toString();
@@ -36,6 +36,7 @@ class ClusterNameCheckTest {
   }
 
   @Test
+  @Tag("C-77")
   void nodeThatCannotMergeByAccidentIsAccepted(@TempDir Path folder) throws Exception {
     Tls tls = Certificates.create(folder, List.of(Certificates.Node.parse("nodes"))).getFirst();
     var database =
