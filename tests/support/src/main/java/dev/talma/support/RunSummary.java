@@ -66,6 +66,7 @@ public final class RunSummary {
           "this user can read every folder",
           "OPTIONAL requirement",
           "needs PostgreSQL 14", // the soak also runs on the oldest supported version
+          "the instruments need the class path", // the stage tests runs these on the module path
           "this checkout has no git history");
 
   private final Map<String, Double> secondsByClass = new HashMap<>();

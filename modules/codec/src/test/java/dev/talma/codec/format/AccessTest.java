@@ -3,6 +3,7 @@ package dev.talma.codec.format;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.talma.codec.format.types.ByteInput;
@@ -100,6 +101,7 @@ class AccessTest {
   }
 
   private static String self() {
+    assumeFalse(Boolean.getBoolean("talma.instruments"), "the instruments need the class path");
     Module self = ModuleAccess.class.getModule();
     assumeTrue(self.isNamed(), "the tests run on the class path");
     return self.getName();
