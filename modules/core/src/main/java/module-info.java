@@ -35,6 +35,7 @@ module dev.talma {
       dev.talma.observer,
       dev.talma.opentelemetry,
       dev.talma.otp,
+      dev.talma.spring,
       dev.talma.store,
       dev.talma.testkit,
       dev.talma.workflow;

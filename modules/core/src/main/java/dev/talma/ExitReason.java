@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.spi.PlainText;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -15,7 +16,13 @@ public sealed interface ExitReason {
   /// This is no error.
   ///
   /// @param detail any value from the caller of `stop`
-  record Shutdown(Optional<Object> detail) implements ExitReason {}
+  record Shutdown(Optional<Object> detail) implements ExitReason {
+    /// {@return the reason on one line, so that it is safe in a log}
+    @Override
+    public String toString() {
+      return "Shutdown[detail=" + PlainText.of(String.valueOf(detail)) + "]";
+    }
+  }
 
   /// The actor was killed. The clean-up of a killed actor does not run.
   record Killed() implements ExitReason {}
@@ -27,6 +34,12 @@ public sealed interface ExitReason {
     /// Rejects a missing cause.
     public Crashed {
       Objects.requireNonNull(cause, "cause");
+    }
+
+    /// {@return the reason on one line, so that it is safe in a log}
+    @Override
+    public String toString() {
+      return "Crashed[cause=" + PlainText.of(cause.toString()) + "]";
     }
   }
 

@@ -58,7 +58,7 @@ final class Main {
           new Example(
               "devices",
               "practical.devices.Devices",
-              "[URL [PORT]]: devices connect over TCP to any of three nodes"),
+              "[postgres [PORT]]: devices connect over TCP to any of three nodes"),
           new Example(
               "word-count",
               "practical.wordcount.WordCount",

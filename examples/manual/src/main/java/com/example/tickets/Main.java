@@ -11,9 +11,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 final class Main {
-  static void main(String[] args) throws Exception { // a JDBC URL, the node's name, an HTTP port
+  static void main(String[] args) throws Exception { // the node's name, and an HTTP port
     HikariDataSource pool = new HikariDataSource();
-    pool.setJdbcUrl(args[0]);
+    pool.setJdbcUrl(System.getenv("DATABASE_URL")); // a JDBC URL, with the password
     pool.setMaximumPoolSize(16); // six for Talma, and ten for projections and your queries
     pool.setInitializationFailTimeout(120_000); // a start during an outage waits for the database
     WorkflowType<Purchase, Done> purchases =
@@ -21,7 +21,7 @@ final class Main {
     Projection sales = Sales.projection(pool);
     HttpServer web =
         HttpServer.create(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[2])), 0);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[1])), 0);
 
     // Check this version before the join: actors move here at once, whatever /ready says.
     pool.getConnection().close(); // add the checks of your own tables and settings
@@ -29,7 +29,7 @@ final class Main {
         Cluster.join(
             c ->
                 c.withClusterName("tickets-dev")
-                    .withNode(args[1])
+                    .withNode(args[0])
                     .withPostgres(pool) // keeps the members
                     .withSystem(s -> s.withStore(Stores.postgres(pool))) // keeps the states
                     .withTypes(

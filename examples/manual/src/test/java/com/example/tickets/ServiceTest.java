@@ -37,12 +37,9 @@ class ServiceTest {
   private URI start(String database) throws IOException {
     int port = FreePort.find();
     nodes.add(
-        JavaProcess.start(
-            Main.class,
-            ProcessBuilder.Redirect.INHERIT,
-            database,
-            "node-" + nodes.size(),
-            "" + port));
+        JavaProcess.onDatabase(database, Main.class, "node-" + nodes.size(), "" + port)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start());
     URI node = URI.create("http://127.0.0.1:" + port);
     assertEquals(200, finalStatus("GET", node.resolve("/ready")));
     return node;

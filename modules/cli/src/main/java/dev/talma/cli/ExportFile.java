@@ -6,12 +6,11 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredTimer;
+import dev.talma.plumbing.PrivateFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,10 +103,11 @@ final class ExportFile {
 
   void write(Path file, ResultPrinter output) {
     try {
-      Files.write(file, lines, StandardOpenOption.CREATE_NEW);
-    } catch (FileAlreadyExistsException _) {
-      throw CommandFailure.failed(
-          "The file " + file + " exists, and stays as it is. Name another file");
+      if (!PrivateFile.create(file)) {
+        throw CommandFailure.failed(
+            "The file " + file + " exists, and stays as it is. Name another file");
+      }
+      Files.write(file, lines);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write " + file, e);
     }

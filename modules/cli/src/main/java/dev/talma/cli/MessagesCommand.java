@@ -89,7 +89,7 @@ final class MessagesCommand {
             type,
             name,
             message,
-            json,
+            withoutMark(json),
             id.orElse(null));
     report(isNew, output);
   }
@@ -102,7 +102,7 @@ final class MessagesCommand {
       @Mixin StoreOptions database,
       @Mixin ResultPrinter output) {
     String sql = "select talma_start(?, ?, ?::jsonb)";
-    boolean _ = run(database, sql, PreparedStatement::execute, type, name, json);
+    boolean _ = run(database, sql, PreparedStatement::execute, type, name, withoutMark(json));
     report(true, output);
   }
 
@@ -116,8 +116,14 @@ final class MessagesCommand {
       @Mixin StoreOptions database,
       @Mixin ResultPrinter output) {
     String sql = "select talma_deliver(?, ?, ?, ?, ?::jsonb)";
-    boolean _ = run(database, sql, PreparedStatement::execute, type, name, id, message, json);
+    boolean _ =
+        run(database, sql, PreparedStatement::execute, type, name, id, message, withoutMark(json));
     report(true, output);
+  }
+
+  /// PowerShell writes a byte-order mark at the beginning of a file.
+  private static String withoutMark(String json) {
+    return json.replaceFirst("^\\uFEFF", "");
   }
 
   private static void report(boolean isNew, ResultPrinter output) {

@@ -84,7 +84,7 @@ final class StoreOptions {
   static Optional<DataSource> postgres(@Nullable String option) {
     return Optional.ofNullable(option)
         .or(() -> Optional.ofNullable(System.getenv(URL_VARIABLE)).filter(it -> !it.isBlank()))
-        .map(StoreOptions::source);
+        .map(url -> source(url.strip()));
   }
 
   static PGSimpleDataSource source(String url) {

@@ -2,6 +2,7 @@ package dev.talma.cli;
 
 import dev.talma.TalmaException;
 import dev.talma.admin.Release;
+import dev.talma.plumbing.ConfiguredPath;
 import dev.talma.spi.PlainText;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -51,6 +53,9 @@ public final class TalmaCli {
           SqlCommand.class,
           NewCommand.class);
 
+  /// A loop over pages begins with an empty position, and a reason selects nothing.
+  private static final List<String> MAY_BE_EMPTY = List.of("--after", "--reason");
+
   private TalmaCli() {}
 
   /// Runs a command, and ends the JVM with its exit code.
@@ -85,8 +90,27 @@ public final class TalmaCli {
     }
     return all.setExpandAtFiles(false) // a name may begin with @
         .setCaseInsensitiveEnumValuesAllowed(true)
+        .registerConverter(Path.class, text -> ConfiguredPath.of(Path.of(text)))
+        .setExecutionStrategy(
+            parsed -> {
+              parsed.asCommandLineList().forEach(TalmaCli::requireValues);
+              return new CommandLine.RunLast().execute(parsed);
+            })
         .setParameterExceptionHandler((wrong, _) -> refuse(wrong))
         .setExecutionExceptionHandler((failure, command, _) -> fail(failure, command));
+  }
+
+  /// An unset variable of a script must not widen a selection, as in `--name "$TENANT"`.
+  private static void requireValues(CommandLine command) {
+    for (OptionSpec option : command.getParseResult().matchedOptions()) {
+      if (!MAY_BE_EMPTY.contains(option.longestName())
+          && option.originalStringValues().stream().anyMatch(String::isBlank)) {
+        throw new ParameterException(
+            command,
+            "The value of %s is empty, perhaps because a variable is not set. Give it a value, or leave the option out"
+                .formatted(option.longestName()));
+      }
+    }
   }
 
   private static int refuse(ParameterException wrong) {

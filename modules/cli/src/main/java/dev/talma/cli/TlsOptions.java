@@ -27,7 +27,9 @@ final class TlsOptions {
   @Option(names = "--ca", paramLabel = "FILE", description = "The authority of the cluster.")
   private @Nullable Path authority;
 
-  @Option(names = "--insecure", description = "Allows connections to other machines without TLS.")
+  @Option(
+      names = "--insecure",
+      description = "Allows connections without TLS to other machines and other accounts.")
   private boolean isInsecure;
 
   ClusterSettings applyTo(ClusterSettings settings) {

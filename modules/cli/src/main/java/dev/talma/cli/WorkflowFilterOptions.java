@@ -106,7 +106,7 @@ final class WorkflowFilterOptions {
         && atBefore.isEmpty()) {
       return Optional.empty();
     }
-    if (Stream.concat(at.stream(), notAt.stream()).anyMatch(it -> !it.contains(" "))) {
+    if (Stream.concat(at.stream(), notAt.stream()).anyMatch(it -> !it.strip().contains(" "))) {
       throw CommandFailure.wrongUse(
           "Write a call with its kind, as workflows summary prints it: --at 'step charge'");
     }

@@ -1,6 +1,7 @@
 package dev.talma.cluster;
 
 import dev.talma.cluster.internal.transport.PemFiles;
+import dev.talma.plumbing.ConfiguredPath;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -24,9 +25,9 @@ public final class Tls {
   private final boolean verifiesHostNames;
 
   private Tls(Path certificate, Path key, Path authority, boolean verifiesHostNames) {
-    this.certificate = Objects.requireNonNull(certificate, "certificate");
-    this.key = Objects.requireNonNull(key, "key");
-    this.authority = Objects.requireNonNull(authority, "authority");
+    this.certificate = ConfiguredPath.of(Objects.requireNonNull(certificate, "certificate"));
+    this.key = ConfiguredPath.of(Objects.requireNonNull(key, "key"));
+    this.authority = ConfiguredPath.of(Objects.requireNonNull(authority, "authority"));
     this.verifiesHostNames = verifiesHostNames;
   }
 

@@ -1,6 +1,7 @@
 package dev.talma.admin;
 
 import dev.talma.durable.ActorId;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import java.io.Serial;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class UndeliveredMessageException extends IllegalStateException {
             "%s was not erased, because its stored message to %s would be lost. %s, and erase again. To drop its messages, use Intervention.erase(actor, by).withOverride().carryOut(system), or talma state erase --drop-messages"
                 .formatted(
                     sender,
-                    receiver,
+                    SafeToString.of(receiver),
                     parkedId
                         .map(id -> "Retry or discard the parked work " + id)
                         .orElse(

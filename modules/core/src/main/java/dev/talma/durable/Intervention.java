@@ -84,7 +84,8 @@ public record Intervention(Action action, String type, String name, String by) {
       throw new IllegalArgumentException(
           "A signal needs the simple name of its class, such as Approved, and then its JSON");
     }
-    return Operation.Verb.SIGNAL.of(workflow.type(), by, workflow.name(), id, messageClass, json);
+    String text = json.replaceFirst("^\\uFEFF", ""); // PowerShell writes a byte-order mark
+    return Operation.Verb.SIGNAL.of(workflow.type(), by, workflow.name(), id, messageClass, text);
   }
 
   /// {@return a change that starts all retries of a type that wait for their [lane][RetryLanes]} The

@@ -11,6 +11,7 @@ import dev.talma.internal.stored.TransientOutputs;
 import dev.talma.internal.work.DurableWork;
 import dev.talma.plumbing.Cast;
 import dev.talma.plumbing.Poll;
+import dev.talma.plumbing.SafeToString;
 import org.jspecify.annotations.Nullable;
 
 /// Buffers the outputs of a durable actor (messages, requests, replies and stop signals) until
@@ -105,7 +106,9 @@ public record DurableEffectGate(DurableActor durable, @Nullable ClusterLeaseGate
     }
     if (!durable.requireStored()) {
       throw new ActorStoppingException(
-          "Another actor with the type and name of " + durable.id() + " has loaded its state");
+          "Another actor with the type and name of "
+              + SafeToString.of(durable.id())
+              + " has loaded its state");
     }
     return true;
   }

@@ -9,6 +9,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
 import javax.sql.DataSource;
 
 /// A table of Talma in the program's database. It records which SQL of the program has taken
@@ -21,6 +24,10 @@ public enum RecordTable {
   STEP(
       "talma_step",
       "id varchar(36) primary key, done timestamp not null, result text, workflow text");
+
+  /// The databases whose [TableRights] this process has checked. They may differ from that of the store.
+  private static final Set<DataSource> USED =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   final String table;
   private final String columns;
@@ -39,14 +46,23 @@ public enum RecordTable {
   /// @throws Exception of the code or the database; also if the table has no transactions
   public <T> T read(Manager manager, DataSource source, Work<T> work) throws Exception {
     try {
-      return createIfMissing(
-          manager,
-          source,
-          this::create,
-          connection -> {
-            requireTransactions(connection);
-            return work.run(connection);
-          });
+      boolean isFirstUse = !USED.contains(source);
+      T result =
+          createIfMissing(
+              manager,
+              source,
+              this::create,
+              connection -> {
+                requireTransactions(connection);
+                if (isFirstUse) {
+                  closeToVisitors(connection);
+                }
+                return work.run(connection);
+              });
+      if (isFirstUse) {
+        USED.add(source);
+      }
+      return result;
     } catch (SQLException failure) {
       throw withRemedy(failure);
     }
@@ -133,7 +149,15 @@ public enum RecordTable {
 
   private boolean create(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      return statement.execute(definition(connection));
+      boolean hasResult = statement.execute(definition(connection));
+      closeToVisitors(connection);
+      return hasResult;
+    }
+  }
+
+  private static void closeToVisitors(Connection connection) throws SQLException {
+    if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+      TableRights.close(connection);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.talma.routing;
 import dev.talma.ActorRef;
 import dev.talma.Context;
 import dev.talma.plumbing.BehaviourContext;
+import java.util.List;
 import java.util.Optional;
 
 /// A routee that a group has received as a reference by lookup, such as the child of a supervisor.
@@ -28,7 +29,10 @@ final class RepeatedLookup<M> {
   }
 
   /// {@return another actor that the lookup finds now; empty if it was repeated a moment ago}
-  Optional<ActorRef<M>> repeat(Context<M> ctx) {
+  ///
+  /// @param others the present routees. While one of them lives, an actor that is still starting does not
+  ///   count, because its jobs would be lost if its start failed
+  Optional<ActorRef<M>> repeat(Context<M> ctx, List<ActorRef<M>> others) {
     long now = ctx.system().settings().timeSource().nanoTime();
     if (wasRepeated && now - repeatedAt < PAUSE_NANOS) {
       return Optional.empty();
@@ -38,6 +42,10 @@ final class RepeatedLookup<M> {
     ActorRef<M> found = BehaviourContext.of(ctx).resolve(lookup);
     // A new reference to an actor on another node does not know yet that this actor has ended.
     if (found.equals(actor) || !RouterHandler.lives(found)) {
+      return Optional.empty();
+    }
+    if (BehaviourContext.of(ctx).isStarting(found)
+        && others.stream().anyMatch(RouterHandler::lives)) {
       return Optional.empty();
     }
     actor = found;

@@ -1,6 +1,7 @@
 package dev.talma.otp;
 
 import dev.talma.ExitReason;
+import dev.talma.plumbing.SafeToString;
 
 /// The exit of a child that counts for the limit of its supervisor. It keeps only the class of an
 /// exception, so that equal exits can be counted together.
@@ -27,6 +28,6 @@ record CountedChildExit(String child, Class<?> kind, boolean isOnlyForPermanent)
   @Override
   public String toString() {
     String name = kind.getSimpleName();
-    return "\"" + child + "\" as " + (name.isEmpty() ? kind.getName() : name);
+    return "\"" + SafeToString.of(child) + "\" as " + (name.isEmpty() ? kind.getName() : name);
   }
 }

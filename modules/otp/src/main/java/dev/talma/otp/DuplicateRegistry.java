@@ -115,7 +115,7 @@ public final class DuplicateRegistry<K, M> extends Registry<K, M> {
         member.send(message);
         sent++;
       } catch (MailboxFullException full) {
-        ServerLog.listenerFull(member, message.getClass().getName());
+        ServerLog.listenerFull(member, message);
       }
     }
     return sent;

@@ -6,6 +6,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
 import dev.talma.Restart;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -198,7 +199,12 @@ public abstract sealed class Registry<K, M> permits UniqueRegistry, DuplicateReg
       Object old = entry == null ? null : entry.value.get();
       if (entry == null || old == null) {
         throw new NotRegisteredException(
-            member + " has no value under " + key + " in " + this + "; nothing was changed");
+            member
+                + " has no value under "
+                + SafeToString.of(key)
+                + " in "
+                + this
+                + "; nothing was changed");
       }
       V next = Objects.requireNonNull(change.apply(type.cast(old)), "the new value");
       if (entry.value.compareAndSet(old, next)) {

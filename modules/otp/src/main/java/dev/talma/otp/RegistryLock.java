@@ -1,6 +1,7 @@
 package dev.talma.otp;
 
 import dev.talma.ActorRef;
+import dev.talma.plumbing.SafeToString;
 
 /// A lock on a key of a [Registry]. See [Registry#lock(Object)].
 ///
@@ -45,6 +46,6 @@ public final class RegistryLock implements AutoCloseable {
   /// {@return the key and the registry}
   @Override
   public String toString() {
-    return "lock on " + key + " in " + server;
+    return "lock on " + SafeToString.of(key) + " in " + server;
   }
 }

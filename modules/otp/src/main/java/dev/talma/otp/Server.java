@@ -41,7 +41,7 @@ public abstract sealed class Server<M> permits GenServer, GenStateMachine {
 
   // --- for callbacks
 
-  /// Crashes the server with an exception that names the message. Call this method in the `default`
+  /// Crashes the server with an exception that names the class of the message. Call this method in the `default`
   /// case of a `switch` over messages.
   ///
   /// @param message the message for which the `switch` has no case
@@ -50,8 +50,19 @@ public abstract sealed class Server<M> permits GenServer, GenStateMachine {
   /// @throws UnexpectedMessageException always
   @SuppressWarnings("TypeParameterUnusedInFormals") // T stands for any result
   protected final <T> T unexpected(Object message) {
-    throw new UnexpectedMessageException(
-        self() + " has no case for " + message.getClass().getName() + ": " + message);
+    throw new UnexpectedMessageException(self() + " has no case for " + kindOf(message));
+  }
+
+  /// {@return the class of a message, an event or a state} Its contents must not reach the log.
+  static String kindOf(Object message) {
+    return switch (message) {
+      case Event.Call<?>(Object request) -> "the call " + kindOf(request);
+      case Event.Cast<?>(Object cast) -> "the cast " + kindOf(cast);
+      case Event.Info<?>(Object info) -> "the info " + kindOf(info);
+      case Event.Internal<?>(Object internal) -> "the internal event " + kindOf(internal);
+      case Enum<?> constant -> constant.getDeclaringClass().getName() + "." + constant.name();
+      default -> message.getClass().getName();
+    };
   }
 
   /// {@return the context of the server's actor}

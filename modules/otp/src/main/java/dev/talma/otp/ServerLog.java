@@ -74,7 +74,7 @@ final class ServerLog {
     LOG.warn("{} did not get an event of a registry", listener, cause);
   }
 
-  static void listenerFull(ActorRef<?> listener, Object event) {
-    LOG.warn("The mailbox of {} is full, so it misses {}", listener, event);
+  static void listenerFull(ActorRef<?> listener, Object message) {
+    LOG.warn("The mailbox of {} is full, so it misses {}", listener, message.getClass().getName());
   }
 }

@@ -3,6 +3,7 @@ package dev.talma.otp;
 import dev.talma.ActorRef;
 import dev.talma.AskInterruptedException;
 import dev.talma.plumbing.ActorEnds;
+import dev.talma.plumbing.SafeToString;
 
 /// The reply of a supervisor to a call about a child. The caller turns the reply into a value or an
 /// exception.
@@ -30,7 +31,8 @@ sealed interface SupervisorReply {
   record Invalid(String text) implements SupervisorReply {}
 
   static SupervisorReply unknown(ActorRef<?> supervisor, Object child) {
-    return new Refused(ChildException.Problem.NOT_FOUND, supervisor + " has no child " + child);
+    return new Refused(
+        ChildException.Problem.NOT_FOUND, supervisor + " has no child " + SafeToString.of(child));
   }
 
   /// {@return the result of the start of a child}

@@ -1,6 +1,7 @@
 package dev.talma.otp;
 
 import dev.talma.ActorRef;
+import dev.talma.plumbing.SafeToString;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -87,14 +88,19 @@ public final class UniqueRegistry<K, M> extends Registry<K, M> {
   private @Nullable ActorRef<M> holder(RegistryTable<K, M> in, RegistryKey<K> key) {
     if (in.reserved.contains(key)) {
       throw new AlreadyRegisteredException(
-          key.key() + " is taken in " + this + " by an actor that is just starting", null);
+          SafeToString.of(key.key())
+              + " is taken in "
+              + this
+              + " by an actor that is just starting",
+          null);
     }
     in.sweep(key);
     return in.at(key).findFirst().map(entry -> entry.member).orElse(null);
   }
 
   private AlreadyRegisteredException taken(K key, ActorRef<?> holder) {
-    return new AlreadyRegisteredException(key + " is taken in " + this + " by " + holder, holder);
+    return new AlreadyRegisteredException(
+        SafeToString.of(key) + " is taken in " + this + " by " + holder, holder);
   }
 
   /// Starts an actor and registers it. The registry reserves the key before the start. So if
@@ -137,7 +143,8 @@ public final class UniqueRegistry<K, M> extends Registry<K, M> {
   private RegistryTable<K, M> reserve(RegistryKey<K> key) {
     RegistryTable<K, M> current = running();
     if (current == null) {
-      throw new NotRegisteredException(notRunning() + "; nothing was started for " + key.key());
+      throw new NotRegisteredException(
+          notRunning() + "; nothing was started for " + SafeToString.of(key.key()));
     }
     mutex.run(
         () -> {

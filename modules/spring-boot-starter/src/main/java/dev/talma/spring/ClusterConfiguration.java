@@ -155,7 +155,7 @@ class ClusterConfiguration {
       throw new IllegalStateException("The cluster node needs the property " + property);
     }
     try {
-      return ApplicationResourceLoader.get().getResource(location).getFile().toPath();
+      return ApplicationResourceLoader.get().getResource(location.strip()).getFile().toPath();
     } catch (IOException e) {
       throw new IllegalStateException(
           "The property " + property + " must name a file, because the cluster node needs one", e);

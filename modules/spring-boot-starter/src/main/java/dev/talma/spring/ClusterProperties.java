@@ -32,7 +32,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param leaveTimeout How long a closing node waits for its actors to move. If not set, the node
 ///   waits for 10 seconds, and up to five minutes for states in memory.
 /// @param readyTimeout How long the start of the application waits for the cluster.
-/// @param insecure Whether the node may listen without TLS where other machines reach it.
+/// @param insecure Whether other machines and other accounts may connect without TLS.
 /// @param ssl Certificates for the connections between nodes.
 @ConfigurationProperties("talma.cluster")
 record ClusterProperties(

@@ -4,6 +4,8 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.Store;
+import dev.talma.plumbing.ConfiguredPath;
+import dev.talma.plumbing.PrivateFile;
 import dev.talma.store.Rehearsal;
 import dev.talma.store.RehearsalReport;
 import java.io.IOException;
@@ -93,7 +95,9 @@ final class RehearsalRun
     Path json = properties.json();
     try {
       if (json != null) {
-        Files.writeString(json, report.json());
+        Path file = ConfiguredPath.of(json);
+        boolean _ = PrivateFile.create(file); // the report names actors
+        Files.writeString(file, report.json());
       }
     } catch (IOException e) {
       throw new UncheckedIOException("The report cannot be written to " + json, e);

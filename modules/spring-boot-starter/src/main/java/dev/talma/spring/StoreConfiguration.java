@@ -2,9 +2,12 @@ package dev.talma.spring;
 
 import dev.talma.admin.Release;
 import dev.talma.durable.Store;
+import dev.talma.plumbing.ConfiguredPath;
+import dev.talma.plumbing.PrivateFile;
 import dev.talma.spring.TalmaProperties.StoreProperties;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,6 +15,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -23,6 +28,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /// Lets durable actors keep their state in the database of the application.
@@ -31,6 +37,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(StoreConfiguration.Enabled.class)
 class StoreConfiguration {
   private static final String DATA_SOURCE = "talma.store.data-source";
+
+  /// A URL with the plain name of a file, and not with `:memory:` or a URI.
+  private static final Pattern SQLITE_FILE =
+      Pattern.compile("jdbc:sqlite:(?!file:|:)([^?]+)(\\?.*)?");
 
   /// Whether the store is switched on: see [ClusterConfiguration.Enabled].
   static final class Enabled implements Condition {
@@ -74,9 +84,20 @@ class StoreConfiguration {
               : Stores.sqlite(file);
         };
     if (properties.file() != null) {
-      return Optional.of(sqlite.apply(properties.file()));
+      return Optional.of(sqlite.apply(ConfiguredPath.of(properties.file())));
     }
+    createPrivately(beans.getBean(Environment.class).getProperty("spring.datasource.url", ""));
     return dataSource(properties, beans).map(source -> open(source, properties, sqlite, sharing));
+  }
+
+  /// The application's pool would create a new file of SQLite so that all accounts can read it.
+  private static void createPrivately(String url) {
+    Matcher file = SQLITE_FILE.matcher(url.strip());
+    try {
+      boolean _ = file.matches() && PrivateFile.create(Path.of(file.group(1)));
+    } catch (IOException _) {
+      // The pool cannot create the file either, and reports the cause.
+    }
   }
 
   static Optional<DataSource> dataSource(StoreProperties properties, BeanFactory beans) {

@@ -4,6 +4,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.StoreException;
+import dev.talma.plumbing.ConfiguredPath;
 import dev.talma.store.internal.rehearsal.RehearsalChecks;
 import dev.talma.store.internal.rehearsal.SchemaCheckingStubStore;
 import dev.talma.store.internal.rehearsal.StoredValueScanner;
@@ -85,10 +86,11 @@ public final class Rehearsal {
     Stores.requireSqlite(Objects.requireNonNull(file, "file"));
     return on(
         () -> {
-          if (!Files.isRegularFile(file)) {
-            throw new StoreException("There is no file " + file + ", so nothing was rehearsed");
+          Path found = ConfiguredPath.of(file);
+          if (!Files.isRegularFile(found)) {
+            throw new StoreException("There is no file " + found + ", so nothing was rehearsed");
           }
-          return new SqliteDialect(file, SQLiteOpenMode.READONLY);
+          return new SqliteDialect(found, SQLiteOpenMode.READONLY);
         },
         types);
   }

@@ -3,6 +3,7 @@ package dev.talma.store;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
+import dev.talma.plumbing.ConfiguredPath;
 import dev.talma.store.internal.rehearsal.SchemaCheckingStubStore;
 import dev.talma.store.internal.sql.JdbcAdmin;
 import dev.talma.store.internal.sql.JdbcStore;
@@ -88,7 +89,7 @@ public final class Stores {
     if (Rehearsal.PREPARING.isBound()) {
       return SchemaCheckingStubStore.empty();
     }
-    JdbcStore store = new JdbcStore(new SqliteDialect(file, shared, flushes));
+    JdbcStore store = new JdbcStore(new SqliteDialect(ConfiguredPath.of(file), shared, flushes));
     try {
       store.open();
       return store;
@@ -167,12 +168,13 @@ public final class Stores {
   /// @throws StoreException if the file cannot be read, or has no tables of this version of Talma
   public static StoreAdmin admin(Path file) {
     requireSqlite(file);
-    if (!Files.isRegularFile(file)) {
-      throw new StoreException("There is no file " + file);
+    Path found = ConfiguredPath.of(file);
+    if (!Files.isRegularFile(found)) {
+      throw new StoreException("There is no file " + found);
     }
     return JdbcAdmin.ofTool(
-        new SqliteDialect(file, SQLiteOpenMode.READONLY),
-        new SqliteDialect(file, SQLiteOpenMode.READWRITE));
+        new SqliteDialect(found, SQLiteOpenMode.READONLY),
+        new SqliteDialect(found, SQLiteOpenMode.READWRITE));
   }
 
   /// Opens the store in a database of PostgreSQL for a tool. Unlike [#postgres(DataSource)], this

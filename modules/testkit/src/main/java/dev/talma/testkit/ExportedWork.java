@@ -14,6 +14,7 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
+import dev.talma.plumbing.ConfiguredPath;
 import dev.talma.spi.PlainText;
 import java.io.IOException;
 import java.io.StringReader;
@@ -55,7 +56,8 @@ public final class ExportedWork {
     var fields = new Properties();
     try {
       // An editor may have put a byte order mark in front.
-      fields.load(new StringReader(Files.readString(file).replaceFirst("^\\uFEFF", "")));
+      fields.load(
+          new StringReader(Files.readString(ConfiguredPath.of(file)).replaceFirst("^\\uFEFF", "")));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the export " + file.toAbsolutePath(), e);
     }

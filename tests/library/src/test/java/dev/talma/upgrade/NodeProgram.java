@@ -54,7 +54,8 @@ final class NodeProgram {
   }
 
   private ClusterSettings settings(ClusterSettings defaults, PGSimpleDataSource source) {
-    return defaults
+    // The first deploy after release 12, whose nodes cannot prove the secret of the account.
+    return (name.startsWith("new") ? defaults.withInsecure() : defaults)
         .withNode(name)
         .withBind("127.0.0.1", 0)
         .withPostgres(source)

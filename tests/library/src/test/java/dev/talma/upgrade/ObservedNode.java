@@ -46,6 +46,7 @@ final class ObservedNode {
             c.withNode(name)
                 .withPostgres(database)
                 .withBind("127.0.0.1", 0)
+                .withInsecure() // release 12 cannot prove the secret of the account
                 .withTypes(orders.actors())
                 .withSystem(
                     s ->

@@ -57,4 +57,11 @@ public final class JavaProcess {
     command.addAll(List.of(args));
     return command;
   }
+
+  /// {@return the builder of a JVM that gets the URL of its database in the variable `DATABASE_URL`}
+  public static ProcessBuilder onDatabase(String url, Class<?> main, String... args) {
+    var builder = new ProcessBuilder(command(System.getProperty("java.class.path"), main, args));
+    builder.environment().put("DATABASE_URL", url);
+    return builder;
+  }
 }

@@ -143,7 +143,8 @@ record NodeOptions(
   private static DataSource dataSource(String url) throws UsageException {
     var source = new PGSimpleDataSource();
     try {
-      source.setUrl(url);
+      source.setPassword(System.getenv("PGPASSWORD")); // each account can read a command line
+      source.setUrl(url.strip());
     } catch (IllegalArgumentException _) { // its text would show the password
       throw new UsageException(
           "--postgres needs a URL like jdbc:postgresql://HOST/DATABASE?user=NAME");

@@ -14,18 +14,20 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class Node {
   private Node() {}
 
-  /// Runs until the standard input ends.
+  /// Runs until the standard input ends. The variable `DATABASE_URL` has the JDBC URL of PostgreSQL.
   ///
-  /// @param args the name of the node, the JDBC URL of PostgreSQL, and the address of Kafka
+  /// @param args the name of the node, and the address of Kafka
   static void main(String[] args) throws IOException {
-    if (args.length != 3) {
-      System.err.println("usage: Node NAME jdbc:postgresql://HOST/DATABASE KAFKA_HOST:PORT");
+    String url = System.getenv("DATABASE_URL");
+    if (args.length != 2 || url == null) {
+      System.err.println(
+          "usage: DATABASE_URL=jdbc:postgresql://HOST/DATABASE Node NAME KAFKA_HOST:PORT");
       System.exit(2);
     }
     Map<String, Object> kafka =
         Map.of(
             "bootstrap.servers",
-            args[2],
+            args[1],
             "group.id",
             "accounts",
             // A restarted node takes the partitions of its former process over at once.
@@ -35,7 +37,7 @@ final class Node {
             500);
     try (var database = new HikariDataSource();
         var producer = new KafkaProducer<>(kafka, new StringSerializer(), new StringSerializer())) {
-      database.setJdbcUrl(args[1]);
+      database.setJdbcUrl(url);
       Projection balances = Accounts.publisher(database, producer, "balances");
       try (Cluster node =
               Cluster.join(

@@ -390,13 +390,7 @@ class FeedTest {
   }
 
   private static Process node(int number, String url) throws IOException {
-    return new ProcessBuilder(
-            JavaProcess.command(
-                System.getProperty("java.class.path"),
-                Node.class,
-                "node-" + number,
-                url,
-                broker.address()))
+    return JavaProcess.onDatabase(url, Node.class, "node-" + number, broker.address())
         .redirectErrorStream(true)
         .redirectOutput(
             ProcessBuilder.Redirect.appendTo(Path.of("target", "node-" + number + ".log").toFile()))

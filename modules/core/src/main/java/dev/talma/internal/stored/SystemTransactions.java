@@ -13,6 +13,7 @@ import dev.talma.durable.ValueType;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.support.ActorNames;
+import dev.talma.plumbing.SafeToString;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class SystemTransactions implements Transactions {
     } catch (SQLException failure) { // unchecked, because Spring commits after a checked exception
       throw new StoreException(
           "The transaction could not send to %s: %s. Roll it back"
-              .formatted(new ActorId(type.name(), name), failure.getMessage()),
+              .formatted(SafeToString.of(new ActorId(type.name(), name)), failure.getMessage()),
           failure);
     }
   }
@@ -74,7 +75,7 @@ final class SystemTransactions implements Transactions {
 
   private static IllegalArgumentException refused(ActorId to, String why) {
     return new IllegalArgumentException(
-        "Nothing was sent to " + to + " in the transaction: " + why);
+        "Nothing was sent to " + SafeToString.of(to) + " in the transaction: " + why);
   }
 
   @Override

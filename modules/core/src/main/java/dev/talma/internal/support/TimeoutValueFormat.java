@@ -56,6 +56,6 @@ public final class TimeoutValueFormat {
     return Arrays.stream(constants == null ? new Object[0] : constants)
         .filter(it -> ((Enum<?>) it).name().equals(value))
         .findAny()
-        .orElseThrow(ClassNotFoundException::new);
+        .orElseThrow(() -> new ClassNotFoundException(className + "." + value));
   }
 }

@@ -261,6 +261,34 @@ class AcceptedWorkTest {
     }
   }
 
+  /// Each message of the timer sets the next one at once, so the actor is never idle.
+  @ParameterizedTest
+  @EnumSource
+  @Tag("CL-6")
+  void onlyTheTimerThatIsBeingHandledIsAwaited(Style style) throws InterruptedException {
+    var begun = new CountDownLatch(1);
+    try (var log = new LoggedErrors(Level.WARN)) {
+      var system = ActorSystem.create("shop");
+      var writers = writers(style);
+      Handler<String> checks =
+          (message, ctx) -> {
+            if (message.equals("flush")) {
+              begun.countDown();
+              system.actor(writers, "out").send(afterRelease("batch"));
+            }
+            ctx.schedule(message.equals("start") ? "flush" : "check", Duration.ZERO);
+          };
+      system.spawn(style.of(checks)).send("start");
+      var _ = system.actor(writers, "out");
+      begun.await();
+
+      closeAndRelease(system);
+
+      assertEquals(List.of("batch"), seen);
+      assertEquals(List.of(), log.all("unfinished"));
+    }
+  }
+
   @Test
   @Tag("CL-6")
   void terminateWaitsForNoTask() throws InterruptedException {

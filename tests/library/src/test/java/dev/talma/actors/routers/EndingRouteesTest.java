@@ -122,6 +122,43 @@ class EndingRouteesTest {
 
   @Test
   @Tag("Z-3")
+  void workerRejoinsOnlyAfterItsInitializationCode() {
+    Gate connecting = system.gate("the second start");
+    var starts = new AtomicInteger();
+    ChildSpec<Job> slow =
+        ChildSpec.handler(
+            "100%/slow",
+            () ->
+                new Handler<>() {
+                  @Override
+                  public void init(Context<Job> ctx) throws InterruptedException {
+                    if (starts.incrementAndGet() > 1) {
+                      connecting.pass();
+                    }
+                  }
+
+                  @Override
+                  public void handle(Job job, Context<Job> ctx) {
+                    ctx.reply(job, "slow");
+                  }
+                });
+    var spec = Supervisor.spec(Strategy.ONE_FOR_ONE).withChild(slow).withChild(SECOND);
+    var top = Supervisor.start(system, "top", spec);
+    var first = Supervisor.child(system, top, slow);
+    var workers = List.of(first, Supervisor.child(system, top, SECOND));
+    var group = system.spawn(Router.group(workers, Routing.<Job>roundRobin()));
+    assertEquals(Set.of("slow", "second"), workersOf(group));
+
+    first.kill();
+    connecting.awaitArrival();
+    assertEquals(Set.of("second"), workersOf(group));
+    connecting.open();
+    system.advance(Duration.ofSeconds(1));
+    assertEquals(Set.of("slow", "second"), workersOf(group));
+  }
+
+  @Test
+  @Tag("Z-3")
   void noWorkerRejoinsAGroupWithKeys() {
     assertEquals(
         Set.of("second"), workersOf(afterRestart(Strategy.ONE_FOR_ONE, Routing.byKey(Job::key))));

@@ -17,10 +17,10 @@ import java.io.BufferedReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +33,9 @@ class JvmExitTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final int CARTS = 20;
 
+  /// A cart that gets this number begins work which never ends.
+  private static final int ENDLESS = 13;
+
   record Add(int more) implements Request<Add, Integer> {}
 
   private static final ActorType<Add> CART =
@@ -42,6 +45,9 @@ class JvmExitTest {
           Integer.class,
           () -> 0,
           (sum, add, ctx) -> {
+            if (add.more() == ENDLESS) {
+              ctx.async(() -> new CountDownLatch(1).await(1, TimeUnit.DAYS), _ -> new Add(0));
+            }
             ctx.reply(add, sum + add.more());
             return sum + add.more();
           });
@@ -121,9 +127,10 @@ class JvmExitTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(ints = {7, ENDLESS})
   @Tag("CL-7")
-  void statesMoveAtASigtermAndAHookOfTheProgramCanStillAsk() throws Exception {
+  void statesMoveAtASigtermAndAHookOfTheProgramCanStillAsk(int items) throws Exception {
     PGSimpleDataSource source = TestPostgres.newDatabase("");
     String url = source.getUrl();
     Process other = JavaProcess.start(Node.class, ProcessBuilder.Redirect.DISCARD, url);
@@ -131,10 +138,10 @@ class JvmExitTest {
         BufferedReader out = other.inputReader()) {
       assertEquals("joined", out.readLine());
       assertTrue(stays.awaitMembers(2, LONG));
-      List<Integer> filled = addToAll(stays, 7);
+      List<Integer> filled = addToAll(stays, items);
 
       assertTrue(other.toHandle().destroy());
-      assertEquals("the hook has got [7]", out.readLine());
+      assertEquals("the hook has got [" + items + "]", out.readLine());
       other.waitFor();
 
       assertEquals(filled, addToAll(stays, 0));

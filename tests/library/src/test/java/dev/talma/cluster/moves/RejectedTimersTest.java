@@ -198,4 +198,43 @@ class RejectedTimersTest {
       assertEquals(-1, cluster.caller().spawn(loop()).ask(new Add(-1)));
     }
   }
+
+  enum Cue implements Cart {
+    REFRESH,
+    RELEASE
+  }
+
+  @Test
+  @Tag("C-74")
+  void keyThatCannotMoveAndAnotherConstantOfAnEnumAreRejected() {
+    Supplier<Actor<Cart>> code =
+        () ->
+            Actor.<Cart, Integer>stateful(
+                Cart.class,
+                ctx -> {
+                  ctx.schedule(Cue.REFRESH, HOUR);
+                  return 0;
+                },
+                (items, message, ctx) -> {
+                  Add add = (Add) message;
+                  switch (add.items()) {
+                    case 1 -> ctx.schedule(Cue.REFRESH, HOUR);
+                    case 2 -> ctx.timers().start(List.of("seat", 7), Cue.RELEASE, HOUR);
+                    case 3 -> ctx.schedule(Cue.RELEASE, HOUR);
+                    default -> ctx.timers().start(new Object(), Cue.RELEASE, HOUR);
+                  }
+                  ctx.reply(add, add.items());
+                  return items;
+                });
+    ActorType<Cart> type = type("seat", code).withState(Integer.class);
+    try (var cluster = new Deploys(1, List.of(type))) {
+      ActorRef<Cart> seat = cluster.caller().actor(type, "1");
+      assertEquals(1, seat.ask(new Add(1)));
+      assertEquals(2, seat.ask(new Add(2)));
+      String constant = assertThrows(AskException.class, () -> seat.ask(new Add(3))).getMessage();
+      assertTrue(constant.contains("a timer without a key"), constant);
+      String key = assertThrows(AskException.class, () -> seat.ask(new Add(4))).getMessage();
+      assertTrue(key.contains("whose key is a java.lang.Object"), key);
+    }
+  }
 }

@@ -20,10 +20,10 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class Devices {
   private static final String USAGE =
       """
-      usage: ./talma run devices           a demonstration with three nodes, in memory
-             ./talma run devices URL       the same on PostgreSQL
-             ./talma run devices URL PORT  one node, which serves clients at PORT until Ctrl-C
-      The URL looks like jdbc:postgresql://HOST/DATABASE?user=NAME\
+      usage: ./talma run devices                a demonstration with three nodes, in memory
+             ./talma run devices postgres       the same on PostgreSQL
+             ./talma run devices postgres PORT  one node, which serves clients at PORT until Ctrl-C
+      Set the variable DATABASE_URL to a URL like jdbc:postgresql://HOST/DATABASE?user=NAME\
       """;
 
   static void main(String[] args) throws IOException, InterruptedException {
@@ -33,14 +33,16 @@ final class Devices {
       show(c -> c.withTypes(Device.TYPE, Group.TYPE).withSystem(s -> s.withStore(store)), slow);
       return;
     }
+    String url = System.getenv().getOrDefault("DATABASE_URL", "").strip();
     if (args.length > 2
-        || !new Driver().acceptsURL(args[0])
+        || !args[0].equals("postgres")
+        || !new Driver().acceptsURL(url)
         || (args.length == 2 && !isPort(args[1]))) {
       System.err.println(USAGE);
       System.exit(2);
     }
     var database = new PGSimpleDataSource();
-    database.setUrl(args[0]);
+    database.setUrl(url);
     if (args.length == 1) {
       show(c -> onPostgres(c, database), new ReadingsTable(database));
     } else {

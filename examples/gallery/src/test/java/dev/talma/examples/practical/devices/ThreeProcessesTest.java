@@ -78,7 +78,10 @@ class ThreeProcessesTest {
 
   private Node start(PGSimpleDataSource database) throws IOException {
     String url = database.getUrl() + "&user=" + database.getUser();
-    Process process = JavaProcess.start(Devices.class, ProcessBuilder.Redirect.INHERIT, url, "0");
+    Process process =
+        JavaProcess.onDatabase(url, Devices.class, "postgres", "0")
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
     processes.add(process);
     String listening =
         process

@@ -2,6 +2,7 @@ package dev.talma.cluster.internal.node;
 
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.internal.link.MessageFrameCodec;
+import dev.talma.cluster.internal.transport.AccountSecret;
 import dev.talma.cluster.internal.transport.NetworkSettings;
 import dev.talma.cluster.internal.transport.ProtocolVersions;
 
@@ -21,10 +22,17 @@ final class NetworkSettingsMapper {
         cluster,
         settings.tls(),
         settings.isInsecure(),
+        secret(settings, isDevelopment),
         versions,
         new NetworkSettings.Limits(
             MessageFrameCodec.MAX_FRAME, messages(settings), NetworkSettings.CONTROL),
         NetworkSettings.TIMES.forLease(settings.timing().lease()));
+  }
+
+  private static AccountSecret secret(ClusterSettings settings, boolean isDevelopment) {
+    return isDevelopment
+        ? AccountSecret.ofJvm()
+        : AccountSecret.inHome(settings.tls().isEmpty() && !settings.isInsecure());
   }
 
   /// {@return how much may wait for one other node}

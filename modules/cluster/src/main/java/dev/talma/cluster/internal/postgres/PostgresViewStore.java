@@ -9,6 +9,7 @@ import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.agreement.ViewAndReportCodec;
 import dev.talma.cluster.internal.agreement.ViewStore;
 import dev.talma.jdbc.CommitWarnings;
+import dev.talma.jdbc.TableRights;
 import dev.talma.jdbc.WriteLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,9 @@ public final class PostgresViewStore implements ViewStore {
           report bytea not null,
           primary key (cluster, name, incarnation)) with (fillfactor = 30);
       end $$;
-      """;
+      %s;
+      """
+          .formatted(TableRights.REVOKE);
 
   /// A condition that is always true, and sets up the transaction of a write.
   ///
@@ -164,6 +167,7 @@ public final class PostgresViewStore implements ViewStore {
               + e.getMessage(),
           e);
     }
+    TableRights.close(statement.getConnection());
     hasTables = true;
   }
 

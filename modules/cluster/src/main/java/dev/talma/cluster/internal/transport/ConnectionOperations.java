@@ -81,7 +81,7 @@ final class ConnectionOperations {
     while (root.getCause() != null) {
       root = root.getCause();
     }
-    if (root instanceof Malformed) {
+    if (root instanceof Malformed && kind != HandshakeRejection.SECRET) {
       return "the data do not follow the protocol: " + root.getMessage();
     }
     if (root instanceof ClosedChannelException) {

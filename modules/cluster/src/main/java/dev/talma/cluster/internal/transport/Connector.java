@@ -132,7 +132,7 @@ final class Connector {
             throw new VersionMisfitException(why);
           }
           refused += kind == HandshakeRejection.NOBODY_LISTENS ? 1 : 0;
-          hasTlsFailed |= kind.concernsTls();
+          hasTlsFailed |= kind.concernsSecurity();
           failures.add(ip.getHostAddress() + ": " + why);
         }
       }

@@ -36,7 +36,9 @@ public enum HandshakeRejection {
   /// crashed node.
   NOT_FORWARDED(13, false),
   /// The operating system has refused the connection, because no process listens at the address.
-  NOBODY_LISTENS(14, false);
+  NOBODY_LISTENS(14, false),
+  /// A node has not proved the [AccountSecret].
+  SECRET(15, true);
 
   private final byte code;
   private final boolean alarming;
@@ -57,8 +59,8 @@ public enum HandshakeRejection {
     return alarming;
   }
 
-  boolean concernsTls() {
-    return this == TLS_FAILED || this == TLS_REQUIRED || this == TLS_NOT_SPOKEN;
+  boolean concernsSecurity() {
+    return this == TLS_FAILED || this == TLS_REQUIRED || this == TLS_NOT_SPOKEN || this == SECRET;
   }
 
   static HandshakeRejection of(byte code) {

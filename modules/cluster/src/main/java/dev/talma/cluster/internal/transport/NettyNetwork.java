@@ -80,6 +80,7 @@ public final class NettyNetwork implements Network {
           "A greeting has at most 4 MiB, but this one has " + length + " bytes");
     }
     InetSocketAddress bind = settings.bindAddress();
+    settings.secret().prepare();
     Optional<TlsHandlerFactory> tls = settings.tls().map(t -> new TlsHandlerFactory(t, settings));
     EventLoopGroup loops = EventLoops.take();
     try {

@@ -19,6 +19,7 @@ import java.util.Optional;
 /// @param cluster the name of the cluster; nodes of other clusters are refused
 /// @param tls the certificates; without certificates, the node uses the loopback interface only
 /// @param insecure whether the node may use other interfaces than loopback without TLS
+/// @param secret what keeps other accounts out without TLS
 /// @param versions the versions of the protocol that the node may use
 /// @param limits how much may wait, and how long a frame may be
 /// @param times how long the node waits for other nodes
@@ -28,6 +29,7 @@ public record NetworkSettings(
     String cluster,
     Optional<Tls> tls,
     boolean insecure,
+    AccountSecret secret,
     ProtocolVersions versions,
     Limits limits,
     Times times) {
@@ -127,6 +129,7 @@ public record NetworkSettings(
         cluster,
         Optional.empty(),
         false,
+        AccountSecret.ofJvm(),
         ProtocolVersions.KNOWN,
         limits,
         TIMES);

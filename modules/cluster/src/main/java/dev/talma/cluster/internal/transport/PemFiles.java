@@ -114,7 +114,13 @@ public record PemFiles(
 
   private static byte[] bytes(Path file, String what) {
     try (InputStream in = Files.newInputStream(file)) {
-      return in.readNBytes(LONGEST);
+      byte[] bytes = in.readNBytes(LONGEST + 1);
+      if (bytes.length > LONGEST) {
+        throw new IllegalArgumentException(
+            "The %s file %s has more than %,d bytes, which is the limit. Keep only the needed certificates and keys in it"
+                .formatted(what, file, LONGEST));
+      }
+      return bytes;
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException("The " + what + " file " + file + " does not exist", e);
     } catch (IOException e) {

@@ -391,6 +391,7 @@ final class HostileTest {
             "test",
             Optional.empty(),
             true,
+            everywhere.secret(),
             ProtocolVersions.KNOWN,
             everywhere.limits(),
             everywhere.times());

@@ -76,7 +76,15 @@ final class Nodes implements AutoCloseable {
   private static NetworkSettings with(
       Optional<Tls> tls, ProtocolVersions versions, Limits limits, Times times) {
     return new NetworkSettings(
-        settings().bind(), Optional.empty(), "test", tls, false, versions, limits, times);
+        settings().bind(),
+        Optional.empty(),
+        "test",
+        tls,
+        false,
+        settings().secret(),
+        versions,
+        limits,
+        times);
   }
 
   Node start(String name) throws IOException {

@@ -113,9 +113,7 @@ final class RaceTest {
     try (var stuck = new RawPeer(a.network().address()).joined("z")) {
       a.ears().next(Heard.Opened.class);
       try (var again = new RawPeer(a.network().address())) {
-        again.sayHello(RawPeer.hello("test", new NodeId("z", "raw")));
-        again.readMagic();
-        again.read();
+        again.greet(RawPeer.hello("test", new NodeId("z", "raw")));
         again.sayHeard();
         assertEquals(HandshakeRejection.BUSY.code(), again.read().payload()[0]);
       }
@@ -134,9 +132,7 @@ final class RaceTest {
     try (var old = new RawPeer(a.network().address()).joined("x")) {
       a.ears().next(Heard.Opened.class);
       try (var fresh = new RawPeer(a.network().address())) {
-        fresh.sayHello(RawPeer.hello("test", new NodeId("x", "next")));
-        fresh.readMagic();
-        fresh.read();
+        fresh.greet(RawPeer.hello("test", new NodeId("x", "next")));
         fresh.sayHeard();
         assertEquals(WireFormat.OPEN, fresh.read().type());
         var closed = a.ears().next(Heard.Closed.class);

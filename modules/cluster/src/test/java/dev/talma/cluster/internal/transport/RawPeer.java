@@ -35,12 +35,22 @@ final class RawPeer implements AutoCloseable {
   }
 
   static Hello hello(String cluster, NodeId node) {
-    return new Hello(ProtocolVersions.KNOWN, cluster, node, new Address("127.0.0.1", 1), 4 << 20);
+    return new Hello(ProtocolVersions.KNOWN, cluster, node, new Address("127.0.0.1", 1), 4 << 20)
+        .withChallenge(false);
   }
 
   void sayHello(Hello hello) throws IOException {
     out.writeInt(WireFormat.MAGIC);
     out.write(hello.frame());
+  }
+
+  /// Exchanges the hello frames, and proves the secret of this JVM. {@return the node's hello frame}
+  Hello greet(Hello own) throws IOException {
+    sayHello(own);
+    readMagic();
+    Hello node = Hello.read(Unpooled.wrappedBuffer(read().payload()));
+    send(WireFormat.PROOF, AccountSecret.ofJvm().proof(true, own, node));
+    return node;
   }
 
   void sayHeard() throws IOException {
@@ -76,9 +86,7 @@ final class RawPeer implements AutoCloseable {
   /// Completes the handshake. If the name of this peer is lower than the name of the node, this
   /// peer proposes the session.
   RawPeer joined(String name) throws IOException {
-    sayHello(hello("test", new NodeId(name, "raw")));
-    readMagic();
-    Hello node = Hello.read(Unpooled.wrappedBuffer(read().payload()));
+    Hello node = greet(hello("test", new NodeId(name, "raw")));
     boolean leads = name.compareTo(node.node().name()) < 0;
     if (leads) {
       sendCompletion(WireFormat.OPEN);

@@ -126,9 +126,7 @@ final class RelayTest {
   /// Begins a direct handshake in the name of a node, as over a link on which the answers are lost.
   private static RawPeer unanswered(Nodes.Node from, Nodes.Node to) throws IOException {
     var raw = new RawPeer(to.network().address());
-    raw.sayHello(RawPeer.hello("test", from.id()));
-    raw.readMagic();
-    assertEquals(WireFormat.HELLO, raw.read().type());
+    assertEquals(to.id(), raw.greet(RawPeer.hello("test", from.id())).node());
     return raw;
   }
 

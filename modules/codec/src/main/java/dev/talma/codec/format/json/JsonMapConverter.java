@@ -85,15 +85,15 @@ record JsonMapConverter(
     Map<Object, Object> map = sorted ? new TreeMap<>() : new LinkedHashMap<>();
     from.enter();
     if (names != null && node instanceof Fields(Map<String, JsonNode> fields)) {
-      fields.forEach(
-          (name, each) -> {
-            String place = "[" + name + "]";
-            try {
-              map.put(names.value().apply(name), value.read(each, from));
-            } catch (JsonMisfit e) {
-              throw e.in(place);
-            }
-          });
+      int index = 0;
+      for (Map.Entry<String, JsonNode> each : fields.entrySet()) {
+        try {
+          map.put(names.value().apply(each.getKey()), value.read(each.getValue(), from));
+        } catch (JsonMisfit e) {
+          throw e.in("[" + index + "]"); // a key is data, and must not reach the log
+        }
+        index++;
+      }
       from.keptKeys(map.size(), fields.size());
     } else if (node instanceof Items(List<JsonNode> items)) {
       for (int i = 0; i < items.size(); i++) {

@@ -1,6 +1,5 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.plumbing.SafeToString;
 import java.util.List;
 import java.util.Map;
 
@@ -38,19 +37,15 @@ sealed interface JsonNode {
     NULL
   }
 
-  /// {@return the node in words, for error messages}
+  /// {@return the kind of the node in words, for error messages} They must not quote a value.
   default String words() {
     return switch (this) {
       case Fields _ -> "an object";
       case Items _ -> "an array";
-      case Text(String text) -> "the text \"" + shortened(text) + "\"";
-      case Digits(String digits) -> "the number " + shortened(digits);
-      case Flag(boolean value) -> String.valueOf(value);
+      case Text _ -> "a text";
+      case Digits _ -> "a number";
+      case Flag _ -> "a boolean";
       case Null _ -> "null";
     };
-  }
-
-  private static String shortened(String text) {
-    return SafeToString.cut(text, 40);
   }
 }

@@ -76,11 +76,11 @@ record JsonScalarConverter(Scalar kind) implements ValueToJsonConverter {
       if (kind == Scalar.LOCALE && !text.isEmpty()) {
         var _ = new Locale.Builder().setLanguageTag(text);
       }
-    } catch (IllformedLocaleException e) {
-      throw new JsonMisfit(new Text(text).words() + " is no language tag, such as en-GB", e);
+    } catch (IllformedLocaleException _) {
+      throw new JsonMisfit("the text is no language tag, such as en-GB");
     }
     if (kind == Scalar.UUID_VALUE && !value.toString().equalsIgnoreCase(text)) {
-      throw new JsonMisfit(new Text(text).words() + " is no UUID of 32 digits");
+      throw new JsonMisfit("the text is no UUID of 32 digits");
     }
     return value;
   }
@@ -109,14 +109,11 @@ record JsonScalarConverter(Scalar kind) implements ValueToJsonConverter {
   Object value(String text) {
     try {
       return parsed(text);
-    } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+    } catch (IllegalArgumentException | ArithmeticException | DateTimeException _) {
+      // The parser's exception quotes the value, so it must not become the cause.
       throw new JsonMisfit(
-          "there is "
-              + new Text(text).words()
-              + ", which is no "
-              + kind.text
-              + ". Correct the text",
-          e);
+          "there is a value of %d characters, which is no %s. Correct the text"
+              .formatted(text.length(), kind.text));
     }
   }
 

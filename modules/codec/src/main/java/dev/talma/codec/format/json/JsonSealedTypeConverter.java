@@ -7,6 +7,7 @@ import dev.talma.codec.format.types.LocalRecord;
 import dev.talma.codec.format.types.LocalTypeDescriptor;
 import dev.talma.codec.format.types.LocalUnion;
 import dev.talma.codec.format.types.TypeNormalizer;
+import dev.talma.plumbing.SafeToString;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -85,7 +86,7 @@ final class JsonSealedTypeConverter implements ValueToJsonConverter {
         }
         throw JsonMisfit.of(node, "an object with the field \"" + VALUE + "\"");
       }
-      case null -> throw unknown(union, name);
+      case null -> throw unknown(union, SafeToString.of(name));
     };
   }
 

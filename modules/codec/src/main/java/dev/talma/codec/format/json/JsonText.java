@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -25,6 +26,9 @@ import tools.jackson.core.PrettyPrinter;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
@@ -134,7 +138,7 @@ final class JsonText {
 
   /// {@return the parsed JSON}
   ///
-  /// @throws MalformedException if the text is not exactly one JSON value
+  /// @throws MalformedException if the text is not exactly one JSON value. It quotes no part of the text
   static JsonNode parse(String text) {
     try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
       JsonNode node = node(in, in.nextToken());
@@ -142,15 +146,19 @@ final class JsonText {
         throw new MalformedException("the text goes on after its JSON value");
       }
       return node;
-    } catch (JacksonException e) {
+    } catch (StreamConstraintsException _) {
       throw new MalformedException(
-          "the text is no JSON: "
-              + e.getOriginalMessage()
-              + (e.getLocation() == null
-                  ? ""
-                  : ", at character " + (e.getLocation().getCharOffset() + 1)),
-          e);
+          "the text exceeds a limit: a number has at most %,d digits, and a value at most %,d levels"
+              .formatted(MAX_DIGITS, MAX_DEPTH));
+    } catch (UnexpectedEndOfInputException _) {
+      throw new MalformedException("the text is no JSON: it ends too early");
+    } catch (JacksonException e) {
+      throw new MalformedException("the text is no JSON" + at(e.getLocation()));
     }
+  }
+
+  private static String at(@Nullable TokenStreamLocation place) {
+    return place == null ? "" : ", at character " + (place.getCharOffset() + 1);
   }
 
   private static JsonNode node(JsonParser in, JsonToken token) {
@@ -158,9 +166,11 @@ final class JsonText {
       case START_OBJECT -> {
         Map<String, JsonNode> fields = new LinkedHashMap<>();
         for (String name = in.nextName(); name != null; name = in.nextName()) {
-          if (fields.put(name, node(in, in.nextToken())) != null) {
-            throw new MalformedException("an object has the field \"" + name + "\" twice");
+          if (fields.containsKey(name)) {
+            throw new MalformedException(
+                "an object has a field or a key twice" + at(in.currentTokenLocation()));
           }
+          fields.put(name, node(in, in.nextToken()));
         }
         yield new Fields(fields);
       }

@@ -56,7 +56,7 @@ final class SqlValidationStringFormats {
         };
     return format(
         kind.name().toLowerCase(Locale.ROOT),
-        wanted + ", such as " + JsonExample.scalar(kind).words());
+        wanted + ", such as the text " + JsonText.write(JsonExample.scalar(kind)));
   }
 
   static Optional<JsonNode> of(SubstituteConversion conversion) {

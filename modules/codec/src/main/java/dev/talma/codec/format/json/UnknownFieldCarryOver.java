@@ -2,6 +2,7 @@ package dev.talma.codec.format.json;
 
 import dev.talma.codec.format.json.RecordLocations.Location;
 import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.spi.PlainText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -145,6 +146,6 @@ final class UnknownFieldCarryOver {
     return ("The stored state has the field %s, which %s lacks, and it is not clear which record of"
             + " the new state should keep it. Run the classes that have this field; or, to erase"
             + " its values, name it in @Removed")
-        .formatted(String.join(", ", unknown.keySet()), record.name);
+        .formatted(PlainText.of(String.join(", ", unknown.keySet())), record.name);
   }
 }

@@ -199,24 +199,20 @@ final class ValueToJsonConverters {
     int colon = text.indexOf(':'); // names of types contain no colon
     if (colon < 0) {
       throw new JsonMisfit(
-          "there is "
-              + new Text(text).words()
-              + ", which names no actor, because it has no colon. Write the type and the name, such as"
+          "there is a text which names no actor, because it has no colon. Write the type and the name, such as"
               + " account:alice");
     }
     try {
       return references.refer(new ActorId(text.substring(0, colon), text.substring(colon + 1)));
     } catch (RuntimeException e) {
-      throw new JsonMisfit(
-          "there is the reference " + new Text(text).words() + ", which cannot be resolved: " + e,
-          e);
+      throw new JsonMisfit("there is a reference which cannot be resolved: " + e, e);
     }
   }
 
   static String nameOf(LocalEnum constants, Object value) {
     int place = constants.constants().indexOf(value);
     if (place < 0) {
-      throw new ClassCastException(value + " is no constant of " + constants.name);
+      throw new ClassCastException(value.getClass().getName() + " is no " + constants.name);
     }
     return constants.names().get(place);
   }
@@ -225,13 +221,8 @@ final class ValueToJsonConverters {
     int place = constants.names().indexOf(text);
     if (place < 0) {
       throw new JsonMisfit(
-          "there is "
-              + new Text(text).words()
-              + ", which is no constant of "
-              + constants.name
-              + ". If the constant was renamed, give it the annotation @KnownAs(\""
-              + text
-              + "\")");
+          "there is a text which is no constant of %s. Its constants are %s. If one was renamed, give it the annotation @KnownAs with its former name"
+              .formatted(constants.name, String.join(", ", constants.names())));
     }
     return constants.constants().get(place);
   }
@@ -251,8 +242,8 @@ final class ValueToJsonConverters {
         }
         try { // PostgreSQL breaks the line after 76 characters
           return Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
-        } catch (IllegalArgumentException e) {
-          throw new JsonMisfit("the bytes are not in base 64. Correct the text", e);
+        } catch (IllegalArgumentException _) {
+          throw new JsonMisfit("the bytes are not in base 64. Correct the text");
         }
       }
     };

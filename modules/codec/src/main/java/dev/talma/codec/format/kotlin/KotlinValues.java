@@ -64,7 +64,7 @@ public final class KotlinValues {
         number -> {
           Object value = OptionalLibraryReflection.call(box, null, bits.apply((BigInteger) number));
           if (!value.toString().equals(number.toString())) {
-            throw new ArithmeticException(number + " is out of range");
+            throw new ArithmeticException("the number is out of range");
           }
           return value;
         });

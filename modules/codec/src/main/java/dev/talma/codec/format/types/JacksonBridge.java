@@ -141,7 +141,7 @@ public final class JacksonBridge {
     }
   }
 
-  private static Object call(Object receiver, String method) {
+  static Object call(Object receiver, String method) {
     return OptionalLibraryReflection.call(
         OptionalLibraryReflection.method(receiver.getClass(), method), receiver);
   }
@@ -206,8 +206,10 @@ public final class JacksonBridge {
             "WRITE_DATES_AS_TIMESTAMPS",
             "WRITE_DATES_WITH_CONTEXT_TIME_ZONE");
     writer = set(writer, "with", WRITING, "WRITE_DATES_WITH_ZONE_ID");
-    UnaryOperator<Object> write = function(writer, "writeValueAsString", Object.class);
-    UnaryOperator<Object> read = function(reader, "readValue", String.class);
+    UnaryOperator<Object> write =
+        JacksonFailures.withoutValues(function(writer, "writeValueAsString", Object.class));
+    UnaryOperator<Object> read =
+        JacksonFailures.withoutValues(function(reader, "readValue", String.class));
     Object strict =
         set(reader, "with", READING, "FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES");
     UnaryOperator<Object> readUnlessIgnored =
@@ -223,7 +225,7 @@ public final class JacksonBridge {
           return json;
         },
         read,
-        function(strict, "readValue", String.class),
+        JacksonFailures.withoutValues(function(strict, "readValue", String.class)),
         json -> firstIgnored(readUnlessIgnored, json));
   }
 

@@ -37,7 +37,7 @@ public final class LocalEnum extends LocalTypeDescriptor {
   public void write(Object value, WriteContext to) {
     Enum<?> constant = (Enum<?>) value;
     if (constant.getDeclaringClass() != type) {
-      throw new ClassCastException(value + " is no constant of " + name);
+      throw new ClassCastException(value.getClass().getName() + " is no " + name);
     }
     to.checkConstant(this, constant.ordinal());
     to.out.varint(constant.ordinal());

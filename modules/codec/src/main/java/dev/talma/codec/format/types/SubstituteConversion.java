@@ -173,7 +173,9 @@ public final class SubstituteConversion {
     try {
       result = read.apply(value);
     } catch (RuntimeException e) {
-      throw new MalformedException(failure("has thrown " + e), e);
+      throw JdkValues.of(type) == this // the parsers of the JDK quote the value
+          ? new MalformedException(failure("has thrown " + e.getClass().getName()))
+          : new MalformedException(failure("has thrown " + e), e);
     }
     if (result == null) {
       throw new MalformedException(failure("has returned null"));

@@ -227,7 +227,9 @@ public final class ValueReaderFactory {
       try {
         return kind.read(from.in);
       } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
-        throw new MalformedException("The bytes of a " + kind.text + " cannot be read: " + e, e);
+        // The text of the exception can quote the value.
+        throw new MalformedException(
+            "The bytes of a " + kind.text + " cannot be read: " + e.getClass().getName());
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public final class EmittedEvents implements UnitOfWorkChangeSource {
     if (!expected.isInstance(event)) {
       throw new IllegalArgumentException(
           "%s cannot emit a %s, because its type names %s in withEvents"
-              .formatted(id, event.getClass().getName(), expected.getName()));
+              .formatted(SafeToString.of(id), event.getClass().getName(), expected.getName()));
     }
     String json = loaded.codec().write(event);
     Instant now = time.now();

@@ -7,6 +7,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.io.BlockingStoreReader;
 import dev.talma.internal.work.ForwardedRequest;
+import dev.talma.plumbing.SafeToString;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,8 @@ public record ForwardedRequestFormat(
   private Translator translator(ActorId to) {
     ActorType<?> type = types.apply(to.type());
     if (type == null) {
-      throw new IllegalArgumentException("the system does not know the type of " + to);
+      throw new IllegalArgumentException(
+          "the system does not know the type of " + SafeToString.of(to));
     }
     return reader.translator(type);
   }

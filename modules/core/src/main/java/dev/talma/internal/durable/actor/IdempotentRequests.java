@@ -15,6 +15,7 @@ import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.ForwardedRequest;
 import dev.talma.internal.work.OutputAwaitingCommit;
 import dev.talma.jdbc.Pinned;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.PlainText;
 import java.util.Collections;
@@ -154,7 +155,8 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
       } catch (RuntimeException unreadable) {
         String text =
             "%s has handled a %s with the id \"%s\" before, and cannot read its stored reply. The request was not handled again. Deploy classes that read the reply, and repeat the request with the same id"
-                .formatted(actor.host(), again.request.getClass().getName(), again.id());
+                .formatted(
+                    actor.host(), again.request.getClass().getName(), SafeToString.of(again.id()));
         failure = new IllegalArgumentException(PlainText.of(text), unreadable);
       }
     }
@@ -214,7 +216,7 @@ public final class IdempotentRequests implements UnitOfWorkChangeSource {
             ? "%s has handled another request for an earlier attempt of this work: %s. This %s was not handled, because that request may have had an effect. Give each request a business id, as in askOnce(\"invoice-\" + number, request)"
                 .formatted(actor.host(), why, kind)
             : "%s has handled another request with the id \"%s\" before: %s. This %s was not handled, and the earlier request may have succeeded. Use another id only for a new request. In a repetition, send the same values, or continue with ReusedIdException.firstReply()"
-                .formatted(actor.host(), again.id(), why, kind);
+                .formatted(actor.host(), SafeToString.of(again.id()), why, kind);
     return new AskFailure.Failed(
         new ReusedIdException(
             PlainText.of(text), Optional.ofNullable(reply), Optional.ofNullable(cause)));

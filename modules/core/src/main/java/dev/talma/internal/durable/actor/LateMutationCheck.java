@@ -161,7 +161,7 @@ final class LateMutationCheck {
     TrackedRowValue held = value.held;
     if (isLost(value)) {
       if (!wasPutUnderAnotherKey(held, sampled())) {
-        log.lateChange(actor, value.map.rows, held.key);
+        log.lateChange(actor, value.map.rows);
       }
       held.snapshot = null;
     }

@@ -2,6 +2,7 @@ package dev.talma.internal.durable.actor;
 
 import dev.talma.Context;
 import dev.talma.durable.StoredTimer;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.plumbing.StoredTimeout;
 import dev.talma.spi.Schedule;
 import java.time.Duration;
@@ -51,7 +52,7 @@ public final class ReminderOperations {
                 () ->
                     new IllegalArgumentException(
                         "The schedule \"%s\" of the reminder \"%s\" of %s is never due"
-                            .formatted(schedule.text(), key, actor.host())));
+                            .formatted(schedule.text(), SafeToString.of(key), actor.host())));
     reminders.set(
         new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), detached(message)),
         isStarting);

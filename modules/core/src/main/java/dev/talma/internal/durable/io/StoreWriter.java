@@ -20,6 +20,7 @@ import dev.talma.durable.ValueCodec;
 import dev.talma.jdbc.DatabaseCalls;
 import dev.talma.jdbc.DirectReads;
 import dev.talma.jdbc.StoreDatabase;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,7 +190,8 @@ public final class StoreWriter {
     StoreTask load = isCongested() ? queue.removeLoad(actor) : null;
     if (load != null) {
       load.result()
-          .completeExceptionally(new ActorStoppingException(actor + " is no longer needed"));
+          .completeExceptionally(
+              new ActorStoppingException(SafeToString.of(actor) + " is no longer needed"));
     }
   }
 

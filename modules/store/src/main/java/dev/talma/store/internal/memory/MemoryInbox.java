@@ -9,6 +9,7 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.internal.sql.tables.SizeLimits;
 import java.sql.Connection;
@@ -37,7 +38,7 @@ public final class MemoryInbox implements InboxStore {
     if (!(connection instanceof MemoryStore.Transaction transaction)) {
       throw new IllegalArgumentException(
           "Nothing was sent to %s in the transaction: a MemoryStore cannot take part in a JDBC transaction. Test with Stores.sqlite, or with Spring's transactions"
-              .formatted(to));
+              .formatted(SafeToString.of(to)));
     }
     transaction.afterCommit(
         () ->

@@ -7,6 +7,7 @@ import dev.talma.durable.Event;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueCodec;
+import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -124,7 +125,7 @@ public record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
     return "the event %d of %s, at position %d"
         .formatted(
             event.getValue().number(),
-            new ActorId(type.name(), event.getValue().name()),
+            SafeToString.of(new ActorId(type.name(), event.getValue().name())),
             event.getKey());
   }
 }

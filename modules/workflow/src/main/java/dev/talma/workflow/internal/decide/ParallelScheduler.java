@@ -293,7 +293,8 @@ final class ParallelScheduler {
           step.wanted = Optional.of(queue.wanted());
         }
       }
-      default -> throw new IllegalStateException("a parallel step has reported " + report);
+      default ->
+          throw new IllegalStateException("a parallel step has reported " + report.getClass());
     }
   }
 

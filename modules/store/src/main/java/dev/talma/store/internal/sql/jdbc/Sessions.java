@@ -2,6 +2,7 @@ package dev.talma.store.internal.sql.jdbc;
 
 import dev.talma.durable.StoreException;
 import dev.talma.jdbc.DatabaseCalls;
+import dev.talma.spi.PlainText;
 import dev.talma.store.internal.sql.jdbc.JdbcSession.Mode;
 import dev.talma.store.internal.sql.jdbc.SqlDialect.Trouble;
 import java.sql.BatchUpdateException;
@@ -239,7 +240,7 @@ public final class Sessions implements AutoCloseable {
     }
     return new FailedException(
         "The store %s could not %s: %s. %s"
-            .formatted(dialect.name(), what, reason(cause), dialect.advice(cause)),
+            .formatted(dialect.name(), PlainText.of(what), reason(cause), dialect.advice(cause)),
         cause,
         trouble);
   }

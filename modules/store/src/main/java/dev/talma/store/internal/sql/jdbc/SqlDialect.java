@@ -122,6 +122,10 @@ public interface SqlDialect extends AutoCloseable {
   /// {@return how many calls can run at the same time}
   int maxConnections();
 
+  /// Removes the former versions of deleted rows from the files, as far as the database can do that at
+  /// once. Called after an erasure.
+  default void dropFormerVersions(Sessions sessions) {}
+
   /// Called when all connections are closed.
   @Override
   void close();

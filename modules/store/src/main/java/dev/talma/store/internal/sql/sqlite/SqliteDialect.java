@@ -1,9 +1,12 @@
 package dev.talma.store.internal.sql.sqlite;
 
+import dev.talma.plumbing.PrivateFile;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -16,6 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
+import org.sqlite.SQLiteConfig.Pragma;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 import org.sqlite.SQLiteConfig.TempStore;
 import org.sqlite.SQLiteErrorCode;
@@ -40,6 +44,7 @@ public final class SqliteDialect implements SqlDialect {
   /// @param flushes whether a commit waits for the disk
   public SqliteDialect(Path file, boolean shared, boolean flushes) {
     this.file = file.toAbsolutePath().normalize();
+    config.setPragma(Pragma.SECURE_DELETE, "true");
     config.setJournalMode(JournalMode.WAL);
     config.setSynchronous(flushes ? SynchronousMode.FULL : SynchronousMode.NORMAL);
     config.setBusyTimeout((int) BUSY.toMillis());
@@ -50,11 +55,17 @@ public final class SqliteDialect implements SqlDialect {
     config.setGetGeneratedKeys(false);
     this.fileLock = shared ? null : DatabaseFileLock.of(this.file);
     this.isForTool = false;
+    try {
+      boolean _ = PrivateFile.create(this.file); // SQLite gives its other files the same mode
+    } catch (IOException _) {
+      // SQLite cannot create the file either, and its failure gets the advice.
+    }
   }
 
   /// Opens a file that a system may own. Does not create the file, and leaves its log as it is.
   public SqliteDialect(Path file, SQLiteOpenMode mode) {
     this.file = file.toAbsolutePath().normalize();
+    config.setPragma(Pragma.SECURE_DELETE, "true");
     config.setBusyTimeout((int) BUSY.toMillis());
     config.setReadOnly(mode == SQLiteOpenMode.READONLY);
     config.resetOpenMode(SQLiteOpenMode.CREATE);
@@ -106,6 +117,23 @@ public final class SqliteDialect implements SqlDialect {
     } catch (SQLException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  /// Does not wait for a reader, such as a backup, because all actors share this connection.
+  @Override
+  public void dropFormerVersions(Sessions sessions) {
+    boolean _ = sessions.read("empty its log", SqliteDialect::truncateLog);
+  }
+
+  private static boolean truncateLog(JdbcSession session) throws SQLException {
+    try (Statement statement = session.connection.createStatement()) {
+      statement.execute("pragma busy_timeout = 0");
+      try {
+        return statement.execute("pragma wal_checkpoint(truncate)");
+      } finally {
+        statement.execute("pragma busy_timeout = " + BUSY.toMillis());
+      }
     }
   }
 

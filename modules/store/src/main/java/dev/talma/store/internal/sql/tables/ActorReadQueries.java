@@ -6,6 +6,7 @@ import dev.talma.durable.Store.Owned;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.ParameterTable;
@@ -205,7 +206,7 @@ public final class ActorReadQueries {
         A row of %s in the table %s cannot be read: %s. Correct or delete the row. \
         In SQLite, a time has the form 2026-01-31T12:00:00.000000Z\
         """
-            .formatted(actor(row), table, cause.getMessage()),
+            .formatted(SafeToString.of(actor(row)), table, cause.getMessage()),
         cause);
   }
 

@@ -11,6 +11,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.jdbc.SqlCatalog;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.MarkKind;
@@ -147,7 +148,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
       if (!mark.next()) {
         throw new IllegalArgumentException(
             "Nothing was sent to %s in the transaction: its table talma_mark was emptied. Leave out the tables talma_* when you empty a database"
-                .formatted(to));
+                .formatted(SafeToString.of(to)));
       }
     }
     place = null;
@@ -178,7 +179,7 @@ public final class InboxRows implements InboxStore, SqlCatalog {
   private IllegalArgumentException elsewhere(ActorId to, @Nullable SQLException cause) {
     return new IllegalArgumentException(
         "Nothing was sent to %s in the transaction: the connection does not lead to the database of the store %s"
-            .formatted(to, dialect.name()),
+            .formatted(SafeToString.of(to), dialect.name()),
         cause);
   }
 

@@ -1,6 +1,7 @@
 package dev.talma.store.internal.sql.tables;
 
 import dev.talma.jdbc.RecordTable;
+import dev.talma.jdbc.TableRights;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.Sessions;
 import dev.talma.store.internal.sql.jdbc.SqlDialect;
@@ -320,6 +321,7 @@ public final class Migrations {
                 "$" + WORKFLOW_KEYS,
                 RecordTable.STEP.postgresScript(),
                 RecordTable.PROJECTION.postgresScript(),
+                TableRights.REVOKE,
                 "commit;\n"));
     // Liquibase splits a script at the semicolons between dollar quotes, but not within plain
     // quotes.
@@ -349,7 +351,13 @@ public final class Migrations {
     if (dialect instanceof PostgresDialect) {
       addIdentity(sessions);
       addView(sessions, ALL_WORKFLOWS);
+      boolean _ = sessions.write("close its tables to visitors", Migrations::closeTables);
     }
+  }
+
+  private static boolean closeTables(JdbcSession session) throws SQLException {
+    TableRights.close(session.connection);
+    return true;
   }
 
   /// This is no migration, because the store works without it. So neither a missing right nor a
@@ -399,6 +407,9 @@ public final class Migrations {
     int applied = applied(session); // again, now with the lock
     if (applied < MIGRATIONS.size()) {
       execute(session, after(Math.max(applied, needed)));
+      if (session.dialect instanceof PostgresDialect) {
+        TableRights.close(session.connection); // before anybody else sees the new tables
+      }
     }
     return applied;
   }

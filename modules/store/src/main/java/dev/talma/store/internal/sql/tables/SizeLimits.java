@@ -13,6 +13,7 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.plumbing.SafeToString;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class SizeLimits {
       if (timer.key().length() > ColumnText.LONGEST_KEY) {
         throw new IllegalArgumentException(
             "The key of a reminder of %s has %,d characters; a store takes up to %d"
-                .formatted(actor, timer.key().length(), ColumnText.LONGEST_KEY));
+                .formatted(SafeToString.of(actor), timer.key().length(), ColumnText.LONGEST_KEY));
       }
       checkText(
           () -> "The message of the reminder \"" + timer.key() + "\" of " + actor, timer.message());
@@ -73,7 +74,7 @@ public final class SizeLimits {
   /// {@return the refusal to load an actor with rows for a type that declares none}
   public static UnreadableStateException undeclaredRows(ActorId actor) {
     return new UnreadableStateException(
-        actor
+        SafeToString.of(actor)
             + " has rows in the store, and its type on this node declares none. Deploy the code with withRows. To retire rows, clear them first");
   }
 
@@ -81,7 +82,7 @@ public final class SizeLimits {
   public static UnreadableStateException undeclaredRows(ActorId actor, String map) {
     return new UnreadableStateException(
         "%s has rows in the store, and its type on this node declares none with the name \"%s\". Deploy the code with withRows for that name. To rename or retire a map, keep it declared until each actor has cleared it"
-            .formatted(actor, map));
+            .formatted(SafeToString.of(actor), map));
   }
 
   /// {@return the number of characters in a change}
@@ -143,7 +144,8 @@ public final class SizeLimits {
       String text = key.apply(entry);
       if (!keys.add(text)) {
         throw new IllegalArgumentException(
-            "A change of %s has two entries for the %s \"%s\"".formatted(actor, what, text));
+            "A change of %s has two entries for the %s \"%s\""
+                .formatted(SafeToString.of(actor), what, SafeToString.of(text)));
       }
     }
   }
@@ -152,14 +154,14 @@ public final class SizeLimits {
     if (text.length() > TEXT) {
       throw new IllegalArgumentException(
           "%s has %,d characters; a store takes up to %,d. Keep less in one actor, or keep large data elsewhere"
-              .formatted(what.get(), text.length(), TEXT));
+              .formatted(SafeToString.of(what.get()), text.length(), TEXT));
     }
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == 0 || (Character.isSurrogate(c) && ColumnText.isHalf(text, i))) {
         throw new IllegalArgumentException(
             "%s has the character \\u%04x at index %d, which a store cannot keep unless it is escaped"
-                .formatted(what.get(), (int) c, i));
+                .formatted(SafeToString.of(what.get()), (int) c, i));
       }
     }
   }
