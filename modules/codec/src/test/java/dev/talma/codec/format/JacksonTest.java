@@ -1,5 +1,9 @@
 package dev.talma.codec.format;
 
+import org.junit.jupiter.api.Tag;
+import java.util.HashMap;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import static dev.talma.codec.format.Versions.assertFails;
 import static dev.talma.codec.format.Versions.assertSays;
 import static dev.talma.codec.format.Versions.plain;
@@ -362,5 +366,41 @@ class JacksonTest {
           assertThrows(MalformedException.class, () -> tills.readStrictly(json)).getMessage();
       assertTrue(refusal.contains("cent"), refusal);
     }
+  }
+
+  static class Wallet {
+    public Map<String, Integer> pins = new HashMap<>();
+    private int age;
+
+    public int getAge() {
+      return age;
+    }
+
+    public void setAge(int value) {
+      if (value < 0) {
+        throw new IllegalArgumentException("an age is not negative");
+      }
+      age = value;
+    }
+  }
+
+  private static String failureOf(String json) {
+    var owner = ActorType.of("wallet", String.class, () -> (_, _) -> {});
+    var wallets = new ActorJsonCodec(owner, Wallet.class, null).states().orElseThrow();
+    var text = new StringWriter();
+    assertThrows(MalformedException.class, () -> wallets.readStrictly(json))
+        .printStackTrace(new PrintWriter(text));
+    return text.toString();
+  }
+
+  @Test
+  @Tag("V-22")
+  void failureNamesTheFieldAndTheProgramsExceptionButNoValueAndNoKey() {
+    for (String value : List.of("\"hunter2\"", "[\"hunter2\"]", "1.5", "20000000000")) {
+      String failure = failureOf("{\"pins\": {\"hunter2\": " + value + "}}");
+      assertTrue(failure.contains(".pins[]"), failure);
+      assertFalse(failure.contains("hunter2") || failure.contains("20000000000"), failure);
+    }
+    assertTrue(failureOf("{\"age\": -1}").contains("an age is not negative"));
   }
 }

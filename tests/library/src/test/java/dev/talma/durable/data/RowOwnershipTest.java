@@ -151,7 +151,7 @@ class RowOwnershipTest {
                         }))
             .getMessage();
 
-    assertTrue(why.matches(".*key \"c1\" of the rows \"pages\" of script:1.*Call put.*"), why);
+    assertTrue(why.matches(".*A value in the rows \"pages\" of script:1.*Call put.*"), why);
     Await.untilPasses(() -> assertEquals(Set.of(page()), Set.copyOf(rowsAfterCrash().values())));
     assertEquals(500, actor.rows().size());
   }

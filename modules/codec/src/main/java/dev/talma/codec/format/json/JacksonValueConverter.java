@@ -1,5 +1,6 @@
 package dev.talma.codec.format.json;
 
+import dev.talma.codec.format.types.OptionalLibraryReflection;
 import dev.talma.codec.format.json.JsonNode.Digits;
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.json.JsonNode.Items;
@@ -20,7 +21,7 @@ record JacksonValueConverter(SubstituteConversion conversion) implements ValueTo
     String text = JsonText.write(out -> JsonText.write(node, out));
     if (from.isForeign()) {
       // The strict reader also refuses a computed property, which Jackson itself writes.
-      if (!isKept(node, reread(text, conversion::fromSubstitute))) {
+      if (!isKept(node, reread(text, conversion::fromSubstitute), "")) {
         JsonNode _ = reread(text, conversion::fromForeign);
       }
     }
@@ -40,22 +41,31 @@ record JacksonValueConverter(SubstituteConversion conversion) implements ValueTo
 
   /// Whether the bean has each given field, and each null. Throws an exception for a cut number:
   /// Jackson can refuse 1.5 for an `int` only together with 1.0.
-  private static boolean isKept(JsonNode given, @Nullable JsonNode read) {
+  private boolean isKept(JsonNode given, @Nullable JsonNode read, String place) {
     boolean isKept = read != null && (given != JsonNode.Null.NULL || read == JsonNode.Null.NULL);
     if (given instanceof Fields(var all) && read instanceof Fields(var kept)) {
       for (var each : all.entrySet()) {
-        isKept &= isKept(each.getValue(), kept.get(each.getKey()));
+        isKept &= isKept(each.getValue(), kept.get(each.getKey()), place + step(place, each.getKey()));
       }
     } else if (given instanceof Items(var all) && read instanceof Items(var kept)) {
       for (int i = 0; i < Math.min(all.size(), kept.size()); i++) {
-        isKept &= isKept(all.get(i), kept.get(i));
+        isKept &= isKept(all.get(i), kept.get(i), place + "[" + i + "]");
       }
     } else if (given instanceof Digits(String exact)
         && read instanceof Digits(String kept)
         && new BigDecimal(exact).stripTrailingZeros().scale() > 0
         && new BigDecimal(exact).toBigInteger().toString().equals(kept)) {
-      throw new JsonMisfit("there is a number with a fraction where a whole number belongs");
+      throw new JsonMisfit("there is a number with a fraction where a whole number belongs").in(place);
     }
     return isKept;
+  }
+
+  /// Only a field of the bean itself is named, because any other name may be the key of a map.
+  private String step(String place, String name) {
+    boolean isField =
+        place.isEmpty()
+            && OptionalLibraryReflection.fields(conversion.type).stream()
+                .anyMatch(field -> field.getName().equals(name));
+    return isField ? "." + name : "[]";
   }
 }

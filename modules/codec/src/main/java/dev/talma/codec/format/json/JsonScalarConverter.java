@@ -112,8 +112,7 @@ record JsonScalarConverter(Scalar kind) implements ValueToJsonConverter {
     } catch (IllegalArgumentException | ArithmeticException | DateTimeException _) {
       // The parser's exception quotes the value, so it must not become the cause.
       throw new JsonMisfit(
-          "there is a value of %d characters, which is no %s. Correct the text"
-              .formatted(text.length(), kind.text));
+          "there is a value which is no " + kind.text + ". Correct the text");
     }
   }
 
