@@ -98,7 +98,7 @@ final class ExportFile {
                         ? "\\u%04x".formatted(c)
                         : Character.toString(c))
             .collect(Collectors.joining());
-    lines.add(key + (text.startsWith(" ") ? "=\\" : "=") + text);
+    lines.add(key + "=" + text.replaceAll("^ | $", "\\\\u0020")); // editors drop or add such blanks
   }
 
   void write(Path file, ResultPrinter output) {

@@ -1,5 +1,6 @@
 package dev.talma.cli;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExportTest {
-  private static final String NAME = " o\\1=\né😀";
+  private static final String NAME = " o\\1=\né😀 ";
 
   private static final Rows<Integer> SEEN = Rows.of("seen", Integer.class);
 
@@ -137,7 +138,9 @@ class ExportTest {
               database)
           .prints();
     }
-    Files.writeString(file, "\uFEFF" + Files.readString(file)); // as some editors save it
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    // as some editors save it
+    Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", " \r\n"));
     ExportedWork work = ExportedWork.read(file);
     try (var system = start(new MemoryStore())) {
       assertEquals(

@@ -68,7 +68,7 @@ class MessagesCommandTest {
       run("messages list acount").fails(3, "accepts nothing");
       run("messages send account ada Deposit {\"cent\":7}").fails(1, "Its fields are: cents");
       run("messages send account ada Deposit {cents}").fails(1, "invalid input syntax");
-      run("messages send account ada Deposit {\"cents\":4711} --id 1").prints("Stored");
+      run("messages send account ada Deposit \uFEFF{\"cents\":4711} --id 1").prints("Stored");
       run("messages send account ada Deposit {\"cents\":4711} --id 1").prints("Nothing was stored");
       Await.untilPasses(PATIENCE, () -> run("state show account ada").prints("4711"));
 

@@ -113,4 +113,15 @@ class SettingsRefusalTest {
       assertEquals("weight must be from 1 to 100, but is " + weight, refused.getMessage());
     }
   }
+
+  @Test
+  void blankAroundTheNameOfAClusterIsRejected() {
+    for (String name : List.of("shop ", " shop", "shop\n")) {
+      var refusal =
+          assertThrows(
+              IllegalArgumentException.class,
+              () -> ClusterSettings.defaults().withClusterName(name));
+      assertTrue(refusal.getMessage().contains("begins or ends with a blank"), refusal::getMessage);
+    }
+  }
 }

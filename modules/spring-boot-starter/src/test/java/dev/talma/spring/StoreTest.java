@@ -1,5 +1,8 @@
 package dev.talma.spring;
 
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.talma.ActorSystem;
@@ -113,6 +116,17 @@ class StoreTest {
     several
         .withPropertyValues("talma.store.data-source=second")
         .run(context -> assertThat(switchOn(context)).isEqualTo(1));
+  }
+
+  @Test
+  void newFileOfTheApplicationsDataSourceIsPrivate() throws IOException {
+    Path file = folder.resolve("app.db");
+    runner
+        .withBean(DataSource.class, () -> source("jdbc:sqlite:" + file))
+        .withPropertyValues("spring.datasource.url=jdbc:sqlite:" + file + "?busy_timeout=30000")
+        .run(context -> assertThat(switchOn(context)).isEqualTo(1));
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 
   @Test

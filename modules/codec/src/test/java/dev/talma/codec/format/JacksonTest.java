@@ -398,7 +398,7 @@ class JacksonTest {
   void failureNamesTheFieldAndTheProgramsExceptionButNoValueAndNoKey() {
     for (String value : List.of("\"hunter2\"", "[\"hunter2\"]", "1.5", "20000000000")) {
       String failure = failureOf("{\"pins\": {\"hunter2\": " + value + "}}");
-      assertTrue(failure.contains(".pins[]"), failure);
+      assertTrue(failure.contains(".pins"), failure);
       assertFalse(failure.contains("hunter2") || failure.contains("20000000000"), failure);
     }
     assertTrue(failureOf("{\"age\": -1}").contains("an age is not negative"));

@@ -294,6 +294,9 @@ final class TlsTest {
     assertTrue(complaint(text, a.key(), a.authority()).contains(text + " holds no certificate"));
     assertTrue(
         complaint(a.certificate(), text, a.authority()).contains(text + " holds no private key"));
+    Path huge = Files.writeString(folder.resolve("huge.pem"), "#".repeat((1 << 20) + 1));
+    assertTrue(complaint(a.certificate(), a.key(), huge).contains(huge + " has more than"));
+    assertEquals(a.key(), Tls.pem(a.certificate(), Path.of(a.key() + " "), a.authority()).key());
     Path dsa =
         Files.writeString(
             folder.resolve("dsa.pem"),

@@ -61,6 +61,9 @@ record JsonScalarConverter(Scalar kind) implements ValueToJsonConverter {
   public Object read(JsonNode node, From from) {
     return switch (node) {
       case Flag(boolean value) when kind == Scalar.BOOLEAN -> value;
+      // Python and PowerShell write the result of a calculation as 1200.0.
+      case Digits(String digits) when from.isForeign() && isWhole() ->
+          value(digits.replaceFirst("\\.0+$", ""));
       case Digits(String digits) when isNumber() -> value(digits);
       case Text(String text)
           when isNumber() ? isFloating() && NOT_FINITE.contains(text) : kind != Scalar.BOOLEAN ->
@@ -87,6 +90,10 @@ record JsonScalarConverter(Scalar kind) implements ValueToJsonConverter {
 
   private boolean isNumber() {
     return kind.isNumber() || kind == Scalar.BIG_INTEGER || kind == Scalar.BIG_DECIMAL;
+  }
+
+  private boolean isWhole() {
+    return isNumber() && !isFloating() && kind != Scalar.BIG_DECIMAL;
   }
 
   private boolean isFloating() {
