@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// {@snippet :
 /// Observer observer = Observer.open(system);
-/// IO.println(observer.address()); // http://127.0.0.1:49152/
+/// IO.println(observer.address()); // http://127.0.0.1:49152/1b9d6bcd-…/
 /// }
 ///
 /// The page shows the problems of the system, which actors are stuck or crash, and the work in the
@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 /// *Cost*: while no browser shows the page, the observer does no work. While a browser shows it,
 /// each node looks at its actors every two seconds.
 ///
-/// *Security*: by default, only programs on the same machine can open the page, and the page cannot
-/// change anything. The page shows the messages of actors, which may contain secrets. See
-/// [ObserverSettings].
+/// *Security*: by default, only programs on the same machine that know the random part of its
+/// address can open the page, and the page cannot change anything. The page shows the messages of
+/// actors, which may contain secrets. See [ObserverSettings].
 ///
 /// *Threading*: every thread may call every method.
 public final class Observer implements AutoCloseable {
@@ -96,7 +96,8 @@ public final class Observer implements AutoCloseable {
     close();
   }
 
-  /// {@return the address of the page, for a browser on this machine}
+  /// {@return the address of the page, for a browser on this machine} Without a password, its path
+  /// is random, and each request needs it.
   public URI address() {
     return server.address();
   }

@@ -74,7 +74,7 @@ public record ObserverSettings(
   }
 
   /// {@return these settings with a password} The browser asks for a name and a password. Any name
-  /// is right.
+  /// is right. The address of a page with a password has no random part.
   ///
   /// @param value at least 12 characters
   public ObserverSettings withPassword(String value) {

@@ -91,7 +91,7 @@ final class WebServer implements AutoCloseable {
             + shown
             + ":"
             + bound.getPort()
-            + "/");
+            + guard.folder());
   }
 
   @Override

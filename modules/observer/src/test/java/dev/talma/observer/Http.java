@@ -16,18 +16,21 @@ final class Http {
   private Http() {}
 
   /// {@return the status, the headers and the body of the response}
+  ///
+  /// @param path begins with a slash, and is below the path of the page
   static String get(URI page, String path, String... headers) {
-    return send(page, "GET " + path, "", headers);
+    return send(page, "GET " + page.getRawPath() + path.substring(1), "", headers);
   }
 
   /// {@return the response to a question}
   static String ask(URI page, String question, String... headers) {
-    return send(page, "POST /ask", question, headers);
+    return send(page, "POST " + page.getRawPath() + "ask", question, headers);
   }
 
   /// {@return the response of one node to a question}
   static String askNode(URI page, String node, String question) {
-    return send(page, "POST /ask?node=" + URLEncoder.encode(node, UTF_8), question);
+    String target = page.getRawPath() + "ask?node=" + URLEncoder.encode(node, UTF_8);
+    return send(page, "POST " + target, question);
   }
 
   private static String send(URI page, String what, String body, String... headers) {

@@ -62,6 +62,20 @@ class RequestGuardTest {
   }
 
   @Test
+  void pageWithoutPasswordNeedsTheRandomPartOfItsAddress() {
+    URI page = Observer.open(system).address();
+    String other = Observer.open(system).address().getRawPath();
+    assertStatus(200, Http.ask(page, PULSE));
+    for (String path : new String[] {"/", other, page.getRawPath().substring(0, 36) + "/"}) {
+      assertStatus(403, Http.ask(page.resolve(path), PULSE));
+      String response = Http.get(page.resolve(path), "/");
+      assertStatus(403, response);
+      assertFalse(response.contains(page.getRawPath()), response);
+    }
+    assertEquals("/", Observer.open(system, o -> o.withPassword(PASSWORD)).address().getPath());
+  }
+
+  @Test
   void requestsOfOtherSitesAreRefused() {
     URI page = Observer.open(system).address();
     String own = "http://" + page.getAuthority();
@@ -150,7 +164,8 @@ class RequestGuardTest {
     URI page = Observer.open(system, o -> o.withTls(file, "changeit")).address();
     assertEquals("https", page.getScheme());
     try (var socket = trusting(file).getSocketFactory().createSocket("localhost", page.getPort())) {
-      socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+      String request = "GET " + page.getRawPath() + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(UTF_8));
       assertStatus(200, new String(socket.getInputStream().readNBytes(20), UTF_8));
     }
     assertThrows(

@@ -10,7 +10,7 @@ final class Snippets {
 
   static void open(ActorSystem system) {
     Observer observer = Observer.open(system);
-    IO.println(observer.address()); // http://127.0.0.1:49152/
+    IO.println(observer.address()); // http://127.0.0.1:49152/1b9d6bcd-…/
   }
 
   static void control(ActorSystem system) {
