@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 ///
 /// *Threading*: every thread may call every method.
 public final class ObserverPage {
-  /// A server need not read more bytes of a request's body.
+  /// The limit of a request's body, in bytes. A longer body gets the status 413, so a server need
+  /// read only one byte more than this.
   public static final int LONGEST_BODY = 64 * 1024;
 
   private static final String HTML = "page.html";
@@ -103,6 +104,9 @@ public final class ObserverPage {
     }
     if (!name.equals("ask") || !call.method.equals("POST")) {
       return notFound();
+    }
+    if (call.body.getBytes(UTF_8).length > LONGEST_BODY) {
+      return refusal(413, "A request of the page has at most 65,536 bytes");
     }
     Optional<String> node;
     try {

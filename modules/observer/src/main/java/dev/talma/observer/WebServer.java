@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -116,12 +117,16 @@ final class WebServer implements AutoCloseable {
 
   private ObserverPage.Response answer(HttpExchange exchange) throws IOException {
     Headers headers = exchange.getRequestHeaders();
+    InputStream in = exchange.getRequestBody();
+    String body = new String(in.readNBytes(ObserverPage.LONGEST_BODY + 1), UTF_8);
+    // unread bytes would reset the connection before the browser has the response
+    long _ = in.transferTo(OutputStream.nullOutputStream());
     return page.serve(
         new ObserverPage.Call(
             exchange.getRequestMethod(),
             exchange.getRequestURI().toString(),
             name -> Optional.ofNullable(headers.getFirst(name)),
-            new String(exchange.getRequestBody().readNBytes(ObserverPage.LONGEST_BODY), UTF_8)),
+            body),
         new ObserverPage.Visitor(
             guard.user(headers),
             exchange.getRemoteAddress().getAddress().getHostAddress(),

@@ -130,6 +130,18 @@ class RequestGuardTest {
   }
 
   @Test
+  void requestPastTheLimitIsRejectedWithThatLimit() {
+    URI page = Observer.open(system).address();
+    String longest = PULSE + " ".repeat(ObserverPage.LONGEST_BODY - PULSE.length());
+    assertStatus(200, Http.ask(page, longest));
+    for (String body : new String[] {longest + " ", "é".repeat(40_000), longest.repeat(20)}) {
+      String response = Http.ask(page, body);
+      assertStatus(413, response);
+      assertTrue(response.endsWith("at most 65,536 bytes"), response);
+    }
+  }
+
+  @Test
   void pageWithPasswordNeedsIt() {
     URI page = Observer.open(system, o -> o.withPassword(PASSWORD)).address();
     assertStatus(401, Http.get(page, "/"));

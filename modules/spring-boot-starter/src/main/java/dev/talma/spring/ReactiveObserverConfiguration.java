@@ -15,7 +15,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.security.web.server.csrf.CsrfToken;
@@ -73,14 +72,15 @@ class ReactiveObserverConfiguration {
   }
 
   private static Mono<String> body(ServerWebExchange exchange) {
-    return DataBufferUtils.join(exchange.getRequest().getBody(), ObserverPage.LONGEST_BODY)
+    var body = exchange.getRequest().getBody();
+    return DataBufferUtils.join(
+            DataBufferUtils.takeUntilByteCount(body, ObserverPage.LONGEST_BODY + 1))
         .map(
             buffer -> {
               String text = buffer.toString(UTF_8);
               boolean _ = DataBufferUtils.release(buffer);
               return text;
-            })
-        .onErrorComplete(DataBufferLimitException.class); // the page refuses an empty question
+            });
   }
 
   private static Mono<Void> send(Response response, ServerWebExchange exchange) {

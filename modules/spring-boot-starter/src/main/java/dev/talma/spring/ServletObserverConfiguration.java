@@ -51,7 +51,7 @@ class ServletObserverConfiguration {
             field != null
                 ? field
                 : new String(
-                    request.getInputStream().readNBytes(ObserverPage.LONGEST_BODY), UTF_8)),
+                    request.getInputStream().readNBytes(ObserverPage.LONGEST_BODY + 1), UTF_8)),
         request.getUserPrincipal() instanceof Authentication user
             ? user
             : SecurityContextHolder.getContext().getAuthentication(),

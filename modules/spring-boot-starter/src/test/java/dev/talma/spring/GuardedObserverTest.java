@@ -156,6 +156,15 @@ class GuardedObserverTest {
       return ask(question, token(), "same-origin");
     }
 
+    /// Sends the question without a form, as the page does if CSRF protection is off.
+    HttpResponse<String> post(String question) throws Exception {
+      return send(
+          HttpRequest.newBuilder(URI.create(page + "ask"))
+              .header("Content-Type", "application/json")
+              .header("X-CSRF-TOKEN", token().substring("_csrf=".length()))
+              .POST(HttpRequest.BodyPublishers.ofString(question)));
+    }
+
     private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
       if (!name.isEmpty()) {
         request.header(
@@ -186,6 +195,10 @@ class GuardedObserverTest {
       assertEquals(403, operator.ask(STOP, "_csrf=wrong", "same-origin").statusCode());
       assertEquals(403, operator.ask(STOP, operator.token(), "cross-site").statusCode());
       assertThat(log.messages()).noneMatch(it -> it.contains("has asked to"));
+      String tooLong = PULSE + " ".repeat(65_537 - PULSE.length());
+      assertEquals(413, operator.ask(tooLong).statusCode());
+      assertEquals(413, operator.post(tooLong).statusCode());
+      assertEquals(200, operator.post(tooLong.substring(0, 65_536)).statusCode());
       assertThat(operator.ask(STOP).body()).contains("Done");
       assertThat(log.messages())
           .anyMatch(
