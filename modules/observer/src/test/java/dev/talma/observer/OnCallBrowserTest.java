@@ -174,6 +174,28 @@ class OnCallBrowserTest extends OperatorDesk {
     assertEquals(List.of("A-0", "B-1"), orders.list(shop, Phase.STUCK, "", 9));
   }
 
+  @Test
+  @Timeout(300)
+  void emptyFilterValueChangesOnlyWhatTheDialogHasNamedAndCounted() {
+    start("A-1", "charge", Phase.STUCK);
+    start("B-1", "approval", Phase.WAITING);
+    open("#workflows?name=&key=&cause=&at=&exception=");
+    shows(".listing", "All workflows", "A-1", "B-1");
+    awaitPulses();
+    assertEquals(List.of(), all(browser, ".bulk"));
+
+    browser.executeScript("location.hash = '#workflows?name=&phase=STUCK'");
+    fill("//button[.='Cancel 1']");
+    shows("dialog:modal", "for all stuck workflows of all types?", "This changes 1 workflow.");
+    start("A-2", "charge", Phase.STUCK);
+    confirm();
+    shows(".notice", "1 done, 0 not done.");
+    Await.until(
+        "A-1 is cancelled", SOON, () -> orders.list(shop, Phase.CANCELLED, "", 9).contains("A-1"));
+    assertEquals(List.of("A-2"), orders.list(shop, Phase.STUCK, "", 9));
+    assertEquals(List.of("B-1"), orders.list(shop, Phase.WAITING, "", 9));
+  }
+
   /// Waits until the page has asked several further questions, and so has had time to change its list.
   private void awaitPulses() {
     browser.executeScript("performance.clearResourceTimings()");
