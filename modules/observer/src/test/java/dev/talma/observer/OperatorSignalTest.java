@@ -147,6 +147,37 @@ class OperatorSignalTest {
     }
   }
 
+  enum Verdict {
+    APPROVE,
+    REJECT
+  }
+
+  record Judged(Verdict verdict, Decision decision) {}
+
+  @Test
+  void rejectionListsWhatExistsAndAdvisesNoChangeOfTheProgram() {
+    String declined = "'decision':{'type':'Declined','why':''}";
+    try (ActorSystem bank =
+        bank(loans.withMessages(Judged.class).withOperatorMessages(Judged.class))) {
+      Map.of(
+              "{'verdict':'reject'," + declined + "}",
+              "Its constants are: APPROVE, REJECT",
+              "{'verdikt':'REJECT'," + declined + "}",
+              "Its fields are: verdict, decision",
+              "{" + declined + "}",
+              "Its fields are: verdict, decision",
+              "{'verdict':'REJECT','decision':{'type':'No'}}",
+              "Its parts are: Approved, Declined",
+              "{'verdict':'REJECT','decision':{'type':'Declined','why':7}}",
+              "the value has to be a value of type String")
+          .forEach(
+              (json, end) -> {
+                String answer = send(bank, "id", "Judged", json.replace('\'', '"'));
+                assertTrue(answer.endsWith(end), answer);
+              });
+    }
+  }
+
   @Test
   void typeAllowsOnlyTheClassesThatItNames() {
     try (ActorSystem bank = bank(loans)) {

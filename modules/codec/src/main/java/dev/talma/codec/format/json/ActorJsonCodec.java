@@ -392,7 +392,14 @@ public final class ActorJsonCodec {
     }
 
     Object read(String text, ValueToJsonConverter.From from) {
-      return reading(() -> converter.read(JsonText.parse(text), from));
+      return reading(
+          () -> {
+            try {
+              return converter.read(JsonText.parse(text), from);
+            } catch (JsonMisfit e) {
+              throw from.isForeign() ? e.toCaller() : e;
+            }
+          });
     }
 
     private <T> T reading(Supplier<T> code) {

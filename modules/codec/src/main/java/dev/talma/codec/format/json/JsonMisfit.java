@@ -9,6 +9,7 @@ final class JsonMisfit extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private String place = "";
+  private @Nullable String forCaller;
 
   /// @param problem what is wrong, and what to do; this text follows the place in the error message
   JsonMisfit(String problem) {
@@ -25,11 +26,24 @@ final class JsonMisfit extends RuntimeException {
   /// @param needed the expected kind of node, such as "an array"
   static JsonMisfit of(JsonNode node, String needed) {
     return new JsonMisfit(
-        "there is "
-            + node.words()
-            + " where "
-            + needed
-            + " belongs. Correct the text, or give the field its former type again");
+            "there is "
+                + node.words()
+                + " where "
+                + needed
+                + " belongs. Correct the text, or give the field its former type again")
+        .orForCaller("the value has to be " + needed);
+  }
+
+  /// {@return this exception, with another text for JSON that an operator or another program has written}
+  /// Such a caller has to correct the JSON, and cannot change the classes.
+  JsonMisfit orForCaller(String problem) {
+    forCaller = problem;
+    return this;
+  }
+
+  /// {@return this exception, or one with the text of [#orForCaller]}
+  JsonMisfit toCaller() {
+    return forCaller == null ? this : new JsonMisfit(forCaller, getCause()).in(place);
   }
 
   /// {@return this exception, with the name of an outer field or element added to its place}

@@ -221,8 +221,8 @@ final class JsonRecordConverter implements ValueToJsonConverter {
     Set<String> strange = unknown(fields, inUnion, Set.copyOf(record.removed())).keySet();
     if (!strange.isEmpty()) {
       throw new JsonMisfit(
-          "%s has no field %s on this node. Deploy that field, or make the call without it"
-              .formatted(record.name, PlainText.of(String.join(", ", strange))));
+          "%s has no field %s on this node. Its fields are: %s"
+              .formatted(record.name, PlainText.of(String.join(", ", strange)), fieldNames()));
     }
     Map<Integer, @Nullable Object> given = new HashMap<>();
     from.enter();
@@ -237,6 +237,10 @@ final class JsonRecordConverter implements ValueToJsonConverter {
     }
     from.leave();
     return new OmittedFields(record, given, this).complete();
+  }
+
+  String fieldNames() {
+    return parts.isEmpty() ? "none" : String.join(", ", parts.stream().map(Part::name).toList());
   }
 
   @Nullable Object component(Object value, int place) {
@@ -308,12 +312,13 @@ final class JsonRecordConverter implements ValueToJsonConverter {
         throw error;
       }
       throw new JsonMisfit(
-          "the constructor of "
-              + record.name
-              + " refuses the fields: "
-              + e
-              + ". Let it accept what was stored, or correct the text",
-          e);
+              "the constructor of "
+                  + record.name
+                  + " refuses the fields: "
+                  + e
+                  + ". Let it accept what was stored, or correct the text",
+              e)
+          .orForCaller("the constructor of " + record.name + " refuses the fields: " + e);
     }
   }
 }

@@ -85,7 +85,11 @@ final class JsonSealedTypeConverter implements ValueToJsonConverter {
         }
         throw JsonMisfit.of(node, "an object with the field \"" + VALUE + "\"");
       }
-      case null -> throw unknown(union, name);
+      case null ->
+          throw unknown(union, name)
+              .orForCaller(
+                  "the field \"type\" names no part of %s. Its parts are: %s"
+                      .formatted(union.name, String.join(", ", members.keySet())));
     };
   }
 

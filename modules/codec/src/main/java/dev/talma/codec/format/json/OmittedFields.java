@@ -72,8 +72,8 @@ record OmittedFields(
     LocalRecord.Component component = record.components().get(place);
     if (isNeeded(component)) {
       throw new JsonMisfit(
-          "%s needs the field %s, which the call does not have. %s"
-              .formatted(record.name, component.name(), record.remedyForNewField()));
+          "%s needs the field %s, which the call does not have. Its fields are: %s"
+              .formatted(record.name, component.name(), converter.fieldNames()));
     }
     return component.hasDefault() || component.type() instanceof JavaType.OptionalType
         ? component.ifAbsent()

@@ -225,13 +225,16 @@ final class ValueToJsonConverters {
     int place = constants.names().indexOf(text);
     if (place < 0) {
       throw new JsonMisfit(
-          "there is "
-              + new Text(text).words()
-              + ", which is no constant of "
-              + constants.name
-              + ". If the constant was renamed, give it the annotation @KnownAs(\""
-              + text
-              + "\")");
+              "there is "
+                  + new Text(text).words()
+                  + ", which is no constant of "
+                  + constants.name
+                  + ". If the constant was renamed, give it the annotation @KnownAs(\""
+                  + text
+                  + "\")")
+          .orForCaller(
+              "the value is no constant of %s. Its constants are: %s"
+                  .formatted(constants.name, String.join(", ", constants.names())));
     }
     return constants.constants().get(place);
   }
