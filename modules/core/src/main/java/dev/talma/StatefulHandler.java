@@ -1,13 +1,14 @@
 package dev.talma;
 
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.HandlerWrapper;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A handler whose state is one value: each message can replace this value.
-final class StatefulHandler<M, S> implements Handler<M> {
+final class StatefulHandler<M, S> implements Handler<M>, HandlerWrapper {
   private final Function<? super Context<M>, ? extends S> start;
   private final Actor.Step<M, S> step;
   private @Nullable S state;
@@ -40,5 +41,15 @@ final class StatefulHandler<M, S> implements Handler<M> {
         Objects.requireNonNull(
             step.apply(before, message, ctx),
             "The step has returned null as the next state. Use an Optional, or a value such as EMPTY");
+  }
+
+  @Override
+  public Object wrapped() {
+    return step;
+  }
+
+  @Override
+  public @Nullable Object stateIfAny() {
+    return state;
   }
 }

@@ -1,8 +1,13 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.Mailbox;
+import dev.talma.Supervision;
+import dev.talma.internal.dispatch.CoarseClock;
 import dev.talma.observation.ActorInspection;
+import dev.talma.observation.ActorSnapshot;
+import dev.talma.plumbing.LiveActor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,9 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Implements [ActorInspection]. The actor does not know that it is inspected, and writes most of
+/// Implements [ActorInspection] and [LiveActor]. The actor does not know that it is inspected, and writes most of
 /// the fields without any synchronization. So this class may read an old value, and copies the
 /// collections of the actor only in ways that never fail.
 public final class ActorInspector {
@@ -29,7 +35,25 @@ public final class ActorInspector {
         : Optional.empty();
   }
 
-  private record OfActor(ActorRuntime<?> cell) implements ActorInspection {
+  /// See [LiveActor#find].
+  public static Optional<LiveActor> find(ActorSystem any, String path) {
+    LocalSystem system = LocalSystem.of(any);
+    return path.equals("/")
+        ? Optional.of(live(system.top()))
+        : system.findCell(path).map(ActorInspector::live);
+  }
+
+  public static LiveActor live(ActorCell<?> cell) {
+    return new OfActor((ActorRuntime<?>) cell);
+  }
+
+  static boolean isAtTalmasOwnWork(ActorRuntime<?> cell) {
+    Envelope message = cell.latest();
+    return TelemetrySlowMessages.isTalmasOwn(
+        Telemetry.typeOf(cell), message == null ? Object.class : message.messageClass());
+  }
+
+  private record OfActor(ActorRuntime<?> cell) implements LiveActor {
 
     @Override
     public String type() {
@@ -38,8 +62,7 @@ public final class ActorInspector {
 
     @Override
     public Optional<Handled> handling() {
-      Envelope last = cell.received;
-      Envelope shown = last != null ? last : cell.current;
+      Envelope shown = cell.latest();
       return shown == null
           ? Optional.empty()
           : Optional.of(
@@ -59,6 +82,19 @@ public final class ActorInspector {
       if (cell.runningThread() != thread) {
         return List.of(); // the thread may run another actor now
       }
+      return withoutRuntime(stack);
+    }
+
+    @Override
+    public List<StackTraceElement> receiveStack() {
+      return cell instanceof LoopCell<?> loop
+              && loop.inbox.isAsleep()
+              && (loop.front != null || loop.current != null)
+          ? withoutRuntime(loop.stack())
+          : List.of();
+    }
+
+    private static List<StackTraceElement> withoutRuntime(StackTraceElement[] stack) {
       int end = stack.length;
       while (end > 0 && !isCode(stack[end - 1])) {
         end--;
@@ -135,6 +171,117 @@ public final class ActorInspector {
         isFull = --left[0] <= 0;
       }
       return Map.copyOf(types);
+    }
+
+    @Override
+    public void walk(Predicate<LiveActor> visitor) {
+      ChildCursor.walk(cell, each -> visitor.test(new OfActor(each)));
+    }
+
+    @Override
+    public String path() {
+      return cell.path();
+    }
+
+    @Override
+    public boolean hasNamePrefix(String prefix) {
+      return cell.givenName != null && cell.givenName.startsWith(prefix);
+    }
+
+    @Override
+    public ActorSnapshot.Style style() {
+      return cell.style();
+    }
+
+    @Override
+    public ActorSnapshot.State state() {
+      return cell.state();
+    }
+
+    @Override
+    public int restarts() {
+      return cell.restarts();
+    }
+
+    @Override
+    public String handlerClass() {
+      return ActorSizes.nameOf(ActorSizes.handlerClass(cell));
+    }
+
+    @Override
+    public Supervision supervision() {
+      return cell.supervision();
+    }
+
+    @Override
+    public boolean isNamed() {
+      return cell.isNamed;
+    }
+
+    @Override
+    public boolean isDurable() {
+      return DurableEffectGate.of(cell) != null;
+    }
+
+    @Override
+    public int countWaiting(int limit) {
+      int count = 0;
+      // this list first: a batch that the actor takes meanwhile must not count twice
+      for (Envelope each = cell.front; each != null && count < limit; each = each.next) {
+        count += each instanceof Mailbox.Mark ? 0 : 1;
+      }
+      return count + cell.inbox.count(limit - count);
+    }
+
+    @Override
+    public int stashed() {
+      ActorResources has = cell.resourcesIfAny();
+      return has == null ? 0 : has.held.size();
+    }
+
+    @Override
+    public int unreported() {
+      return cell.unflushed();
+    }
+
+    @Override
+    public Optional<Object> oldestWaiting() {
+      Envelope first = cell.front;
+      return Optional.ofNullable(first instanceof Mailbox.Mark ? first.next : first);
+    }
+
+    @Override
+    public boolean isInMessage() {
+      return cell.latest() != null && cell.runningThread() != null;
+    }
+
+    @Override
+    public boolean isComputing() {
+      Thread thread = cell.runningThread();
+      return thread != null && cell.latest() != null && thread.getState() == Thread.State.RUNNABLE;
+    }
+
+    @Override
+    public Duration timeInMessage() {
+      CoarseClock.Tick since = cell.timedSince();
+      return since == null
+          ? Duration.ZERO
+          : Duration.ofNanos(since.nanosSinceEnd(cell.system.settings().timeSource()));
+    }
+
+    @Override
+    public boolean isAtTalmasOwnWork() {
+      return ActorInspector.isAtTalmasOwnWork(cell);
+    }
+
+    @Override
+    public void sizes(SizeListener listener) {
+      ActorSizes.report(cell, listener);
+    }
+
+    @Override
+    public boolean interrupt(Object delivery) {
+      return cell.system.interrupts.interrupt(cell, delivery);
     }
 
     private static void count(Envelope envelope, Map<String, Integer> types) {

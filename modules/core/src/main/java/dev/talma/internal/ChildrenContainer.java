@@ -168,6 +168,7 @@ public final class ChildrenContainer {
 
   synchronized void remove(ActorCell<?> child) {
     freeName(child);
+    ChildCursor.onRemoving(child);
     if (child.before == null) {
       if (first != child) {
         return; // the child was removed before
@@ -233,6 +234,10 @@ public final class ChildrenContainer {
     }
     return new Added(
         newest.reversed(), additions); // names often rise, and then most are rejected early
+  }
+
+  @Nullable ActorCell<?> first() {
+    return first;
   }
 
   synchronized @Nullable ActorCell<?> last() {

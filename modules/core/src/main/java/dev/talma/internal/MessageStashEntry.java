@@ -34,6 +34,7 @@ final class MessageStashEntry<M> implements Held<M> {
     DurableAdmissionItem.releasePermit(latest);
     MessageStashEntry<M> held = new MessageStashEntry<>(cell, latest);
     cell.resources().held.add(held);
+    cell.countForTools();
     return held;
   }
 

@@ -7,6 +7,7 @@ import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.ActorNames;
 import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.VirtualThreads;
+import dev.talma.observation.Gauge;
 import dev.talma.plumbing.SystemMessage;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Metrics;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,6 +35,12 @@ import org.jspecify.annotations.Nullable;
 public final class Telemetry {
   private static final String OWN_PACKAGE = Telemetry.class.getPackageName() + ".";
 
+  private static final Gauge LIVE =
+      new Gauge("talma.actors.live.by.type", "type", "Actors of a type that have not ended");
+
+  private static final Gauge HUNG =
+      new Gauge("talma.actors.hung", "type", "Actors that have been in one message for 30 s");
+
   private final @Nullable Metrics metrics;
   private final @Nullable Tracing tracing;
 
@@ -42,8 +50,11 @@ public final class Telemetry {
   /// Null until the system is ready, and if it has no metrics.
   private volatile Metrics.@Nullable Recorder recorder;
 
-  /// How many messages wait in mailboxes, by the type of the actors.
-  private final Map<String, LongAdder> waiting = new ConcurrentHashMap<>();
+  private final Map<String, TypeCounts> types = new ConcurrentHashMap<>();
+
+  /// @param waiting how many messages wait in the mailboxes of a type
+  /// @param actors how many actors of that type live
+  private record TypeCounts(LongAdder waiting, AtomicInteger actors) {}
 
   /// Guarded by the lock of this object.
   private boolean ended;
@@ -53,7 +64,10 @@ public final class Telemetry {
   /// Null if the system has no metrics.
   final @Nullable TelemetrySlowMessages slowMessages;
 
+  public final TelemetryHungActors hungActors;
+
   private Telemetry(SystemSettings settings) {
+    this.hungActors = new TelemetryHungActors(settings.timeSource());
     this.metrics = settings.metrics().orElse(null);
     this.tracing = settings.tracing().orElse(null);
     this.slowMessages =
@@ -98,19 +112,21 @@ public final class Telemetry {
           () ->
               record(
                   Objects.requireNonNull(metrics.begin(system.facade()), "begin returned null")));
+      hungActors.begin(system);
     }
   }
 
   private void record(Metrics.Recorder begun) {
-    synchronized (waiting) { // so that the recorder gets each type once
+    synchronized (types) { // so that the recorder gets each type once
       recorder = begun;
-      waiting.forEach(this::typeStarted);
+      types.forEach(this::typeStarted);
     }
   }
 
   /// Called when the system has closed, by several threads. Each call returns when the metrics have
   /// ended, because the program may then start the next system of the same name.
   synchronized void end() {
+    hungActors.end();
     Metrics.Recorder to = recorder;
     if (to != null && !ended) {
       ended = true;
@@ -139,17 +155,21 @@ public final class Telemetry {
       return inbox;
     }
     String type = typeOf(segment, blueprint);
-    return type.startsWith(OWN_PACKAGE) ? inbox : inbox.metered(waiting(type));
+    if (type.startsWith(OWN_PACKAGE)) {
+      return inbox;
+    }
+    TypeCounts counts = countsOf(type);
+    return inbox.metered(counts.waiting, counts.actors);
   }
 
-  private LongAdder waiting(String type) {
-    LongAdder known = waiting.get(type);
+  private TypeCounts countsOf(String type) {
+    TypeCounts known = types.get(type);
     if (known != null) {
       return known;
     }
-    synchronized (waiting) { // as in `record`
-      LongAdder added = new LongAdder();
-      LongAdder other = waiting.putIfAbsent(type, added);
+    synchronized (types) { // as in `record`
+      var added = new TypeCounts(new LongAdder(), new AtomicInteger());
+      TypeCounts other = types.putIfAbsent(type, added);
       if (other != null) {
         return other;
       }
@@ -158,17 +178,21 @@ public final class Telemetry {
     }
   }
 
-  private void typeStarted(String type, LongAdder messages) {
+  private void typeStarted(String type, TypeCounts counts) {
     Metrics.Recorder to = recorder;
     if (to != null) {
-      run(() -> to.typeStarted(type, () -> Math.max(0, messages.sum())));
+      run(() -> to.typeStarted(type, () -> Math.max(0, counts.waiting.sum())));
+      run(() -> to.gaugeStarted(LIVE, type, counts.actors::get));
+      run(() -> to.gaugeStarted(HUNG, type, () -> hungActors.countOf(type)));
     }
   }
 
   /// {@return how many messages wait, by the type of the actors}
   Map<String, Long> waiting() {
-    return waiting.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, type -> Math.max(0, type.getValue().sum())));
+    return types.entrySet().stream()
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey, type -> Math.max(0, type.getValue().waiting.sum())));
   }
 
   /// {@return the type of an actor in the metrics} The type of a named actor is the name of its

@@ -4,9 +4,11 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.plumbing.BehaviourContext;
+import dev.talma.plumbing.HandlerWrapper;
 
 /// A handler that reports the end of its `init` to its supervisor.
-record ReadyHandler<M>(Handler<M> inner, Start.Report report) implements Handler<M> {
+record ReadyHandler<M>(Handler<M> inner, Start.Report report)
+    implements Handler<M>, HandlerWrapper {
 
   @Override
   public void init(Context<M> context) throws Exception {
@@ -36,5 +38,10 @@ record ReadyHandler<M>(Handler<M> inner, Start.Report report) implements Handler
   @Override
   public void terminate(ExitReason reason, Context<M> ctx) throws Exception {
     inner.terminate(reason, ctx);
+  }
+
+  @Override
+  public Object wrapped() {
+    return inner;
   }
 }

@@ -17,6 +17,7 @@ final class Catalog {
           "DispatcherScenarios",
           "DurableScenarios",
           "EndScenarios",
+          "InterruptScenarios",
           "LifeCycleScenarios",
           "MailboxScenarios",
           "NameScenarios",

@@ -5,10 +5,12 @@ import dev.talma.internal.ActorCell;
 import dev.talma.internal.ActorLookupRef;
 import dev.talma.observation.LoadRecording;
 import dev.talma.observation.RecentCrash;
+import dev.talma.plumbing.MessageCounts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,21 @@ public final class DiagnosticsRecorder {
   /// See [LoadRecording#start].
   public static LoadRecording recordLoad(ActorSystem system) {
     return of(system).recordLoad();
+  }
+
+  /// See [MessageCounts#start].
+  public static MessageCounts countMessages(ActorSystem system) {
+    DiagnosticsRecorder diagnostics = of(system);
+    LoadRecording recording = diagnostics.recordLoad();
+    List<MessageTally> all = Objects.requireNonNull(diagnostics.load).tallies;
+    var tally =
+        new MessageTally(
+            ended -> {
+              all.remove(ended);
+              recording.close();
+            });
+    all.add(tally);
+    return tally;
   }
 
   private synchronized LoadRecording recordLoad() {

@@ -6,8 +6,10 @@ import dev.talma.internal.Telemetry;
 import dev.talma.observation.LoadRecording.Load;
 import dev.talma.remote.AskFailure;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
@@ -23,6 +25,8 @@ public final class LoadByType {
 
   private final Map<String, Totals> types = new ConcurrentHashMap<>();
 
+  final List<MessageTally> tallies = new CopyOnWriteArrayList<>();
+
   private static final class Totals {
     final LongAdder handled = new LongAdder();
     final LongAdder failed = new LongAdder();
@@ -36,7 +40,17 @@ public final class LoadByType {
 
   public void handled(ActorCell<?> actor, int messages) {
     if (!actor.system().isInternal(actor)) {
-      of(Telemetry.typeOf(actor)).handled.add(messages);
+      String type = Telemetry.typeOf(actor);
+      of(type).handled.add(messages);
+      tallies.forEach(it -> it.add(actor, type, messages));
+    }
+  }
+
+  /// Counts messages that only a [MessageTally] includes: those of timers, and stashed ones.
+  public void took(ActorCell<?> actor, int messages) {
+    if (!tallies.isEmpty() && !actor.system().isInternal(actor)) {
+      String type = Telemetry.typeOf(actor);
+      tallies.forEach(it -> it.add(actor, type, messages));
     }
   }
 

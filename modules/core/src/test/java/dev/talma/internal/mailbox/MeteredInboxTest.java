@@ -3,6 +3,7 @@ package dev.talma.internal.mailbox;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,8 @@ class MeteredInboxTest {
   /// A sender that gets an error wakes nobody, so its message would lie beside a sleeping receiver.
   @Test
   void pushThatFailsInTheCounterLeavesNoMessage() {
-    Inbox<Entry> inbox = Inbox.<Entry>unbounded(false).metered(new CounterInFullHeap());
+    Inbox<Entry> inbox =
+        Inbox.<Entry>unbounded(false).metered(new CounterInFullHeap(), new AtomicInteger());
     assertThrows(OutOfMemoryError.class, () -> inbox.push(new Entry()));
     assertTrue(inbox.isEmpty());
   }

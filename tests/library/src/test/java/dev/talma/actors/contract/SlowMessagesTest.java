@@ -20,6 +20,7 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.internal.model.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -219,6 +220,18 @@ class SlowMessagesTest {
     takes(5_000);
 
     assertEquals("all", handle.result(Duration.ofMinutes(1)));
+    assertEquals(List.of(), slow);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"talma-observer", "order"})
+  @Tag("V-20")
+  void messagesOfTheObserverAndCommandsToAWorkflowAreNoSlowMessages(String name) {
+    Object message = name.equals("order") ? new Command.Wake() : new Work();
+    Actor<Object> waiting = Actor.handler(() -> (_, _) -> gate.pass());
+    system.actor(ActorType.of(name, Object.class, () -> waiting), "one").send(message);
+    takes(5_000);
+
     assertEquals(List.of(), slow);
   }
 
