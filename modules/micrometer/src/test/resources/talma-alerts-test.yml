@@ -399,3 +399,79 @@ tests:
               summary: "Steps of workflows on a run beyond their time limits"
               runbook: docs/reference/problems.md#hung_steps
       - {alertname: StepsHang, eval_time: 28m}
+  - name: "ActorsHang: one long message, then a hung actor"
+    interval: 1m
+    input_series:
+      - series: 'talma_actors_hung{type="sms",system="a"}'
+        values: '0 1 0 1x10 0x20'
+    alert_rule_test:
+      - {alertname: ActorsHang, eval_time: 1m}
+      - alertname: ActorsHang
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {type: sms, system: a, severity: ticket}
+            exp_annotations:
+              summary: "Actors of sms on a hang in one message: 1"
+              runbook: docs/reference/metrics.md#hung-actors
+      - {alertname: ActorsHang, eval_time: 28m}
+  - name: "Nobody is paged for a short outage, or for rejections beside two crashes of another type"
+    interval: 15s
+    input_series:
+      - series: 'talma_asks_seconds_count{job="shop",type="cart",outcome="answered"}'
+        values: '0+10x30 300x2 310+10x66'
+      - series: 'talma_asks_seconds_count{job="shop",type="cart",outcome="timed_out"}'
+        values: '_x31 10 20 30x66'
+      - series: 'talma_asks_seconds_count{job="stock",type="item",outcome="answered"}'
+        values: '0+27x100'
+      - series: 'talma_asks_seconds_count{job="stock",type="item",outcome="failed"}'
+        values: '0+3x100'
+      - series: 'talma_dead_letters_total{job="stock",reason="crashed"}'
+        values: '0x30 1x9 2x60'
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertname="AsksFail",alertstate="firing"}[1h])', eval_time: 24m}
+  - name: "Series that first appear above zero"
+    interval: 1m
+    input_series:
+      - series: 'talma_actors_crashes_by_type_total{job="shop",type="feed",system="a"}'
+        values: '_x5 50x30'
+      - series: 'talma_messages_waiting{job="shop",type="import",system="a"}'
+        values: '_x5 5000 2000 0x28'
+      - series: 'talma_messages_slow_seconds_sum{type="market",message="Tick"}'
+        values: '_x5 8x30'
+      - series: 'talma_messages_slow_seconds_max{type="market",message="Tick"}'
+        values: '_x5 8x2 0x27'
+      - series: 'talma_asks_seconds_bucket{type="market",le="1.0"}'
+        values: '_x5 100x30'
+      - series: 'talma_asks_seconds_bucket{type="market",le="+Inf"}'
+        values: '_x5 100x30'
+      - series: 'talma_store_commits_seconds_max{outcome="stored"}'
+        values: '_x5 2x2 0x27'
+    alert_rule_test:
+      - {alertname: MessagesPileUp, eval_time: 5m}
+      - alertname: ActorsCrashAgainAndAgain
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {job: shop, type: feed, severity: ticket}
+            exp_annotations: {summary: "The actors of feed have crashed more than 10 times in 10 minutes"}
+      - {alertname: ActorsCrashAgainAndAgain, eval_time: 20m}
+    promql_expr_test:
+      - expr: |
+          topk(5, max by (type, message) (talma_messages_slow_seconds_max))
+        eval_time: 6m
+        exp_samples: [{labels: '{type="market",message="Tick"}', value: 8}]
+      - expr: |
+          topk(5, sum by (type, message) (
+            (talma_messages_slow_seconds_sum unless talma_messages_slow_seconds_sum offset 5m)
+            or increase(talma_messages_slow_seconds_sum[5m])))
+        eval_time: 6m
+        exp_samples: [{labels: '{type="market",message="Tick"}', value: 8}]
+      - expr: |
+          histogram_quantile(0.99, sum by (type, le) (
+            (talma_asks_seconds_bucket unless talma_asks_seconds_bucket offset 5m)
+            or increase(talma_asks_seconds_bucket[5m])))
+        eval_time: 6m
+        exp_samples: [{labels: '{type="market"}', value: 0.99}]
+      - expr: |
+          max(talma_store_commits_seconds_max)
+        eval_time: 6m
+        exp_samples: [{labels: '{}', value: 2}]

@@ -2,6 +2,7 @@ package dev.talma.micrometer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,6 +50,18 @@ class AlertRulesTest {
     assertEquals(alerts, names(CASES, "- alertname: (\\w+)"));
     assertEquals(
         alerts, names(Path.of("../../docs/reference/metrics.md"), "(?m)^\\| `([A-Z]\\w+)` \\|"));
+  }
+
+  @Test
+  void eachTaughtQueryHasACase() throws IOException {
+    String cases = Files.readString(CASES).replaceAll("\\s", "");
+    for (String page : List.of("manual/operations.md", "reference/metrics.md")) {
+      Set<String> blocks = names(Path.of("../../docs", page), "(?s)```promql\n(.*?)```");
+      assertFalse(blocks.isEmpty(), page);
+      blocks.stream()
+          .flatMap(block -> Stream.of(block.split("\n(?=\\S)")))
+          .forEach(query -> assertTrue(cases.contains(query.replaceAll("\\s", "")), query));
+    }
   }
 
   @Test
