@@ -1,164 +1,186 @@
 package dev.talma.observer;
 
-import dev.talma.ActorRef;
 import dev.talma.observation.ActorInspection;
 import dev.talma.observation.ActorInspection.Ask;
 import dev.talma.observation.ActorInspection.Handled;
-import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.observation.ActorSnapshot.Style;
+import dev.talma.plumbing.LiveActor;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// All actors of a system at one moment, and the work of the actors that have some. A snapshot also
-/// compares the actors with the previous snapshot: if an actor is handling the same message as
-/// before, it has been in this message all the time.
+/// The totals of a system's actors at one moment, and the actors with the most work. It has no copy of
+/// the tree, because an operator looks exactly when the heap is nearly full.
 ///
-/// @param top the top of the tree
+/// A snapshot also compares the actors with the previous snapshot: if an actor is handling the same
+/// message as before, it has been in this message all the time.
+///
 /// @param nanos the time of the snapshot
 /// @param actors the number of actors
 /// @param running the number of actors that are handling a message
 /// @param waiting the number of waiting messages
-/// @param busy the actors that are handling a message, or have waiting messages, by their paths
+/// @param isWaitingCut whether more messages wait than were counted
+/// @param busy the actors that have been in a message for the longest time, and those with the most
+///   waiting messages
+/// @param isPartial whether `busy` lacks an actor that is in a message
 record ActorsSnapshot(
-    ActorSnapshot top, long nanos, int actors, int running, long waiting, Map<String, Busy> busy) {
+    long nanos,
+    int actors,
+    int running,
+    long waiting,
+    boolean isWaitingCut,
+    Map<LiveActor, Busy> busy,
+    boolean isPartial) {
 
-  /// The system's [ActorSnapshot] counts up to this number of waiting messages.
-  private static final int COUNTED_BY_SNAPSHOT = 1_000;
+  /// The messages are in linked lists, so a look counts only so many. After that, it counts up to
+  /// [#ALWAYS_COUNTED] for each actor.
+  static final int MAX_COUNTED = 2_000_000;
 
-  /// The greatest number of waiting messages that this class counts for one actor.
-  static final int COUNTED = 100_000;
+  static final int ALWAYS_COUNTED = 1_000;
 
-  /// How many long mailboxes are counted for one snapshot. Their messages are in linked lists, so
-  /// this is slow.
-  private static final int MOST_COUNTED = 20;
+  /// So many actors are kept for their time in a message, and so many for their mailboxes.
+  static final int MAX_KEPT = 1_000;
 
   /// An actor with work.
   ///
-  /// @param actor the actor
   /// @param handled the message in hand; empty if there is none
-  /// @param since when the actor was first seen with this message
+  /// @param since the latest time at which this message can have begun
   /// @param waiting the number of waiting messages
-  /// @param growth how many more messages wait after each second
+  /// @param isCut whether more messages wait than were counted
+  /// @param growth how many more messages wait after each second; 0 if that is unknown
   /// @param awaits the ask whose reply the actor waits for; empty if there is none
+  /// @param oldest see [LiveActor#oldestWaiting()]
+  /// @param isSkipping whether a selective receive has skipped the oldest waiting message
   record Busy(
-      ActorRef<?> actor,
+      LiveActor actor,
       Optional<Handled> handled,
       long since,
       int waiting,
+      boolean isCut,
       int growth,
-      Optional<Ask> awaits) {
+      Optional<Ask> awaits,
+      Optional<Object> oldest,
+      boolean isSkipping) {
 
-    /// {@return how long the actor has been seen with its message}
+    /// {@return how long the actor has been in its message, at least}
     Duration age(ActorsSnapshot snapshot) {
       return handled.isEmpty() ? Duration.ZERO : Duration.ofNanos(snapshot.nanos - since);
     }
   }
 
-  /// Takes a snapshot of all actors.
+  /// Takes a snapshot of the actors that the page shows.
   ///
   /// @param top the top of the tree
-  /// @param nanos the present time
+  /// @param nanos the current time
   /// @param before the previous snapshot; null if this is the first one
-  /// @param hidden whether the page does not show an actor
+  /// @param budget see [#MAX_COUNTED]
+  /// @param visitor gets each actor, so that the tables need no walk of their own
   static ActorsSnapshot at(
-      ActorSnapshot top,
+      LiveActor top,
       long nanos,
       @Nullable ActorsSnapshot before,
-      Predicate<ActorRef<?>> hidden) {
-    Map<String, Busy> busy = new HashMap<>();
-    int actors = 0;
-    int running = 0;
-    int counted = 0;
-    long waiting = 0;
-    var left = new ArrayDeque<ActorSnapshot>();
-    for (ActorSnapshot each = top; each != null; each = left.poll()) {
-      left.addAll(each.children());
-      ActorRef<?> ref = each.ref().orElse(null);
-      if (each.style() == Style.SCOPE || ref == null || hidden.test(ref)) {
-        continue;
-      }
+      int budget,
+      Consumer<LiveActor> visitor) {
+    var walk = new Walk(nanos, before, budget);
+    ActorTree.walkShown(
+        top,
+        actor -> {
+          if (actor.style() != Style.SCOPE) {
+            walk.add(actor);
+            visitor.accept(actor);
+          }
+        });
+    Map<LiveActor, Busy> busy = new HashMap<>();
+    Stream.concat(walk.longest.unsorted(), walk.fullest.unsorted())
+        .forEach(each -> busy.put(each.actor, each));
+    return new ActorsSnapshot(
+        nanos, walk.actors, walk.running, walk.waiting, walk.isCut, busy, walk.longest.isPartial());
+  }
+
+  private static final class Walk {
+    final long nanos;
+    final @Nullable ActorsSnapshot before;
+    final int budget;
+    final Ranking<Busy> longest = new Ranking<>(MAX_KEPT);
+    final Ranking<Busy> fullest = new Ranking<>(MAX_KEPT);
+    int actors;
+    int running;
+    long waiting;
+    boolean isCut;
+
+    Walk(long nanos, @Nullable ActorsSnapshot before, int budget) {
+      this.nanos = nanos;
+      this.before = before;
+      this.budget = budget;
+    }
+
+    void add(LiveActor actor) {
       actors++;
-      if (each.state() == State.IDLE && each.waiting() == 0) {
-        continue;
+      State state = actor.state();
+      int limit = (int) Math.max(ALWAYS_COUNTED, budget - waiting);
+      int messages = actor.countWaiting(limit);
+      if (state == State.IDLE && messages == 0) {
+        return;
       }
-      String path = ref.path();
-      Busy was = before == null ? null : before.busy.get(path);
-      boolean isLong = each.waiting() == COUNTED_BY_SNAPSHOT && counted < MOST_COUNTED;
-      counted += isLong ? 1 : 0;
-      Busy is = busy(ref, each, nanos, isLong, was, before);
-      if (is.handled.isPresent() && each.state() == State.RUNNING) {
-        running++;
+      Busy busy = busy(actor, state, messages, messages == limit);
+      waiting += messages;
+      isCut |= busy.isCut;
+      if (busy.handled.isPresent()) {
+        running += state == State.RUNNING ? 1 : 0;
+        // Chance decides among the new messages, so that some look keeps each hung actor.
+        longest.offer((nanos - busy.since) + ThreadLocalRandom.current().nextDouble(), () -> busy);
       }
-      waiting += is.waiting;
-      busy.put(path, is);
+      if (messages > 0) {
+        fullest.offer(messages, () -> busy);
+      }
     }
-    return new ActorsSnapshot(top, nanos, actors, running, waiting, busy);
-  }
 
-  private static Busy busy(
-      ActorRef<?> ref,
-      ActorSnapshot shown,
-      long nanos,
-      boolean isLong,
-      @Nullable Busy was,
-      @Nullable ActorsSnapshot before) {
-    ActorInspection actor = ActorInspection.of(ref).orElse(null);
-    if (actor == null) {
-      return new Busy(ref, Optional.empty(), nanos, 0, 0, Optional.empty());
+    private Busy busy(LiveActor actor, State state, int messages, boolean isCut) {
+      Busy was = before == null ? null : before.busy.get(actor);
+      // an idle actor with a message in hand waits in a selective receive
+      Optional<Handled> handled = state == State.IDLE ? Optional.empty() : actor.handling();
+      boolean isSame =
+          was != null && handled.isPresent() && delivery(was.handled) == delivery(handled);
+      long seen = was != null && isSame ? nanos - was.since : 0;
+      long age = Math.max(seen, actor.timeInMessage().toNanos());
+      Optional<Object> oldest = actor.oldestWaiting();
+      boolean staysOldest = was != null && oldest.equals(was.oldest) && (was.isSkipping || !isSame);
+      return new Busy(
+          actor,
+          handled,
+          nanos - age,
+          messages,
+          isCut,
+          isCut ? 0 : growth(was, messages),
+          age > 0 ? actor.awaits() : Optional.empty(),
+          oldest,
+          actor.style() == Style.LOOP
+              && oldest.isPresent()
+              && (state == State.IDLE || (handled.isPresent() && staysOldest)));
     }
-    // an idle actor with a message in hand waits in a selective receive
-    Optional<Handled> handled = shown.state() == State.IDLE ? Optional.empty() : actor.handling();
-    boolean isSame =
-        was != null && handled.isPresent() && delivery(was.handled) == delivery(handled);
-    int waiting =
-        isLong
-            ? actor.waiting(COUNTED).values().stream().mapToInt(Integer::intValue).sum()
-            : shown.waiting();
-    double seconds = before == null ? 1 : Math.max(1, nanos - before.nanos) / 1e9;
-    int growth = before == null ? 0 : (int) ((waiting - (was == null ? 0 : was.waiting)) / seconds);
-    return new Busy(
-        ref,
-        handled,
-        was != null && isSame ? was.since : nanos,
-        waiting,
-        growth,
-        isSame ? actor.awaits() : Optional.empty());
-  }
 
-  private static @Nullable Object delivery(Optional<Handled> handled) {
-    return handled.map(Handled::delivery).orElse(null);
-  }
+    private int growth(@Nullable Busy was, int messages) {
+      if (before == null || (was == null ? before.busy.size() >= MAX_KEPT : was.isCut)) {
+        return 0;
+      }
+      double seconds = (double) Math.max(1, nanos - before.nanos) / 1e9;
+      return (int) ((messages - (was == null ? 0 : was.waiting)) / seconds);
+    }
 
-  /// {@return the snapshot of an actor; empty if there is no such actor}
-  ///
-  /// @param path the path of the actor
-  Optional<ActorSnapshot> find(String path) {
-    return find(top, path);
+    private static @Nullable Object delivery(Optional<Handled> handled) {
+      return handled.map(Handled::delivery).orElse(null);
+    }
   }
 
   /// {@return the asked actor of an ask, if it runs on this node and has work}
   Optional<Busy> asked(Ask ask) {
-    return ActorInspection.of(ask.target()).map(_ -> busy.get(ask.target().path()));
-  }
-
-  static Optional<ActorSnapshot> find(ActorSnapshot top, String path) {
-    ActorSnapshot at = top;
-    String way = path.equals("/") ? "" : path;
-    for (int end = way.indexOf('/', 1); !way.isEmpty(); end = way.indexOf('/', end + 1)) {
-      String next = end < 0 ? way : way.substring(0, end);
-      Optional<ActorSnapshot> child =
-          at.children().stream().filter(each -> each.path().equals(next)).findFirst();
-      if (child.isEmpty() || end < 0) {
-        return child;
-      }
-      at = child.get();
-    }
-    return Optional.of(at);
+    return ActorInspection.of(ask.target())
+        .map(it -> it instanceof LiveActor actor ? busy.get(actor) : null);
   }
 }

@@ -79,11 +79,9 @@ final class PageStrings {
     return ActorInspection.of(actor).isPresent() ? actor.path() : actor.toString();
   }
 
-  /// {@return the line that the code of an actor has reached, such as `, at
+  /// {@return the program's line in the stack of an actor, such as `, at
   /// shop.Bank.pay(Bank.java:42)`; empty if it is not known}
-  static String place(ActorRef<?> actor) {
-    List<StackTraceElement> stack =
-        ActorInspection.of(actor).map(ActorInspection::stack).orElse(List.of());
+  static String place(List<StackTraceElement> stack) {
     return stack.stream()
         .filter(line -> !LIBRARY.matcher(line.getClassName()).matches())
         .findFirst()
@@ -93,12 +91,9 @@ final class PageStrings {
   }
 
   /// {@return a sentence about the class of most waiting messages of an actor}
-  static String most(ActorRef<?> actor) {
-    return ActorInspection.of(actor)
-        .flatMap(
-            each ->
-                each.waiting(SystemDiagnostics.MANY).entrySet().stream()
-                    .max(Map.Entry.comparingByValue()))
+  static String most(ActorInspection actor) {
+    return actor.waiting(SystemDiagnostics.MANY).entrySet().stream()
+        .max(Map.Entry.comparingByValue())
         .map(most -> "Most of them are " + simpleName(most.getKey()) + ".")
         .orElse("");
   }

@@ -45,6 +45,13 @@ sealed interface Question {
   record Stop(String path, boolean kill, Optional<String> by)
       implements Question, Request<Question, Reply> {}
 
+  /// Interrupts the message that the page has shown. As for [Stop], the page needs control.
+  ///
+  /// @param delivery see [ActorControl.Effects#delivery()]
+  /// @param by the operator, for the log; [QuestionRouter] sets it
+  record Interrupt(String path, String delivery, Optional<String> by)
+      implements Question, Request<Question, Reply> {}
+
   /// Asks for an outline of the store.
   ///
   /// @param parked the greatest number of parked items in the reply

@@ -66,7 +66,7 @@ final class Rates {
         .toList();
   }
 
-  private static boolean isShown(String type) {
+  static boolean isShown(String type) {
     return !type.equals(UNKNOWN)
         && !type.equals(Agent.TYPE.name())
         && !type.matches(

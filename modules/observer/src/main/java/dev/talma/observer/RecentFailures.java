@@ -1,6 +1,5 @@
 package dev.talma.observer;
 
-import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.HandledMessage;
@@ -22,8 +21,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers the last crashes and dead letters of a system.
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class RecentFailures {
   private static final int CRASHES = 100;
   private static final int GROUPS = 100;
+  private static final int SENDERS = 4;
   private static final long LATELY = Duration.ofMinutes(1).toMillis();
 
   /// A crash. Its texts come from the code of the user, so they are made only once, and never while
@@ -66,11 +68,12 @@ final class RecentFailures {
     }
   }
 
-  private record Group(DeadLetter.Reason reason, ActorRef<?> target, Class<?> message) {}
+  /// The target is a path, because each letter from another node has a reference of its own.
+  private record Group(DeadLetter.Reason reason, String target, Class<?> message) {}
 
   private record Deadlock(List<String> actors, long time) {}
 
-  private record Count(long letters, long time) {}
+  private record Count(long letters, long time, List<String> senders) {}
 
   private final Deque<Entry> crashes = new ArrayDeque<>();
   private final Deque<Deadlock> deadlocks = new ArrayDeque<>();
@@ -106,10 +109,18 @@ final class RecentFailures {
 
   synchronized void deadLettered(DeadLettered event) {
     DeadLetter letter = event.letter();
-    var group = new Group(letter.reason(), letter.target(), letter.message().getClass());
+    var group = new Group(letter.reason(), letter.target().path(), letter.message().getClass());
     Count before = letters.remove(group);
+    List<String> senders =
+        Stream.concat(
+                letter.sender().map(PageStrings::name).stream(),
+                before == null ? Stream.empty() : before.senders.stream())
+            .distinct()
+            .limit(SENDERS)
+            .toList();
     letters.putFirst(
-        group, new Count((before == null ? 0 : before.letters) + 1, System.currentTimeMillis()));
+        group,
+        new Count((before == null ? 0 : before.letters) + 1, System.currentTimeMillis(), senders));
     if (letters.size() > GROUPS) {
       letters.pollLastEntry();
     }
@@ -144,10 +155,11 @@ final class RecentFailures {
             shown.add(
                 new Letters(
                     group.reason.name(),
-                    group.target.path(),
+                    group.target,
                     group.message.getName(),
                     count.letters,
-                    count.time)));
+                    count.time,
+                    Optional.of(count.senders))));
     return shown;
   }
 

@@ -2,6 +2,7 @@ package dev.talma.observer;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
+import dev.talma.observation.ActorInspection;
 import dev.talma.observer.Reply.Trouble;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
@@ -69,7 +70,13 @@ record StepDiagnostics(WorkflowReader reader, List<LiveStep> running) {
 
   private Trouble slow(List<LiveStep> steps) {
     LiveStep first = steps.getFirst();
-    String place = reader.system().find(first.runner()).map(PageStrings::place).orElse("");
+    String place =
+        reader
+            .system()
+            .find(first.runner())
+            .flatMap(ActorInspection::of)
+            .map(it -> PageStrings.place(it.stack()))
+            .orElse("");
     return trouble(
         "slow_steps",
         steps,

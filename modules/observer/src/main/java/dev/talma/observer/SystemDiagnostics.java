@@ -1,12 +1,12 @@
 package dev.talma.observer;
 
-import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.admin.Operable;
 import dev.talma.observation.Problem;
 import dev.talma.observer.ActorsSnapshot.Busy;
 import dev.talma.observer.Reply.Trouble;
 import dev.talma.observer.Reply.Trouble.Kind;
+import dev.talma.plumbing.LiveActor;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
@@ -58,12 +58,14 @@ final class SystemDiagnostics {
     now.addAll(steps.all());
     Set<String> runners = steps.runners();
     failures.deadlocks().forEach((actors, times) -> now.add(cycle(actors, times, system.name())));
-    Map<ActorRef<?>, Integer> victims = victims(snapshot);
+    Map<LiveActor, Integer> victims = victims(snapshot);
     for (Busy each : snapshot.busy().values()) {
       if (each.age(snapshot).compareTo(LONG) >= 0
           && !isVictim(each, snapshot)
           && !runners.contains(each.actor().path())) {
         now.add(stuck(each, snapshot, victims.getOrDefault(each.actor(), 0)));
+      } else if (each.isSkipping() && each.waiting() >= MANY) {
+        now.add(skipping(each));
       } else if (each.waiting() >= 10 * MANY || (each.waiting() >= MANY && each.growth() > 0)) {
         now.add(flooded(each));
       }
@@ -160,7 +162,7 @@ final class SystemDiagnostics {
         Kind.CYCLE,
         paths,
         (count == 1 ? "An actor waits for itself" : count + " actors wait for each other's replies")
-            + (times == 1 ? "" : ", " + times + " times in the last minute"),
+            + (times == 1 ? "" : ", at least " + times + " times in the last minute"),
         actors.stream()
             .map(actor -> actor.startsWith(own) ? actor.substring(own.length()) : actor)
             .collect(Collectors.joining(" asks ")),
@@ -174,8 +176,8 @@ final class SystemDiagnostics {
   // --- actors that have been in one message for long
 
   /// {@return for each actor, how many actors wait for its reply}
-  private static Map<ActorRef<?>, Integer> victims(ActorsSnapshot snapshot) {
-    Map<ActorRef<?>, Integer> victims = new HashMap<>();
+  private static Map<LiveActor, Integer> victims(ActorsSnapshot snapshot) {
+    Map<LiveActor, Integer> victims = new HashMap<>();
     for (Busy each : snapshot.busy().values()) {
       each.awaits()
           .flatMap(snapshot::asked)
@@ -204,13 +206,14 @@ final class SystemDiagnostics {
         .ifPresentOrElse(
             ask ->
                 detail.append(", and waits for a reply of ").append(PageStrings.name(ask.target())),
-            () -> detail.append(PageStrings.place(actor.actor())));
+            () -> detail.append(PageStrings.place(actor.actor().stack())));
     detail
         .append(". ")
+        .append(actor.isCut() ? "At least " : "")
         .append(PageStrings.count(actor.waiting(), "message waits", "messages wait"));
     if (victims > 0) {
       detail
-          .append(", and ")
+          .append(snapshot.isPartial() ? ", and at least " : ", and ")
           .append(
               PageStrings.count(victims, "actor waits for its reply", "actors wait for its reply"));
     }
@@ -219,7 +222,7 @@ final class SystemDiagnostics {
         List.of(path),
         path + " has been in one message for at least " + actor.age(snapshot).toSeconds() + " s",
         detail.append('.').toString(),
-        "Its other messages wait until this one is handled. Do slow work in ctx.async, and give"
+        "Its other messages wait until this one is handled. If it hangs, open the actor and interrupt it. Do slow work in ctx.async, and give"
             + " calls to other systems a timeout. If such a call must survive a crash, start a workflow for it.",
         Optional.empty(),
         Optional.empty(),
@@ -230,9 +233,6 @@ final class SystemDiagnostics {
 
   private static Trouble flooded(Busy actor) {
     String path = actor.actor().path();
-    String number =
-        PageStrings.number(actor.waiting())
-            + (actor.waiting() >= ActorsSnapshot.COUNTED ? " or more" : "");
     String growth =
         actor.growth() > 0
             ? "The mailbox grows by "
@@ -242,7 +242,7 @@ final class SystemDiagnostics {
     return new Trouble(
         Kind.FLOODED,
         List.of(path),
-        path + " has " + number + " waiting messages",
+        path + " has " + waiting(actor) + " waiting messages",
         growth + PageStrings.most(actor.actor()),
         "It gets more messages than it can handle. Spread the work over several actors with a"
             + " router, or let the senders wait with a bounded mailbox.",
@@ -251,13 +251,34 @@ final class SystemDiagnostics {
         Optional.empty());
   }
 
+  private static Trouble skipping(Busy actor) {
+    String path = actor.actor().path();
+    return new Trouble(
+        Kind.FLOODED,
+        List.of(path),
+        path + " has skipped " + waiting(actor) + " messages",
+        "Its selective receive does not take them"
+            + PageStrings.place(actor.actor().receiveStack())
+            + ". "
+            + PageStrings.most(actor.actor()),
+        "They stay in the mailbox, and each receive searches them again. Let the selector take them,"
+            + " too, or find out why the awaited message does not come.",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static String waiting(Busy actor) {
+    return (actor.isCut() ? "at least " : "") + PageStrings.number(actor.waiting());
+  }
+
   // --- crashes
 
   private static Trouble crashing(String path, List<String> causes) {
     return new Trouble(
         Kind.CRASHING,
         List.of(path),
-        path + " has crashed " + causes.size() + " times in the last minute",
+        path + " has crashed at least " + causes.size() + " times in the last minute",
         "The last exception: " + PlainText.of(SafeToString.cut(causes.getFirst(), SHORT)),
         "The list of crashes shows the messages that led to each crash.",
         Optional.empty(),

@@ -37,9 +37,7 @@ final class WorkflowLookup {
         }
       }
     }
-    if (found.isEmpty()) {
-      addByName(Optional.empty(), "*" + text);
-    }
+    addByName(Optional.empty(), "*" + text);
   }
 
   List<Row> rows() {

@@ -148,7 +148,9 @@ class AgentTest {
     ActorsSnapshot first = snapshotAt(Duration.ZERO, null);
     system.await(
         "the ask is visible",
-        () -> snapshotAt(SECOND, first).busy().get("/asker").awaits().isPresent());
+        () ->
+            snapshotAt(SECOND, first).busy().values().stream()
+                .anyMatch(it -> it.awaits().isPresent()));
     List<Trouble> troubles = troubles(snapshotAt(Duration.ofSeconds(9), first));
     assertEquals(List.of("/asked"), troubles.stream().flatMap(t -> t.actors().stream()).toList());
     assertTrue(troubles.getFirst().detail().contains("1 actor waits for its reply"));
@@ -174,7 +176,8 @@ class AgentTest {
   }
 
   private ActorsSnapshot snapshotAt(Duration time, ActorsSnapshot before) {
-    return ActorsSnapshot.at(system.snapshot(), time.toNanos(), before, agent::equals);
+    return ActorsSnapshot.at(
+        new ActorTree(system).top(), time.toNanos(), before, ActorsSnapshot.MAX_COUNTED, _ -> {});
   }
 
   private List<Trouble> troubles(ActorsSnapshot snapshot) {

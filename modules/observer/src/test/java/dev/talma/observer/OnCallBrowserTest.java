@@ -18,8 +18,6 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,12 +91,6 @@ class OnCallBrowserTest extends OperatorDesk {
     Await.until(name + " pauses", SOON, () -> orders.list(shop, phase, "", 99).contains(name));
   }
 
-  private void resize(int width) {
-    browser.executeCdpCommand(
-        "Emulation.setDeviceMetricsOverride",
-        Map.of("width", width, "height", 700, "deviceScaleFactor", 1, "mobile", false));
-  }
-
   private void tabToFirstRow() {
     for (int stops = 0;
         !holds("document.activeElement.closest('tbody tr') === document.querySelector('tbody tr')");
@@ -106,10 +98,6 @@ class OnCallBrowserTest extends OperatorDesk {
       assertTrue(stops < 10, "ten stops do not reach the first row");
       new Actions(browser).sendKeys(Keys.TAB).perform();
     }
-  }
-
-  private boolean holds(String condition) {
-    return Objects.equals(true, browser.executeScript("return " + condition));
   }
 
   private void assertRowsAreOnTheFirstScreen() {
@@ -194,15 +182,6 @@ class OnCallBrowserTest extends OperatorDesk {
         "A-1 is cancelled", SOON, () -> orders.list(shop, Phase.CANCELLED, "", 9).contains("A-1"));
     assertEquals(List.of("A-2"), orders.list(shop, Phase.STUCK, "", 9));
     assertEquals(List.of("B-1"), orders.list(shop, Phase.WAITING, "", 9));
-  }
-
-  /// Waits until the page has asked several further questions, and so has had time to change its list.
-  private void awaitPulses() {
-    browser.executeScript("performance.clearResourceTimings()");
-    Await.until(
-        "the page has asked again",
-        SOON,
-        () -> holds("performance.getEntriesByType('resource').length >= 4"));
   }
 
   @Test

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -96,6 +98,26 @@ abstract class OperatorDesk {
             assertTrue(shown.contains(part), part + " is not in:\n" + shown);
           }
         });
+  }
+
+  void resize(int width) {
+    browser.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", 700, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  /// Whether an expression of JavaScript is true.
+  boolean holds(String condition) {
+    return Objects.equals(true, browser.executeScript("return " + condition));
+  }
+
+  /// Waits until the page has asked several further questions, and so has had time to change its lists.
+  void awaitPulses() {
+    browser.executeScript("performance.clearResourceTimings()");
+    Await.until(
+        "the page has asked again",
+        SOON,
+        () -> holds("performance.getEntriesByType('resource').length >= 4"));
   }
 
   void picture(String name) throws IOException {

@@ -257,6 +257,8 @@ class RequestGuardTest {
     ActorRef<String> actor = system.spawn("actor", Actor.<String>handler(() -> (_, _) -> {}));
     String stop = "{\"type\":\"Stop\",\"path\":\"/actor\",\"kill\":false}";
     assertTrue(Http.ask(Observer.open(system).address(), stop).contains("withControl()"));
+    String interrupt = "{\"type\":\"Interrupt\",\"path\":\"/actor\",\"delivery\":\"\"}";
+    assertStatus(403, Http.ask(Observer.open(system).address(), interrupt));
     assertTrue(actor.isAlive());
     URI page = Observer.open(system, ObserverSettings::withControl).address();
     assertTrue(Http.ask(page, stop).contains("Done"));

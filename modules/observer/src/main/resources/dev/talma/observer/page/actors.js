@@ -1,7 +1,10 @@
 // The tree of actors. The browser asks only for the opened parts of the tree.
 
+import { pending, silentNodes, without } from "./age.js";
+import { crashList, crashesOf } from "./failures.js";
 import { storedWorkflows } from "./lookup.js";
-import { actor, count, list, nothing, number, place, tag } from "./parts.js";
+import { actor, card, count, list, nothing, number, place, shortName, shownPath, simple, tag } from "./parts.js";
+import { tables } from "./tables.js";
 
 const { button, div, span, table, tbody, td, th, thead, tr } = tag;
 
@@ -11,7 +14,7 @@ export const STEP = 100;
 const STATES = { IDLE: "idle", RUNNING: "running", STOPPING: "stopping", RESTARTING: "restarting", STOPPED: "stopped" };
 
 export function actors(state, act) {
-  return state.text === "" ? tree(state, act) : div(null, storedWorkflows(state), found(state));
+  return state.text === "" ? div({ key: "all" }, tables(state, act), tree(state, act)) : div({ key: "found" }, storedWorkflows(state), found(state), foundCrashes(state, act));
 }
 
 const status = (row) =>
@@ -19,28 +22,46 @@ const status = (row) =>
 
 const some = (value) => (value === 0 ? "" : value >= 1000 ? "1,000+" : number(value));
 
+/**
+ * The type of an actor, and the class of its handler if that says more.
+ * @param {{ code: string, handler?: string | null }} row
+ */
+const kind = ({ code, handler }) =>
+  [span({ class: "name", title: code }, shortName(code)), handler && handler !== code ? [" ", span({ class: "name soft", title: handler }, simple(handler))] : null];
+
 // --- search
 
 function found(state) {
   const nodes = Object.entries(state.found ?? {}).filter(([, reply]) => reply.type === "Rows");
   const rows = nodes.flatMap(([node, reply]) => reply.rows.map((row) => ({ node, row })));
   const total = nodes.reduce((all, [, reply]) => all + reply.total, 0);
+  const silent = silentNodes(state.found ?? {}, "Rows");
+  const shown = rows.slice(0, 500);
+  const sentence = `${silent.length > 0 ? "At least " : ""}${count(total, "running actor", "running actors")} with “${state.text}” in the path`;
+  const cut = shown.length < total ? `The list has the first ${number(shown.length)}. Type more of the name.` : null;
   return div(
-    { class: "card" },
-    div(
-      { class: "note" },
-      state.found === null ? "Searching…" : `${count(total, "running actor", "running actors")} with “${state.text}” in the path`,
-    ),
+    { class: "card found" },
+    state.found === null ? pending("Searching…") : nodes.length === 0 ? nothing("It is unknown which actors run.") : div({ class: "note" }, sentence, cut && `. ${cut}`),
+    without(silent),
     rows.length === 0
       ? nothing("")
       : list(
           [["Actor", "main"], ["State", ""], ["Waiting", "number"], ["Restarts", "number minor"], ["Type", "wide minor"]],
-          rows.slice(0, 500).map(({ node, row }) => ({
+          shown.map(({ node, row }) => ({
             key: `${node} ${row.path}`,
-            cells: [[actor(state, node, row.path), place(state, node)], status(row), some(row.waiting), some(row.restarts), row.code],
+            cells: [[actor(state, node, row.path), place(state, node)], status(row), some(row.waiting), some(row.restarts), kind(row)],
           })),
         ),
+    cut === null ? null : nothing(cut),
   );
+}
+
+/** An actor that has crashed may not run any more. */
+function foundCrashes(state, act) {
+  const text = state.text.toLowerCase();
+  const crashes = crashesOf(state).filter(({ crash }) => shownPath(crash.path).toLowerCase().includes(text));
+  const shown = crashList(state, act, `search ${text}`, crashes.slice(0, 10));
+  return shown === null ? null : card(`Last crashes with “${state.text}” in the path`, null, shown);
 }
 
 // --- the tree
@@ -53,8 +74,9 @@ function tree(state, act) {
     names.length > 1
       ? [top(state, act, node), ...(state.open.has(id(node, "/")) ? below(state, act, node, "/", 1) : [])]
       : below(state, act, node, "/", 0));
-  return div(
-    { class: "card" },
+  return card(
+    "All actors",
+    null,
     div(
       { class: "scroll" },
       table(
@@ -106,7 +128,7 @@ const line = (act, node, path, level, isOpen, children, cells) =>
 const top = (state, act, node) =>
   line(act, node, "/", 0, state.open.has(id(node, "/")), 1, [
     span({ class: "path" }, node),
-    td({ colSpan: 4, class: "soft" }, count(state.nodes[node].actors ?? 0, "actor", "actors")),
+    td({ colSpan: 4, class: "soft" }, state.nodes[node].type === "Pulse" ? count(state.nodes[node].actors, "actor", "actors") : "unknown"),
   ]);
 
 function below(state, act, node, path, level) {
@@ -125,7 +147,7 @@ function below(state, act, node, path, level) {
         td(null, status(row)),
         td({ class: "number" }, some(row.waiting)),
         td({ class: "number minor" }, some(row.restarts)),
-        td({ class: "wide minor" }, row.code),
+        td({ class: "wide minor" }, kind(row)),
       ]),
       ...(isOpen ? below(state, act, node, row.path, level + 1) : []),
     ];
@@ -145,8 +167,8 @@ function below(state, act, node, path, level) {
       ),
     );
   }
-  if (level === 0 && known.total === 0) {
-    rows.push(tr({ key: "none" }, td({ colSpan: 5 }, nothing("There are no actors."))));
+  if (known.reason !== undefined || (level === 0 && known.total === 0)) {
+    rows.push(tr({ key: `${node} none` }, td({ colSpan: 5 }, nothing(known.reason === undefined ? "There are no actors." : `Unknown: ${known.reason}`))));
   }
   return rows;
 }

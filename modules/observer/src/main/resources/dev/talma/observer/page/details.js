@@ -1,13 +1,20 @@
 // Everything about one actor.
 
 import { actionList } from "./actions.js";
-import { crashed } from "./failures.js";
+import { aged, connection, dimmed, pending } from "./age.js";
+import { control } from "./control.js";
+import { crashesOf, crashList } from "./failures.js";
 import { count, duration, list, number, shownPath, simple, tag } from "./parts.js";
 import { due, json } from "./store.js";
 import { formatted } from "./values.js";
 import { workflow } from "./workflow.js";
 
-const { a, article, aside, button, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
+const { a, article, aside, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
+
+/** A node sorts so many waiting messages by class. */
+const MAX_SORTED = 100_000;
+
+const oldness = ({ detailsRead }) => (detailsRead.reason === null ? null : detailsRead);
 
 const part = (title, ...content) => section(null, h3(null, title), ...content);
 
@@ -21,8 +28,7 @@ export function workflowPage(state, act) {
     article(
       { class: "card workflow" },
       h2({ tabindex: -1 }, shownPath(path)),
-      workflow({ state, act, node, shown: stored.workflow }, actions),
-      lastCrashes(state, true),
+      aged(oldness(state), workflow({ state, act, node, shown: stored.workflow }, actions), lastCrashes(state, act, true)),
     ),
   );
 }
@@ -39,37 +45,39 @@ export function details(state, act) {
       a({ class: "close", href: `#${state.place}`, "aria-label": "Close", title: "Close (Esc)" }, "×"),
     ),
     reply === null
-      ? p({ class: "soft" }, "Asking…")
+      ? pending()
       : reply.type === "Failed"
         ? p({ class: "soft" }, reply.reason)
-        : about(state, act, reply),
+        : dimmed(connection.trouble !== null, aged(oldness(state), about(state, act, reply))),
   );
 }
 
-function lastCrashes(state, isWorkflow) {
+function lastCrashes(state, act, isWorkflow) {
   const { node, path } = state.shown;
-  const crashes = state
-    .pulses()
-    .flatMap(([where, pulse]) => pulse.crashed.map((crash) => ({ where, crash })))
-    .filter(({ where, crash }) => (isNamed(path) || where === node) && (crash.path === path || (isWorkflow && crash.path.startsWith(`${path}/`))))
+  const crashes = crashesOf(state)
+    .filter((each) => (isNamed(path) || each.node === node) && (each.crash.path === path || (isWorkflow && each.crash.path.startsWith(`${path}/`))))
     .slice(0, 3);
-  return crashes.length === 0 ? null : part("Last crashes", div({ class: "crashes" }, crashes.map(({ where, crash }) => crashed(state, where, crash))));
+  const shown = crashList(state, act, "details", crashes);
+  return shown === null ? null : part("Last crashes", shown);
 }
 
-function about(state, act, { row, work, message, sender, stack, waiting, asks, owed, timers, stored, actions }) {
+function about(state, act, { row, work, message, sender, stack, waiting, asks, owed, timers, stored, actions, sizes, effects }) {
   const { path } = state.shown;
   return div(
     null,
     row === null
-      ? p({ class: "soft" }, absence(path, stored))
+      ? p({ class: "soft" }, absence(state, path, stored))
       : p(
           { class: "facts" },
           span({ class: `state ${row.state.toLowerCase()}` }, row.state.toLowerCase()),
           span(null, row.style.toLowerCase()),
           span(null, strong(null, number(row.restarts)), " restarts"),
           span(null, strong(null, number(row.children)), " children"),
-          span({ class: "soft" }, row.code),
+          span({ class: "soft" }, row.code, row.handler && row.handler !== row.code ? ` · ${simple(row.handler)}` : null),
         ),
+    // The buttons and the crashes come first, because the height of the other parts changes with each message.
+    state.control && row !== null ? control(act, state.shown, { message, effects }) : null,
+    lastCrashes(state, act, false),
     message === ""
       ? null
       : part(
@@ -79,31 +87,35 @@ function about(state, act, { row, work, message, sender, stack, waiting, asks, o
         ),
     asks.length === 0 ? null : part("Waits for a reply of", requests(asks)),
     owed.length === 0 ? null : part("Will reply later to", requests(owed)),
-    stack.length === 0 ? null : part("Its code is here", pre({ class: "stack" }, stack.join("\n"))),
+    stack.length === 0 ? null : part(row?.state === "IDLE" ? "It waits in this selective receive" : "Its code is here", pre({ class: "stack" }, stack.join("\n"))),
     Object.keys(waiting).length === 0
       ? null
       : part(
-          "Waiting messages",
+          work?.isSkipping ? "Waiting messages, which a selective receive has skipped" : "Waiting messages",
           list(
-            [["Message", "main"], ["Count", "number"]],
+            [["Message", "main"], [Object.values(waiting).reduce((sum, each) => sum + each, 0) >= MAX_SORTED - 1000 ? "At least" : "Count", "number"]],
             Object.entries(waiting)
               .sort(([, one], [, other]) => other - one)
               .map(([type, messages]) => ({ key: type, cells: [simple(type), number(messages)] })),
           ),
         ),
+    Object.keys(sizes ?? {}).length === 0
+      ? null
+      : part("Collections", list([["In", "main"], ["Elements", "number"]], Object.entries(sizes).sort().map(([field, size]) => ({ key: field, cells: [field, number(size)] })))),
     timers.length === 0 ? null : part("Timers", alarms(timers)),
     stored === null ? null : part("Stored state", state_(stored)),
     actions.length === 0 ? null : part("Actions of operators", actionList(actions)),
-    lastCrashes(state, false),
-    state.control && row !== null ? control(act) : null,
   );
 }
 
 const isNamed = (path) => /^\/[^/]*:[^/]*$/.test(path);
 
-function absence(path, stored) {
+function absence(state, path, stored) {
   if (!isNamed(path)) return "No actor runs at this path now.";
-  return `This actor does not run now. Its next message starts it${stored?.state ? ", with its stored state" : ""}.`;
+  if (stored?.failure) return "No actor with this name runs now. It is unknown whether the store has an actor or a workflow with this name.";
+  if (stored !== null) return `This actor does not run now. Its next message starts it${stored.state ? ", with its stored state" : ""}.`;
+  const hasStore = state.pulses().some(([, pulse]) => pulse.hasStore);
+  return `No actor with this name runs now${hasStore ? ", and the store has no actor or workflow with this name" : ""}.`;
 }
 
 const requests = (asks) =>
@@ -143,15 +155,3 @@ const firstRows = ({ map, rows, hasMore }) => [
   ),
   hasMore ? p({ class: "soft" }, "These are the first rows. ", code(null, "talma-cli state rows"), " lists all.") : null,
 ];
-
-const control = (act) =>
-  part(
-    "Control",
-    p(
-      null,
-      button({ onClick: () => act.stop(false) }, "Stop"),
-      " ",
-      button({ class: "danger", onClick: () => act.stop(true) }, "Kill"),
-    ),
-    p({ class: "soft" }, "Stop lets the actor handle its waiting messages first. Kill ends it at once."),
-  );

@@ -1,6 +1,7 @@
 // @ts-check
 // Asks the operator in a modal dialog.
 
+import { connection } from "./age.js";
 import { tag } from "./parts.js";
 
 const { button, dialog, div, form, h2, input, label, p } = tag;
@@ -82,7 +83,7 @@ export function questionDialog(act) {
       div({ class: "filters" }, question.fields?.map(textField)),
       div(
         { class: "actions" },
-        question.confirm === undefined ? null : button({ type: "submit", class: question.isDangerous ? "danger" : "primary" }, question.confirm),
+        question.confirm === undefined ? null : button({ type: "submit", disabled: connection.trouble !== null, class: question.isDangerous ? "danger" : "primary" }, question.confirm),
         button({ type: "button", class: "plain", onClick: () => end(null) }, "Close"),
       ),
     ),

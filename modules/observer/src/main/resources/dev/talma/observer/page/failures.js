@@ -1,8 +1,9 @@
 // Crashes with their causes, and dead letters.
 
+import { pending, silentNodes, without } from "./age.js";
 import { actor, brief, card, clock, count, list, nothing, number, place, shownPath, simple, tag } from "./parts.js";
 
-const { code, details, div, li, ol, pre, span, strong, summary } = tag;
+const { code, details, div, li, ol, p, pre, span, strong, summary } = tag;
 
 const REASONS = {
   NO_PROCESS: "the actor had ended before the send",
@@ -14,11 +15,17 @@ const REASONS = {
   NODE_LOST: "the node of the actor was lost",
 };
 
-export function failures(state) {
+const [MAX_ROWS, MAX_SENDERS] = [100, 3];
+
+/** The crashes that the nodes remember, the latest first. */
+export const crashesOf = (state) =>
+  state.pulses().flatMap(([node, pulse]) => pulse.crashed.map((crash) => ({ node, crash }))).sort((one, other) => other.crash.time - one.crash.time);
+
+export function failures(state, act) {
   const nodes = state.pulses();
-  const crashes = nodes
-    .flatMap(([node, pulse]) => pulse.crashed.map((crash) => ({ node, crash })))
-    .sort((one, other) => other.crash.time - one.crash.time);
+  const silent = silentNodes(state.nodes, "Pulse");
+  if (nodes.length === 0 && held.size === 0) return card("Crashes and dead letters", null, silent.length === 0 ? pending() : nothing("Unknown."), without(silent));
+  const crashes = crashesOf(state).slice(0, MAX_ROWS);
   const letters = nodes
     .flatMap(([node, pulse]) => pulse.letters.map((letter) => ({ node, letter })))
     .sort((one, other) => other.letter.time - one.letter.time);
@@ -28,23 +35,24 @@ export function failures(state) {
     card(
       "Crashes",
       before > 0 ? `${count(before, "earlier crash is", "earlier crashes are")} only in the log` : null,
-      crashes.length === 0
-        ? nothing("No actor has crashed.")
-        : div({ class: "crashes" }, crashes.slice(0, 100).map(({ node, crash }) => crashed(state, node, crash))),
+      without(silent),
+      crashList(state, act, "failures", crashes) ?? nothing(before > 0 ? "The nodes remember no crash." : "No actor has crashed."),
     ),
     card(
       "Dead letters",
-      null,
+      `${letters.length >= MAX_ROWS ? `the last ${MAX_ROWS} groups ` : ""}since this page was opened`,
+      without(silent),
       totals(nodes),
       letters.length === 0
         ? nothing("No message has become a dead letter since somebody opened this page.")
         : list(
-            [["Actor", "main"], ["Message", ""], ["Count", "number"], ["Why", "wide"], ["Last", "number minor"]],
-            letters.slice(0, 100).map(({ node, letter }) => ({
+            [["Actor", "words"], ["Message", ""], ["From", "words"], ["At least", "number"], ["Why", "wide"], ["Last", "number minor"]],
+            letters.slice(0, MAX_ROWS).map(({ node, letter }) => ({
               key: `${node} ${letter.reason} ${letter.target} ${letter.message}`,
               cells: [
                 [actor(state, node, letter.target), place(state, node)],
                 simple(letter.message),
+                senders(state, node, letter.senders),
                 number(letter.count),
                 REASONS[letter.reason] ?? letter.reason,
                 clock(letter.time),
@@ -53,6 +61,20 @@ export function failures(state) {
           ),
     ),
   );
+}
+
+/**
+ * @param {object} state
+ * @param {string} node
+ * @param {string[] | null} names paths; that of another node begins with its name. A node of release 12 sends none
+ */
+function senders(state, node, names) {
+  if (!names?.length) return span({ class: "soft" }, names ? "no actor" : "unknown");
+  const link = (/** @type {string} */ name) => {
+    const [, where = node, path] = /^(?:([^/]*):)?(\/.*)$/s.exec(name) ?? [];
+    return div({ key: name }, path === undefined ? name : [actor(state, where, path), place(state, where)]);
+  };
+  return [names.slice(0, MAX_SENDERS).sort().map(link), names.length > MAX_SENDERS ? span({ class: "soft" }, "and others") : null];
 }
 
 function totals(nodes) {
@@ -72,16 +94,57 @@ function totals(nodes) {
       );
 }
 
-export const crashed = (state, node, crash) =>
+/** @type {Map<string, { crashes: object[], time: number, open: Set<string> }>} The lists in which a crash is open, by their names. */
+const held = new Map();
+
+/** Called when the address changes. */
+export const releaseCrashes = () => held.clear();
+
+/**
+ * A list that holds still while one of its crashes is open; null if it is empty.
+ * @param {object} state
+ * @param {import("./store.js").Act} act
+ * @param {string} name tells the lists of the page apart
+ * @param {{ node: string, crash: { number: number } }[]} latest
+ */
+export function crashList(state, act, name, latest) {
+  const still = held.get(name);
+  const crashes = still?.crashes ?? latest;
+  const toggle = (/** @type {string} */ key, /** @type {boolean} */ isOpen) => {
+    const now = held.get(name) ?? { crashes, time: Date.now(), open: new Set() };
+    now.open[isOpen ? "add" : "delete"](key);
+    if (now.open.size === 0) held.delete(name);
+    else held.set(name, now);
+    act.show();
+  };
+  const row = ({ node, crash }) => {
+    const key = `${node} ${crash.number}`;
+    const isOpen = still?.open.has(key) ?? false;
+    const onClick = (/** @type {MouseEvent} */ event) => {
+      if (event.target.closest("a") !== null) return;
+      event.preventDefault(); // the browser's own event would come after the next reply has moved the row
+      toggle(key, !isOpen);
+    };
+    return crashed(state, node, crash, { key, open: isOpen }, onClick, still !== undefined);
+  };
+  if (crashes.length === 0) return null;
+  return div(
+    { class: "crashes" },
+    p({ class: "soft still" }, still === undefined ? "This list holds still while a crash is open." : `As of ${clock(still.time)}. Close the crashes to see newer ones.`),
+    crashes.map(row),
+  );
+}
+
+const crashed = (state, node, crash, props, onClick, isOld) =>
   details(
-    { key: `${node} ${crash.number}` },
+    props,
     summary(
-      null,
+      { onClick },
       span({ class: "time" }, clock(crash.time)),
       actor(state, node, crash.path),
       place(state, node),
       span({ class: "cause" }, brief(crash.cause.split("\n")[0])),
-      span({ class: "note" }, crash.runs ? "runs now" : "does not run now"),
+      span({ class: isOld ? "note hidden" : "note" }, crash.runs ? "runs now" : "does not run now"),
     ),
     div(
       { class: "inside" },
@@ -95,6 +158,6 @@ export const crashed = (state, node, crash) =>
           crash.message === "none" ? " crashed outside of any message" : [" crashed while it handled ", strong(null, simple(crash.message))],
         ),
       ),
-      pre(null, crash.stack),
+      pre({ class: "stack" }, crash.stack),
     ),
   );

@@ -40,9 +40,9 @@ export function storedWorkflows(state) {
     found.type === "Failed"
       ? p({ class: "error" }, `The stored workflows cannot be searched: ${found.reason}`)
       : [
-          div({ class: "note" }, `${count(found.entries.length, "stored workflow", "stored workflows")} with “${text}” in the name or as a key`),
+          div({ class: "note" }, `${found.hasMore ? "At least " : ""}${count(found.entries.length, "stored workflow", "stored workflows")} with “${text}” in the name or as a key. Upper and lower case differ.`),
           found.entries.length === 0 ? null : workflowList(state, node, found.entries),
-          found.hasMore ? p({ class: "soft" }, "There may be more. The filters of ", a({ href: "#workflows" }, "Workflows"), " find all of them.") : null,
+          found.hasMore ? p({ class: "soft" }, "There may be more: the search reads only the first 5,000 names, unless a name begins with the text. The filters of ", a({ href: "#workflows" }, "Workflows"), " find all of them.") : null,
         ],
   );
 }

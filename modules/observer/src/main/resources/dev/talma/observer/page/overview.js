@@ -1,5 +1,6 @@
 // What needs attention, the load, and the busiest actors.
 
+import { connection, silentNodes, without } from "./age.js";
 import { bounds } from "./bounds.js";
 import { h } from "./preact.js";
 import { addressOf } from "./filter.js";
@@ -12,6 +13,10 @@ import { types } from "./types.js";
 const { a, article, div, h1, p, span, strong } = tag;
 
 const LOOKING = "Looking at the actors…";
+/** A node lists so many troubles. */
+const MAX_TROUBLES = 50;
+const MAX_ROWS = 12;
+
 const WELL = "All actors keep up";
 
 /** The nodes see only after 5 s that an actor is stuck. Until then, the page must not say that all is well. */
@@ -19,13 +24,13 @@ const isLooking = ({ times }) => times.at(-1) - times[0] < 5;
 
 export function overview(state, act) {
   const nodes = state.pulses();
-  if (Object.keys(state.nodes).length === 0) return div({ class: "attention" }, h1(null, LOOKING));
+  if (Object.keys(state.nodes).length === 0) return div({ class: "attention" }, h1(null, connection.trouble === null ? LOOKING : "Nothing is known"));
+  if (nodes.length === 0) return div(null, attention(state, act, nodes), div({ class: "card" }, div({ class: "facts" }, "The actors, their messages and their crashes are unknown.")));
   return div(
     null,
     attention(state, act, nodes),
     load(state),
     types(nodes),
-    bounds(nodes),
     div(
       { class: "columns" },
       card(
@@ -41,14 +46,21 @@ export function overview(state, act) {
         "Fullest mailboxes",
         null,
         work(state, nodes, "fullest", (each) => -each.waiting, "No message waits.", [
-          ["Waiting", "number", (each) => number(each.waiting)],
-          ["Growth", "number minor", (each) => (each.growth === 0 ? "" : `${each.growth > 0 ? "+" : ""}${number(each.growth)}/s`)],
-          ["Handles", "minor", (each) => simple(each.message ?? "")],
+          ["Waiting", "number", (each) => `${isCut(each) ? "at least " : ""}${number(each.waiting)}`],
+          ["Growth", "number minor", (each) => (isCut(each) ? "unknown" : each.growth === 0 ? "" : `${each.growth > 0 ? "+" : ""}${number(each.growth)}/s`)],
+          ["Handles", "minor", (each) => (each.isSkipping ? "skips them in a selective receive" : simple(each.message ?? ""))],
         ]),
       ),
     ),
+    bounds(nodes),
   );
 }
+
+/**
+ * Whether more messages may wait than were counted. A node of release 12 does not say so, and stops at these numbers.
+ * @param {{ waiting: number, isCut?: boolean | null }} work
+ */
+const isCut = (work) => work.isCut ?? (work.waiting === 1000 || work.waiting >= 100_000);
 
 /** The file and the line that the code has reached, or the actor whose reply it waits for. */
 const where = (each) =>
@@ -59,13 +71,12 @@ const where = (each) =>
 function work(state, nodes, field, order, none, columns) {
   const all = nodes
     .flatMap(([node, pulse]) => pulse[field].map((each) => ({ node, each })))
-    .sort((one, other) => order(one.each) - order(other.each))
-    .slice(0, 12);
-  return all.length === 0
+    .sort((one, other) => order(one.each) - order(other.each));
+  const rows = all.length === 0
     ? nothing(none)
     : list(
         [["Actor", "main"], ...columns],
-        all.map(({ node, each }) => ({
+        all.slice(0, MAX_ROWS).map(({ node, each }) => ({
           key: `${node} ${each.path}`,
           cells: [
             [actor(state, node, each.path), place(state, node)],
@@ -73,6 +84,7 @@ function work(state, nodes, field, order, none, columns) {
           ],
         })),
       );
+  return [without(silentNodes(state.nodes, "Pulse")), rows, all.length > MAX_ROWS ? nothing(`These are the first ${MAX_ROWS}.`) : null];
 }
 
 // --- attention
@@ -86,13 +98,21 @@ const RANKS = { OUTAGE: 0, DEGRADED: 1 };
 
 const SIGNS = { OUTAGE: "bad", DEGRADED: "warn", CYCLE: "bad", STUCK: "bad", FLOODED: "warn", CRASHING: "bad" };
 
+/**
+ * The actors of a deadlock with their nodes, which are the same in the report of each node.
+ * @param {string} node
+ * @param {string} detail such as `/stock asks b:/price asks /stock`
+ */
+const circle = (node, detail) => [...new Set(detail.split(" asks ").map((each) => (each.startsWith("/") ? `${node}:${each}` : each)))].sort().join();
+
 /** The troubles of all nodes, the worst first. A problem that several nodes report is listed once. */
 export function troubles(nodes) {
   const all = new Map();
   for (const [node, pulse] of nodes) {
     for (const trouble of pulse.troubles) {
       const { problem, kind, actors, ended } = trouble;
-      const key = problem === null ? `${node} ${kind} ${actors.join()}` : `${problem.kind} ${problem.subject} ${ended === null}`;
+      const own = kind === "CYCLE" ? `${kind} ${circle(node, trouble.detail)} ${ended === null}` : `${node} ${kind} ${actors.join()}`;
+      const key = problem === null ? own : `${problem.kind} ${problem.subject} ${ended === null}`;
       all.set(key, { key, node, trouble, nodes: [...(all.get(key)?.nodes ?? []), node] });
     }
   }
@@ -121,7 +141,7 @@ function attention(state, act, nodes) {
   const silent = Object.entries(state.nodes).filter(([, reply]) => reply.type === "Failed");
   const title =
     present > 0
-      ? `${count(present, "problem needs", "problems need")} attention${isLooking(state) ? ". Looking for more…" : ""}`
+      ? `${silent.length > 0 || nodes.some(([, pulse]) => pulse.troubles.filter(({ ended }) => ended === null).length >= MAX_TROUBLES) ? "At least " : ""}${count(present, "problem needs", "problems need")} attention${isLooking(state) ? ". Looking for more…" : ""}`
       : silent.length > 0
         ? `${count(silent.length, "node does", "nodes do")} not answer`
         : isLooking(state)
@@ -130,6 +150,7 @@ function attention(state, act, nodes) {
   return div(
     { class: "attention" },
     h1({ class: present > 0 ? "bad" : title === WELL ? "good" : "" }, title),
+    title === WELL ? p({ class: "soft hint" }, "A leak or a hot name need not make a mailbox grow. ", a({ class: "link", href: "#actors" }, "Show the types, and the busiest and largest actors")) : null,
     all.map(({ key, node, nodes: affected, trouble }) =>
       article(
         {
@@ -170,18 +191,23 @@ function load(state) {
     );
   const last = names.map((name) => state.history[name].at(-1)).filter(Boolean);
   const sum = (field) => last.reduce((all, point) => all + point[field], 0);
+  const silent = silentNodes(state.nodes, "Pulse");
+  const isPartial = last.length < Object.keys(state.nodes).length;
+  const isWaitingCut = state.pulses().some(([, pulse]) => pulse.isWaitingCut ?? pulse.fullest.some(isCut));
+  const atLeast = (text, isLowerBound = isPartial) => [isLowerBound ? span({ class: "bound" }, "at least ") : null, text];
   const short = (value) => (value >= 1e6 ? `${value / 1e6}M` : value >= 1e3 ? `${value / 1e3}k` : `${value}`);
   return div(
     { class: "card" },
     div(
       { class: "measures" },
-      chart("Messages per second", number(sum("handled")), "handled", short, 10),
-      chart("Waiting messages", number(sum("waiting")), "waiting", short, 10),
+      chart("Messages per second", atLeast(number(sum("handled"))), "handled", short, 10),
+      chart("Waiting messages", atLeast(number(sum("waiting")), isPartial || isWaitingCut), "waiting", short, 10),
       chart("CPU", `${Math.round(sum("cpu") / last.length)} %`, "cpu", (value) => `${value} %`, 20),
-      chart("Memory", bytes(sum("heap")), "heap", bytes, 2 ** 24),
+      chart("Memory", atLeast(bytes(sum("heap"))), "heap", bytes, 2 ** 24),
     ),
     legend(names),
-    div({ class: "facts" }, facts(state)),
+    div({ class: "facts" }, silent.length > 0 ? span(null, "At least:") : null, facts(state)),
+    without(silent),
   );
 }
 

@@ -2,10 +2,11 @@
 
 import { h, render } from "./preact.js";
 import { actors, STEP } from "./actors.js";
+import { ageOf, connection, dimmed } from "./age.js";
 import { changes, cluster } from "./cluster.js";
 import { details, workflowPage } from "./details.js";
-import { askOperator, askReason, questionDialog } from "./dialog.js";
-import { failures } from "./failures.js";
+import { askReason, questionDialog } from "./dialog.js";
+import { failures, releaseCrashes } from "./failures.js";
 import { BY_POSITION } from "./filter.js";
 import { lookUpWorkflows } from "./lookup.js";
 import { changeOne, results } from "./mend.js";
@@ -14,6 +15,7 @@ import { shownPath, tag, ZONE } from "./parts.js";
 import { signalDialog } from "./signal.js";
 import { forgetStore, lookAtStore, store, storeNode } from "./store.js";
 import { expireSummary } from "./summary.js";
+import { rememberTypes } from "./tables.js";
 import { forgetValues } from "./values.js";
 import { expireList, listed, lookAtWorkflows, readFilter, workflows } from "./workflows.js";
 
@@ -25,6 +27,10 @@ const POINTS = 300;
 /** After this time, the page no longer waits for a reply: the program is paused, or has ended. */
 const PATIENCE = 10_000;
 const PATIENCE_FOR_LONG_WORK = 40_000;
+
+/** The program waits 4 s for a silent node. So after this time, the program itself is late. */
+const LATE = 5000;
+const SILENT = "The program does not answer. It may be paused, or have ended.";
 
 const VIEWS = { overview: "Overview", actors: "Actors", workflows: "Workflows", store: "Store", failures: "Failures", cluster: "Cluster" };
 
@@ -49,6 +55,10 @@ const state = {
   /** The actor whose details are shown; null if there is none. */
   shown: null,
   details: null,
+  /** When the details were read, and why no newer ones have come; the reason is null while they come. */
+  detailsRead: { time: 0, reason: null },
+  /** What is wrong with the address; null if nothing is. */
+  mistake: null,
   /** The text of the search, and the replies. */
   text: "",
   found: null,
@@ -58,8 +68,6 @@ const state = {
   limits: {},
   /** Selects the element that gets the focus as soon as it is there; null if there is none. */
   focus: null,
-  /** Why the last question has failed; null if it has not. */
-  trouble: null,
   pulses: () => Object.entries(state.nodes).filter(([, reply]) => reply.type === "Pulse"),
 };
 
@@ -91,7 +99,13 @@ const askOne = async (question, node) =>
   (await ask(question, node)).nodes[node] ?? { type: "Failed", reason: `${node} is not here any more` };
 
 async function look() {
-  const replies = await ask({ type: "Pulse", listed: state.view === "workflows" ? listed() : [] });
+  const begin = Date.now();
+  const late = setTimeout(() => {
+    if (connection.time < begin) connection.trouble ??= SILENT;
+    show();
+  }, LATE);
+  const replies = await ask({ type: "Pulse", listed: state.view === "workflows" ? listed() : [] }).finally(() => clearTimeout(late));
+  connection.time = Date.now();
   remember(replies.nodes);
   const texts = changes(state.cluster, replies.cluster);
   state.changes = [...texts.map((text) => ({ time: Date.now(), text })), ...state.changes].slice(0, 100);
@@ -100,6 +114,7 @@ async function look() {
   state.application = replies.application;
   state.user = replies.user;
   state.nodes = replies.nodes;
+  rememberTypes(state);
 }
 
 /** Adds a point to the charts. A click asks at once, and rates over a very short time mislead. */
@@ -139,6 +154,8 @@ async function lookAtTree() {
       const reply = await askOne({ type: "Children", path, from: 0, count: state.limits[key] ?? STEP }, node);
       if (reply.type === "Rows") {
         state.children[key] = reply;
+      } else if (path === "/") {
+        state.children[key] = { rows: [], total: 0, reason: reply.reason };
       } else {
         state.open.delete(key);
         delete state.children[key];
@@ -163,9 +180,14 @@ async function lookAtActor() {
     const all = Object.entries((await ask(question)).nodes);
     [node, reply] = all.find(([, each]) => each.row) ?? all.find(([name, each]) => name === storeNode(state, actorType) && each.stored) ?? all.find(([, each]) => each.stored) ?? [node, reply];
   }
-  if (shown === state.shown) {
+  if (shown !== state.shown) return;
+  // A workflow stays on the page while its store is down.
+  const reason = reply.type === "Failed" ? reply.reason : !reply.row || showsWorkflow() ? (reply.stored?.failure ?? null) : null;
+  if (reason !== null && state.details?.type === "Details" && !state.details.stored?.failure) {
+    state.detailsRead.reason = reason;
+  } else {
     shown.node = node;
-    state.details = reply;
+    Object.assign(state, { details: reply, detailsRead: { time: Date.now(), reason: null } });
   }
 }
 
@@ -192,10 +214,10 @@ async function refresh() {
       state.view === "actors" && state.text !== "" ? search().then(show) : null,
       state.shown === null ? null : lookAtActor().then(show),
     ]);
-    state.trouble = null;
+    connection.trouble = null;
   } catch (failure) {
     const isSilent = failure instanceof TypeError || failure.name === "TimeoutError";
-    state.trouble = isSilent ? "The program does not answer. It may have ended." : failure.message;
+    connection.trouble = isSilent ? SILENT : failure.message;
   }
   show();
 }
@@ -248,15 +270,6 @@ const act = {
     await lookAtTree();
     show();
   },
-  async stop(kill) {
-    const { node, path } = state.shown;
-    const verb = kill ? "Kill" : "Stop";
-    if (await askOperator(act, { title: `${verb} ${shownPath(path)} on ${node}?`, confirm: verb, isDangerous: true })) {
-      const reply = await askOne({ type: "Stop", path, kill }, node);
-      if (reply.type === "Failed") await askOperator(act, { title: "Not done", text: reply.reason });
-      await refresh();
-    }
-  },
 };
 
 let typed;
@@ -275,17 +288,32 @@ function type(event) {
 
 const searchBox = () => document.querySelector("input[type=search]");
 
+/**
+ * Returns null if a part is cut inside of an escape.
+ * @param {string[]} parts
+ */
+function decodeAll(parts) {
+  try {
+    return parts.map(decodeURIComponent);
+  } catch {
+    return null;
+  }
+}
+
 /** The address of the page names the view, its filters or its search, and the shown actor. */
 function readAddress() {
   const [place, ...rest] = location.hash.slice(1).split("/");
   const [name, query = ""] = place.split("?");
   const view = name === BY_POSITION ? "workflows" : name;
-  const [node, path] = rest.map(decodeURIComponent);
+  const decoded = decodeAll(rest);
+  const [node, path] = decoded ?? [];
+  state.mistake = decoded === null ? "The address is cut off or damaged, so it names no actor. Copy it again." : null;
   const text = view === "actors" ? (new URLSearchParams(query).get("search") ?? "") : "";
   if (state.view !== "store") forgetStore();
   if (view === "workflows" && place !== state.place) readFilter(query);
   if (text !== state.text) Object.assign(state, { text, found: null });
   forgetValues();
+  releaseCrashes();
   state.view = view in VIEWS ? view : "overview";
   state.place = view in VIEWS ? place : "overview";
   state.shown = path === undefined ? null : { node, path };
@@ -348,8 +376,9 @@ function page() {
   const name = state.application === "" ? system : state.cluster === null ? state.application : `${state.application} on ${system}`;
   const view = state.view === "cluster" && state.cluster === null ? "overview" : state.view;
   const hasDrawer = state.shown !== null && !showsWorkflow();
+  const isOffline = connection.trouble !== null;
   return div(
-    { class: hasDrawer && state.details !== null ? "page with-details" : "page" },
+    { class: `page${hasDrawer && state.details !== null ? " with-details" : ""}${isOffline ? " is-offline" : ""}` },
     button({ class: "skip", onClick: () => document.querySelector("main tbody :is(a, button), main tbody tr[tabindex], main .calls summary")?.focus() }, "Skip to the first row"),
     header(
       { class: "top" },
@@ -372,8 +401,13 @@ function page() {
       state.user === "" ? null : span({ class: "soft user" }, state.user),
       button({ class: "plain theme", title: "Light or dark", onClick: () => { theme(true); show(); } }, `◐ ${document.documentElement.dataset.theme}`),
     ),
-    state.trouble === null ? null : div({ class: "offline", role: "status" }, state.trouble),
-    main(null, (showsWorkflow() ? workflowPage : CONTENT[view])(state, act), p({ class: "soft zone" }, `Times are in the zone ${ZONE}.`)),
+    isOffline ? div({ class: "offline" }, span({ role: "status" }, connection.trouble), " ", ageOf(connection)) : null,
+    main(
+      null,
+      state.mistake === null ? null : p({ class: "trouble warn" }, state.mistake),
+      dimmed(isOffline, (showsWorkflow() ? workflowPage : CONTENT[view])(state, act)),
+      p({ class: "soft zone" }, `Times are in the zone ${ZONE}.`),
+    ),
     hasDrawer ? details(state, act) : null,
     results(act),
     signalDialog(act),
@@ -396,5 +430,6 @@ function show() {
 theme(false);
 addEventListener("hashchange", navigate);
 addEventListener("keydown", key);
+setInterval(() => document.querySelector(".offline, .age") !== null && show(), 1000); // an age grows
 document.addEventListener("visibilitychange", tick);
 navigate();

@@ -16,6 +16,9 @@ const { a, details, div, h2, pre, section, span, summary, table, tbody, td, th, 
 
 export const number = (value) => Math.round(value).toLocaleString("en");
 
+/** @param {number} value per second */
+export const rate = (value) => (value > 0 && value < 10 ? value.toFixed(1) : number(value));
+
 export const count = (value, one, many) => `${number(value)} ${value === 1 ? one : many}`;
 
 export function bytes(value) {
@@ -36,7 +39,7 @@ export function duration(millis) {
 /** The time zone of the browser, in which the page shows and reads all times. */
 export const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-export const clock = (time) => new Date(time).toLocaleTimeString("en-GB", { timeZoneName: "short" });
+export const clock = (time) => new Date(time).toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit", timeZoneName: "short" });
 
 /**
  * A path for people. In a path, the `/` and the `%` of a name are escaped.
@@ -49,6 +52,12 @@ export const date = (time) => `${new Date(time).toLocaleString("sv-SE")} ${clock
 
 /** The name of a class without its package. */
 export const simple = (name) => name.slice(name.lastIndexOf(".") + 1).replaceAll("$", ".");
+
+/**
+ * A type of actors for people. It is the name of an `ActorType`, or that of a class.
+ * @param {string} type
+ */
+export const shortName = (type) => (/\.[A-Z]|\$/.test(type) ? simple(type) : type);
 
 /** The text of an exception without the package of its class. */
 export const brief = (text) => text.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, "");

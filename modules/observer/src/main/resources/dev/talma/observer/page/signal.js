@@ -1,6 +1,7 @@
 // @ts-check
 // Sends a signal that a workflow is missing.
 
+import { connection } from "./age.js";
 import { closeModal, REASON, showModal, submitted, textField } from "./dialog.js";
 import { changeOne } from "./mend.js";
 import { tag } from "./parts.js";
@@ -79,7 +80,7 @@ export function signalDialog(act) {
       p({ class: "error refusal", role: "alert" }, shown.refusal),
       div(
         { class: "actions" },
-        button({ type: "submit", class: "primary", disabled: shown.isSending }, "Send"),
+        button({ type: "submit", class: "primary", disabled: shown.isSending || connection.trouble !== null }, "Send"),
         button({ type: "button", class: "plain", onClick: close }, "Close"),
       ),
     ),

@@ -2,6 +2,7 @@
 // What the store keeps: parked work, stored actors and reminders.
 
 import { actionList } from "./actions.js";
+import { aged, pending } from "./age.js";
 import { askOperator, askReason } from "./dialog.js";
 import { jobs } from "./jobs.js";
 import { changeAll } from "./mend.js";
@@ -30,6 +31,7 @@ const { a, article, button, code, div, p, pre, span, strong, wbr } = tag;
 
 const PAGE = 25;
 const BATCH = 50;
+const MAX_REMINDERS = 20;
 const MOST_COUNTED = 10_000;
 export const OPEN = ["RUNNING", "WAITING", "STUCK"];
 const ENDED = ["DONE", "FAILED", "CANCELLED", "ABANDONED"];
@@ -42,6 +44,9 @@ const shown = {
   node: "",
   /** @type {Inventory | Failed | null} */
   inventory: null,
+  time: 0,
+  /** @type {string | null} Why no newer inventory has come. */
+  trouble: null,
   parked: PAGE,
   /** @type {Group | null} The group whose actors are listed. */
   group: null,
@@ -77,14 +82,11 @@ export function forgetStore() {
  */
 export async function lookAtStore(state, { ask }) {
   const node = storeNode(state);
-  if (node === undefined) {
-    shown.inventory = { type: "Failed", reason: "No node with a store answers." };
-    return;
-  }
   /** @type {Inventory | Failed} */
-  const inventory = await ask({ type: "Inventory", parked: shown.parked }, node);
-  Object.assign(shown, { node, inventory });
-  if (inventory.type === "Failed") return;
+  const inventory = node === undefined ? { type: "Failed", reason: "No node with a store answers." } : await ask({ type: "Inventory", parked: shown.parked }, node);
+  if (inventory.type === "Failed" && shown.inventory?.type === "Inventory") shown.trouble = `The store cannot be read: ${inventory.reason}`;
+  else Object.assign(shown, { node, inventory, time: Date.now(), trouble: null });
+  if (inventory.type === "Failed" || node === undefined) return;
   shown.group ??= inventory.groups.find((group) => !isOfWorkflows(group)) ?? null;
   const { group, after } = shown;
   if (group !== null) {
@@ -100,14 +102,14 @@ export async function lookAtStore(state, { ask }) {
  */
 export function store(state, act) {
   const { inventory } = shown;
-  if (inventory === null) return card("Store", null, nothing("Asking…"));
+  if (inventory === null) return card("Store", null, pending());
   if (inventory.type === "Failed") {
     return article({ class: "trouble bad" }, p(null, strong(null, "The store cannot be read")), p(null, inventory.reason));
   }
   const actions = inventory.actions.length === 0 ? null : card("Last actions of operators", null, actionList(inventory.actions));
   const { groups } = inventory;
-  return div(
-    null,
+  return aged(
+    shown.trouble === null ? null : { reason: shown.trouble, time: shown.time },
     parkedWork(state, act, inventory),
     storedActors(state, act, groups),
     unknownTypes(state, groups),
@@ -288,7 +290,7 @@ function storedActors(state, act, groups) {
 /** @param {State} state */
 function rows(state) {
   const { entries } = shown;
-  if (entries === null) return nothing("Asking…");
+  if (entries === null) return pending();
   if (entries.type === "Failed") return nothing(entries.reason);
   if (entries.entries.length === 0) return nothing("This list is empty now.");
   return list(
@@ -325,7 +327,7 @@ export const due = ({ left }) => (left < -1000 ? span({ class: "error" }, `${dur
 const reminders = (state, inventory) =>
   card(
     "Next reminders",
-    null,
+    inventory.reminders.length >= MAX_REMINDERS ? `the first ${MAX_REMINDERS}` : null,
     inventory.reminders.length === 0
       ? nothing("No actor has a reminder.")
       : list(

@@ -1,9 +1,10 @@
 // @ts-check
 // The open workflows, by type, phase, open call and exception.
 
+import { aged, pending } from "./age.js";
 import { bulkButton } from "./bulk.js";
 import { addressOf, inWords, NO_EXCEPTION, NONE } from "./filter.js";
-import { date, duration, list, nothing, number, phaseOf, tag } from "./parts.js";
+import { clock, date, duration, list, nothing, number, phaseOf, tag } from "./parts.js";
 import { storeNode } from "./store.js";
 
 const { a, div, p, span } = tag;
@@ -20,7 +21,16 @@ const { a, div, p, span } = tag;
 const [PAUSE, REST] = [5000, 20];
 const MAX_PAUSE = 60_000;
 
-const known = { node: "", reply: /** @type {Reply | null} */ (null), restsUntil: 0, isAsking: false, changes: 0 };
+const known = { node: "", reply: /** @type {Reply | null} */ (null), restsUntil: 0, isAsking: false, changes: 0,
+  /** When the reply was read, and how long that took. */
+  time: 0, took: 0,
+  /** @type {string | null} Why no newer reply has come. */
+  reason: null };
+
+/** A summary is marked as old if the next one takes this time, and three times as long as the last one. */
+const LATE = 2000;
+
+const oldness = () => (known.reason === null ? null : { reason: known.reason, time: known.time });
 
 /** Called after a change, so that the next look asks again. */
 export function expireSummary() {
@@ -36,14 +46,23 @@ export function expireSummary() {
 export function lookAtSummary(state, act) {
   const node = storeNode(state);
   const [begin, changes] = [Date.now(), known.changes];
+  if (node === undefined) known.reason = "No node with a store answers";
   if (node === undefined || known.isAsking || begin < known.restsUntil) return;
   known.isAsking = true;
+  const late = setTimeout(() => {
+    known.reason ??= "The store is slow, or does not answer";
+    act.show();
+  }, Math.max(LATE, 3 * known.took));
   act
     .ask({ type: "Summarize" }, node)
     .catch((failure) => ({ type: "Failed", reason: failure.message }))
     .then((reply) => {
-      const pause = Math.min(MAX_PAUSE, Math.max(PAUSE, REST * (Date.now() - begin)));
-      Object.assign(known, { node, reply, isAsking: false, restsUntil: changes === known.changes ? Date.now() + pause : 0 });
+      clearTimeout(late);
+      const took = Date.now() - begin;
+      const pause = reply.type === "Failed" ? PAUSE : Math.min(MAX_PAUSE, Math.max(PAUSE, REST * took));
+      const keeps = reply.type === "Failed" && known.reply?.type === "Summarized";
+      Object.assign(known, keeps ? { reason: reply.reason } : { node, reply, time: Date.now(), took, reason: null });
+      Object.assign(known, { isAsking: false, restsUntil: changes === known.changes ? Date.now() + pause : 0 });
       act.show();
     });
 }
@@ -82,7 +101,7 @@ export function summaryTable(state, act, rows) {
     ];
   };
   const partial = new Set(rows.filter((row) => row.isPartial).map((row) => `${row.phase.toLowerCase()} workflows of the type ${row.actorType}`));
-  return div(
+  const table = div(
     { class: "summary" },
     list(
       [["Type", ""], ["Phase", ""], ["Count", "number"], ["At", ""], ["Cause, with one example", "example"], ["Oldest", "number oldest"], ["Newest", "number minor"], ["", "number"]],
@@ -90,6 +109,7 @@ export function summaryTable(state, act, rows) {
     ),
     [...partial].map((what) => p({ key: what, class: "caution" }, `The summary has only the first 10,000 ${what}, by name. Their counts are lower bounds, and rows may be missing.`)),
   );
+  return aged(oldness(), table, known.took * REST > PAUSE ? p({ class: "soft read" }, `as of ${clock(known.time)}`) : null);
 }
 
 /**
@@ -98,7 +118,7 @@ export function summaryTable(state, act, rows) {
  */
 export function wholeSummary(state, act) {
   const { reply } = known;
-  if (reply === null) return nothing("Asking…");
+  if (reply === null) return pending();
   if (reply.type === "Failed") return p({ class: "error" }, `There is no summary: ${reply.reason}`);
-  return reply.rows.length === 0 ? nothing("No workflow is open.") : summaryTable(state, act, reply.rows);
+  return reply.rows.length === 0 ? aged(oldness(), nothing("No workflow is open.")) : summaryTable(state, act, reply.rows);
 }

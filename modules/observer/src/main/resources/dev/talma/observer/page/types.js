@@ -1,7 +1,7 @@
 // @ts-check
 // The rates and latencies of each type of actors.
 
-import { card, list, nothing, number, simple, tag } from "./parts.js";
+import { card, list, nothing, number, rate as perSecond, shortName, tag } from "./parts.js";
 
 const { span } = tag;
 
@@ -11,7 +11,7 @@ const { span } = tag;
  */
 
 /** @param {number} value */
-const rate = (value) => (value === 0 ? "–" : value < 10 ? value.toFixed(1) : number(value));
+const rate = (value) => (value === 0 ? "–" : perSecond(value));
 
 /** @param {number | null} millis */
 function latency(millis) {
@@ -65,7 +65,7 @@ export function types(nodes) {
   const streamColumns = hasStreams ? [["Open streams", "number"], ["Slow readers", "number minor"]] : [];
   return card(
     "Types of actors",
-    nodes.length > 1 ? "in the last 10 s; the times are those of the slowest node" : "in the last 10 s",
+    `${all.size > busiest.length ? `the ${busiest.length} busiest, ` : ""}in up to 10 s, without the messages of timers${nodes.length > 1 ? "; the times are those of the slowest node" : ""}`,
     busiest.length === 0
       ? nothing("No actor has had a message since this page was opened.")
       : list(
@@ -73,7 +73,7 @@ export function types(nodes) {
           busiest.map((load) => ({
             key: load.actorType,
             cells: [
-              span({ title: load.actorType }, /\.[A-Z]/.test(load.actorType) ? simple(load.actorType) : load.actorType),
+              span({ class: "name", title: load.actorType }, shortName(load.actorType)),
               rate(load.handled),
               rate(load.asks),
               span({ class: load.failed > 0 ? "error" : "" }, rate(load.failed)),

@@ -1,6 +1,7 @@
 // @ts-check
 // The view of workflows: their summary, and a list that holds still until the operator refreshes it.
 
+import { aged, pending } from "./age.js";
 import { bulkButtons, countMatches } from "./bulk.js";
 import { addressOf, fieldsOf, filter, guarded, hasPosition, inWords, isFiltered, mistake, NO_EXCEPTION, NONE, START } from "./filter.js";
 import { limits } from "./limits.js";
@@ -50,6 +51,9 @@ const shown = {
   counts: undefined,
   /** @type {Found | null} The last good reply, for its counts and limits, which stay live. */
   outline: null,
+  outlineTime: 0,
+  /** @type {string | null} Why no newer outline has come. */
+  outlineTrouble: null,
   restsUntil: 0,
 };
 
@@ -99,7 +103,8 @@ export async function lookAtWorkflows(state, act) {
   if (!isFiltered(fields)) lookAtSummary(state, act);
   const problem = node === undefined ? "No node with a store answers." : mistake(fields);
   if (node === undefined || problem !== null) {
-    shown.found = { type: "Failed", reason: problem ?? "" };
+    if (node === undefined) shown.outlineTrouble = problem;
+    if (node !== undefined || shown.found === null) shown.found = { type: "Failed", reason: problem ?? "" };
     return;
   }
   const needsList = shown.asked !== wanted || shown.found?.type === "Failed";
@@ -108,7 +113,9 @@ export async function lookAtWorkflows(state, act) {
   const found = needsList ? await readPage(act, node, fields, shown.after.at(-1)) : await readPage(act, node, { ...NONE, order: "name" }, { after: START, below: null });
   if (wanted !== shown.wanted) return;
   const took = Date.now() - begin;
-  Object.assign(shown, { outline: found.type === "Failed" ? shown.outline : found, restsUntil: took > SLOW ? begin + REST * took : 0 });
+  if (found.type !== "Failed") Object.assign(shown, { outline: found, outlineTime: Date.now(), outlineTrouble: null });
+  else if (!needsList) shown.outlineTrouble = found.reason;
+  shown.restsUntil = took > SLOW && found.type !== "Failed" ? begin + REST * took : 0;
   if (!needsList) return;
   Object.assign(shown, { node, found, time: Date.now() });
   if (found.type !== "Failed" && isFiltered(fields)) {
@@ -127,19 +134,24 @@ const types = () => [...new Set(shown.outline?.groups.map((group) => group.actor
  */
 export function workflows(state, act) {
   const { fields, found, outline } = shown;
+  if (outline === null && Object.keys(state.nodes).length > 0 && storeNode(state) === undefined) {
+    const isKnown = Object.values(state.nodes).every((node) => node.type === "Pulse");
+    return card("Workflows", null, nothing(isKnown ? "This program has no store that can be listed, so the page shows no workflows." : "Unknown, because no node with a store answers."));
+  }
+  const old = shown.outlineTrouble === null || outline === null ? null : { reason: shown.outlineTrouble, time: shown.outlineTime };
   const note = state.control ? null : "This page only looks. To repair workflows, you need the right of control, or talma-cli";
   return div(
     null,
-    isFiltered(fields) ? p({ class: "back" }, a({ class: "link", href: "#workflows" }, "← Summary")) : card("Where the open workflows stand", note, wholeSummary(state, act), phases()),
+    isFiltered(fields) ? p({ class: "back" }, a({ class: "link", href: "#workflows" }, "← Summary")) : card("Where the open workflows stand", note, wholeSummary(state, act), aged(old, phases())),
     section(
       { key: "list", class: "card listing" },
       title(isFiltered(fields) ? note : null),
-      tools(state, act),
+      tools(state, act, old !== null),
       shown.showsFilters ? filters(state, act) : null,
-      found === null ? nothing("Asking…") : found.type === "Failed" ? p({ class: "error" }, found.reason) : matches(state, act, found),
+      found === null ? pending() : found.type === "Failed" ? p({ class: "error" }, found.reason) : matches(state, act, found),
     ),
     unknownTypes(state, outline?.groups ?? []),
-    outline === null || outline.limits.length === 0 ? null : limits(state, act, outline.limits),
+    outline === null || outline.limits.length === 0 ? null : aged(old, limits(state, act, outline.limits)),
   );
 }
 
@@ -163,19 +175,20 @@ function title(note) {
 /**
  * @param {State} state
  * @param {Act} act
+ * @param {boolean} isOld whether the store has stopped answering
  */
-function tools(state, act) {
+function tools(state, act, isOld) {
   const { fields, found, counts, node, showsFilters } = shown;
   const fold = () => {
     shown.showsFilters = !showsFilters;
     act.show();
   };
-  const canChange = state.control && found?.type === "Workflows" && counts !== undefined && (found.entries.length > 0 || found.next !== null || found.below !== null);
+  const canChange = state.control && !isOld && found?.type === "Workflows" && counts !== undefined && (found.entries.length > 0 || found.next !== null || found.below !== null);
   return div(
     { class: "actions all" },
     button({ "aria-expanded": showsFilters, onClick: fold }, "Filters"),
     button({ onClick: act.reload }, "Refresh"),
-    found?.type === "Workflows" ? span({ class: "soft read minor" }, `as of ${clock(shown.time)}`) : null,
+    found?.type === "Workflows" ? span({ class: "soft read" }, `as of ${clock(shown.time)}`) : null,
     canChange ? div({ class: "actions bulk" }, bulkButtons(act, { fields, node, types: fields.key === "" ? types() : (found.keyedTypes ?? []) }, found.actions, counts)) : null,
   );
 }

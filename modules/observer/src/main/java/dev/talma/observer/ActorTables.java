@@ -1,0 +1,42 @@
+package dev.talma.observer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The three tables of one node: its types, its busiest actors and its largest actors. The rates are those
+/// of about the last ten seconds, and include the messages of timers and stashed messages.
+///
+/// @param hasMoreTypes whether the node has further types, whose actors are in no row
+/// @param busiest the busiest first; empty until a whole period was measured
+/// @param largest the largest first
+record ActorTables(
+    List<OfType> types, boolean hasMoreTypes, Optional<List<Busy>> busiest, List<Large> largest) {
+
+  /// The actors of one type.
+  ///
+  /// @param handlers the number of actors for each of the first classes of handlers
+  /// @param rate the messages per second; empty at the first look
+  record OfType(
+      String actorType, int actors, Map<String, Integer> handlers, Optional<Double> rate) {}
+
+  /// An actor with much work.
+  ///
+  /// @param rate its messages per second
+  /// @param inMessage the share of the samples in which it was in a message, from 0 to 1
+  /// @param computing the share in which it was also neither waiting nor blocked
+  record Busy(String path, String handler, double rate, double inMessage, double computing) {}
+
+  /// A collection of an actor.
+  ///
+  /// @param field such as `stash`, `history` or `state.items`
+  /// @param growth the further elements per second; empty if the previous look has not listed it
+  /// @param isShared whether another actor has the same collection
+  record Large(
+      String path,
+      String handler,
+      String field,
+      int size,
+      Optional<Double> growth,
+      boolean isShared) {}
+}
