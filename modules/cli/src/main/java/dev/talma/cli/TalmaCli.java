@@ -37,6 +37,7 @@ public final class TalmaCli {
   private static final List<Class<?>> COMMANDS =
       List.of(
           MembersCommand.class,
+          ActorsCommand.class,
           ObserveCommand.class,
           CertCommand.class,
           StateCommand.class,

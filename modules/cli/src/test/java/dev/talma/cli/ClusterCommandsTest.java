@@ -1,13 +1,16 @@
 package dev.talma.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Actor;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.Tls;
 import dev.talma.support.TestPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,11 +57,49 @@ class ClusterCommandsTest {
   }
 
   @Test
+  @Tag("long")
+  void actorsOfARunningNodeAreListed() throws Exception {
+    try (Cluster node = Cluster.join(c -> c.withNode("north").withTiming(Timing.local()))) {
+      assertTrue(node.awaitReady(Duration.ofSeconds(30)));
+      Actor<String> room =
+          Actor.stateful(() -> List.of("one", "two", "three"), (lines, _, _) -> lines);
+      node.spawn("room", room);
+      Run.of("actors", "--seed", node.address(), "--seconds", 2)
+          .prints("types:", "ClusterCommandsTest", "largest:", "/room  north  state  3");
+      Run.of("actors", "--seed", node.address(), "--seconds", 2, "--json")
+          .prints("{\"actor\":\"/room\",\"node\":\"north\",\"field\":\"state\",\"elements\":3,");
+    }
+  }
+
+  @Test
+  void tablesOfActorsHaveTheGrowthAndSayWhichNodeHasNoData() {
+    String replies =
+        """
+        {"new": {"tables": {
+           "types": [{"actorType": "room", "actors": %d, "handlers": {"Room": 1}, "rate": 2.5}],
+           "busiest": [{"path": "/room:a", "handler": "Room", "rate": 2.5, "inMessage": 0.9, "computing": 0.5}],
+           "largest": []}},
+         "old": {"type": "Pulse", "tables": null}}
+        """;
+    ResultFields tables =
+        ActorsCommand.tables(
+            JsonInput.parse(replies.formatted(10)).fields(),
+            JsonInput.parse(replies.formatted(25)).fields());
+    assertEquals(
+        """
+        {"types":[{"type":"room","node":"new","actors":25,"growth":15.0,"rate":2.5,"handlers":{"Room":1}}],\
+        "busiest":[{"actor":"/room:a","node":"new","busy":0.9,"computing":0.5,"rate":2.5,"handler":"Room"}],\
+        "largest":[],"unknown":[{"node":"old","reason":"no data: This node runs release 12"}]}""",
+        JsonOutput.of(tables));
+  }
+
+  @Test
   void wrongOptionsAreRefusedBeforeAnyConnection() {
     Run.of("members", "--seed", "no address").fails(2, "--seed: ");
     Run.of("members", "--seed", "127.0.0.1:1", "--tls", folder).fails(1, "no certificate in");
     Run.of("members", "--seed", "127.0.0.1:1", "--ca", folder).fails(2, "--cert with --ca");
     Run.of("observe", "--seed", "127.0.0.1:1", "--page", 70_000).fails(2, "--page: ");
+    Run.of("actors", "--seed", "127.0.0.1:1", "--seconds", 1).fails(2, "--seconds: ");
     Run.of("cert", folder).fails(2, "Missing required parameter");
   }
 }
