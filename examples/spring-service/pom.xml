@@ -66,6 +66,10 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-observer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-opentelemetry</artifactId>
     </dependency>
     <dependency>

@@ -15,6 +15,7 @@ public record Order(String customer, String device) {
 
   /// {@return a note for the customer}
   static String ship(Order order, Workflow flow) {
+    String _ = flow.step("pack", String.class, _ -> "a parcel for " + order.customer());
     flow.sleep("shipping", SHIPPING);
     return order.device() + " has arrived";
   }

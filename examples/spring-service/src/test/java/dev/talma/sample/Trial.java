@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -87,8 +89,11 @@ final class Trial {
     collectTraces();
     Files.delete(logs);
     var instance = new Instance(database);
-    instance.command.inheritIO();
+    instance.command.redirectOutput(ProcessBuilder.Redirect.PIPE);
+    instance.command.command().add("--talma.observer.control=true");
     instance.start();
+    var observer = new CompletableFuture<String>();
+    Thread.startVirtualThread(() -> showLog(instance, observer));
     instance.awaitReady();
     IO.println(
         """
@@ -98,10 +103,30 @@ final class Trial {
           open the page    %1$s
           send a reading   curl -H "Idempotency-Key: $(date)" --json '{"celsius": 21.5}' %2$s/readings
           read the status  curl %2$s
+          place an order   curl -X PUT %3$s
+          observe it all   %4$s
         """
-            .formatted(instance.uri("/?device=door"), instance.uri("/devices/door")));
+            .formatted(
+                instance.uri("/?device=door"),
+                instance.uri("/devices/door"),
+                instance.uri("/customers/ann/orders/lamp"),
+                observer.get(1, TimeUnit.MINUTES)));
     int _ = instance.process.waitFor();
     return true;
+  }
+
+  /// Copies the log of an instance to the terminal, and finds the address of its observer there.
+  private static void showLog(Instance instance, CompletableFuture<String> observer) {
+    Pattern address = Pattern.compile("The observer of .* is at (\\S+)");
+    instance
+        .process
+        .inputReader()
+        .lines()
+        .forEach(
+            line -> {
+              IO.println(line);
+              address.matcher(line).results().forEach(it -> observer.complete(it.group(1)));
+            });
   }
 
   private boolean run(String database) throws Exception {
