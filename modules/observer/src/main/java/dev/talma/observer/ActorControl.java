@@ -37,7 +37,8 @@ final class ActorControl {
 
   /// @param shown the message that the page shows
   /// @param below the number of actors below this one
-  Effects effects(LiveActor actor, Optional<Handled> shown, int below) {
+  /// @param isReceiving whether the actor waits in a selective receive, or has skipped messages in one
+  Effects effects(LiveActor actor, Optional<Handled> shown, int below, boolean isReceiving) {
     int waiting = actor.countWaiting(ActorsSnapshot.MAX_COUNTED);
     int stashed = actor.stashed();
     String all =
@@ -61,11 +62,11 @@ final class ActorControl {
             + afterCrash(actor, all)
             + stored
             + children,
-        "The actor first handles its current and its waiting messages, so a stop does not free a hung actor. "
+        (isReceiving
+                ? "The stop ends the actor's selective receive, so the actor does not handle the skipped messages. "
+                : "The actor first handles its current and its waiting messages, so a stop does not free a hung actor. ")
             + lost(
-                actor.isNamed() || stashed == 0
-                    ? "0"
-                    : PageStrings.number(stashed) + ", which are stashed")
+                actor.isNamed() ? "0" : isReceiving ? "up to " + all : PageStrings.number(stashed))
             + end,
         "The actor ends at once, and its current message fails. " + lost(all) + stored + end);
   }
@@ -81,7 +82,7 @@ final class ActorControl {
     }
     if (supervision instanceof Restart) {
       return lost("0")
-          + " The actor comes back, because its supervision restarts it. Only if it has reached its limit of restarts, it ends and loses %s."
+          + " The actor comes back, because its supervision restarts it. If it has reached its limit of restarts, it ends instead, and the loss is %s."
               .formatted(all);
     }
     if (supervision instanceof Supervision.ByCause) {

@@ -45,15 +45,17 @@ record ActorDetails(ActorSystem system, NodeWatch watch, ActorControl control) {
     Row row = ActorTree.row(actor);
     Optional<Handled> handled = actor.handling();
     List<StackTraceElement> stack = actor.stack();
+    List<StackTraceElement> receive = actor.receiveStack();
+    Optional<Reply.Work> work = watch.workOf(actor);
+    boolean isReceiving = !receive.isEmpty() || work.flatMap(Reply.Work::isSkipping).orElse(false);
     Map<String, Integer> sizes = new HashMap<>();
     actor.sizes((name, size, _) -> sizes.put(name, size));
     return new Reply.Details(
         Optional.of(row),
-        watch.workOf(actor),
+        work,
         handled.map(each -> PageStrings.of(each.message())).orElse(""),
         handled.flatMap(Handled::sender).map(PageStrings::name),
-        (stack.isEmpty() ? actor.receiveStack() : stack)
-            .stream().map(StackTraceElement::toString).toList(),
+        (stack.isEmpty() ? receive : stack).stream().map(StackTraceElement::toString).toList(),
         actor.waiting(MAX_SORTED),
         Stream.concat(actor.awaits().stream(), actor.asks().stream())
             .map(ActorDetails::ask)
@@ -63,7 +65,7 @@ record ActorDetails(ActorSystem system, NodeWatch watch, ActorControl control) {
         found.stored(),
         found.actions(),
         Optional.of(sizes),
-        Optional.of(control.effects(actor, handled, row.below())));
+        Optional.of(control.effects(actor, handled, row.below(), isReceiving)));
   }
 
   private static Ask ask(ActorInspection.Ask ask) {

@@ -284,6 +284,9 @@ class OnCallAgentTest {
     assertSays(named.interrupt(), "would be lost: 2.", "comes back with its next message");
     assertSays(named.stop(), "would be lost: 0.", "without its state in memory");
 
+    Actor<String> skipping = (mailbox, _) -> mailbox.receive(_ -> Selection.skip());
+    assertSays(withTwoWaiting(system.spawn(skipping)).stop(), "would be lost: up to 3.");
+
     var byCause =
         withTwoWaiting(
             system.spawn(hanging.supervised(Supervision.byCause(_ -> Supervision.stop()))));

@@ -9,12 +9,15 @@ import { due, json } from "./store.js";
 import { formatted } from "./values.js";
 import { workflow } from "./workflow.js";
 
-const { a, article, aside, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
+const { a, article, aside, code, div, h2, h3, header, p, pre, section, span, strong, wbr } = tag;
 
 /** A node sorts so many waiting messages by class. */
 const MAX_SORTED = 100_000;
 
 const oldness = ({ detailsRead }) => (detailsRead.reason === null ? null : detailsRead);
+
+/** @param {string} lines of a stack, which may then wrap before their files */
+const breakable = (lines) => lines.split(/(?=\()/).map((each) => [each, wbr(null)]);
 
 const part = (title, ...content) => section(null, h3(null, title), ...content);
 
@@ -87,7 +90,7 @@ function about(state, act, { row, work, message, sender, stack, waiting, asks, o
         ),
     asks.length === 0 ? null : part("Waits for a reply of", requests(asks)),
     owed.length === 0 ? null : part("Will reply later to", requests(owed)),
-    stack.length === 0 ? null : part(row?.state === "IDLE" ? "It waits in this selective receive" : "Its code is here", pre({ class: "stack" }, stack.join("\n"))),
+    stack.length === 0 ? null : part(row?.state === "IDLE" ? "It waits in this selective receive" : "Its code is here", work?.place ? p({ class: "place" }, code(null, breakable(work.place.replace(/^, at /, "")))) : null, pre({ class: "stack" }, breakable(stack.join("\n")))),
     Object.keys(waiting).length === 0
       ? null
       : part(

@@ -3,7 +3,7 @@
 import { pending, silentNodes, without } from "./age.js";
 import { actor, brief, card, clock, count, list, nothing, number, place, shownPath, simple, tag } from "./parts.js";
 
-const { code, details, div, li, ol, p, pre, span, strong, summary } = tag;
+const { button, code, details, div, li, ol, p, pre, span, strong, summary } = tag;
 
 const REASONS = {
   NO_PROCESS: "the actor had ended before the send",
@@ -16,6 +16,9 @@ const REASONS = {
 };
 
 const [MAX_ROWS, MAX_SENDERS] = [100, 3];
+
+/** More crashes push the dead letters off the screen. */
+const MANY_CRASHES = 10;
 
 /** The crashes that the nodes remember, the latest first. */
 export const crashesOf = (state) =>
@@ -36,10 +39,11 @@ export function failures(state, act) {
       "Crashes",
       before > 0 ? `${count(before, "earlier crash is", "earlier crashes are")} only in the log` : null,
       without(silent),
+      crashes.length > MANY_CRASHES ? button({ class: "plain below", onClick: () => document.querySelector(".letters").scrollIntoView({ block: "center" }) }, "Dead letters ↓") : null,
       crashList(state, act, "failures", crashes) ?? nothing(before > 0 ? "The nodes remember no crash." : "No actor has crashed."),
     ),
     card(
-      "Dead letters",
+      span({ class: "letters" }, "Dead letters"),
       `${letters.length >= MAX_ROWS ? `the last ${MAX_ROWS} groups ` : ""}since this page was opened`,
       without(silent),
       totals(nodes),
@@ -72,7 +76,9 @@ function senders(state, node, names) {
   if (!names?.length) return span({ class: "soft" }, names ? "no actor" : "unknown");
   const link = (/** @type {string} */ name) => {
     const [, where = node, path] = /^(?:([^/]*):)?(\/.*)$/s.exec(name) ?? [];
-    return div({ key: name }, path === undefined ? name : [actor(state, where, path), place(state, where)]);
+    // A named actor has the name of its cluster there, and its details find its node.
+    const isNode = where in state.nodes;
+    return div({ key: name }, path === undefined ? name : [actor(state, isNode ? where : node, path), isNode ? place(state, where) : null]);
   };
   return [names.slice(0, MAX_SENDERS).sort().map(link), names.length > MAX_SENDERS ? span({ class: "soft" }, "and others") : null];
 }

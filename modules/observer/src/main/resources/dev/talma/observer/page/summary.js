@@ -80,8 +80,9 @@ const fieldsOf = ({ actorType, phase, call, notAt, exception }) => ({ ...NONE, a
  * @param {State} state
  * @param {Act} act
  * @param {Row[]} rows
+ * @param {import("./age.js").Old | null} old
  */
-export function summaryTable(state, act, rows) {
+export function summaryTable(state, act, rows, old = oldness()) {
   const now = known.reply?.type === "Summarized" ? Date.parse(known.reply.now) : Date.now();
   const age = (/** @type {string | null} */ time) =>
     time === null ? span({ title: "The store has no time for this" }, "–") : span({ title: date(Date.parse(time)) }, duration(Math.max(0, now - Date.parse(time))));
@@ -109,16 +110,18 @@ export function summaryTable(state, act, rows) {
     ),
     [...partial].map((what) => p({ key: what, class: "caution" }, `The summary has only the first 10,000 ${what}, by name. Their counts are lower bounds, and rows may be missing.`)),
   );
-  return aged(oldness(), table, known.took * REST > PAUSE ? p({ class: "soft read" }, `as of ${clock(known.time)}`) : null);
+  return aged(old, table, known.took * REST > PAUSE ? p({ class: "soft read" }, `as of ${clock(known.time)}`) : null);
 }
 
 /**
  * @param {State} state
  * @param {Act} act
+ * @param {string | null} trouble why another question to the store has failed; null if none has
  */
-export function wholeSummary(state, act) {
+export function wholeSummary(state, act, trouble) {
   const { reply } = known;
+  const old = oldness() ?? (trouble === null ? null : { reason: trouble, time: known.time });
   if (reply === null) return pending();
   if (reply.type === "Failed") return p({ class: "error" }, `There is no summary: ${reply.reason}`);
-  return reply.rows.length === 0 ? aged(oldness(), nothing("No workflow is open.")) : summaryTable(state, act, reply.rows);
+  return reply.rows.length === 0 ? aged(old, nothing("No workflow is open.")) : summaryTable(state, act, reply.rows, old);
 }

@@ -142,7 +142,7 @@ function busiest(state, nodes) {
   if (nodes.some(([, each]) => each.busiest === null)) return pending("Measuring…");
   if (rows.length === 0) return nothing("No running actor has had a message.");
   return list(
-    [["Actor", "main"], ["In a message", "whole"], ["Computing", "number"], ["Messages/s", "number"]],
+    [["Actor", "main"], ["In a message", "whole"], ["Computing", "number minor"], ["Messages/s", "number"]],
     rows.slice(0, MAX_ROWS).map(({ node, row }) => ({
       key: `${node} ${row.path}`,
       cells: [who(state, node, row), [bar(row.inMessage), percent(row.inMessage)], percent(row.computing), rate(row.rate)],

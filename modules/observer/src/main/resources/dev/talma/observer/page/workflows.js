@@ -1,7 +1,7 @@
 // @ts-check
 // The view of workflows: their summary, and a list that holds still until the operator refreshes it.
 
-import { aged, pending } from "./age.js";
+import { aged, dimmed, pending } from "./age.js";
 import { bulkButtons, countMatches } from "./bulk.js";
 import { addressOf, fieldsOf, filter, guarded, hasPosition, inWords, isFiltered, mistake, NO_EXCEPTION, NONE, START } from "./filter.js";
 import { limits } from "./limits.js";
@@ -142,7 +142,7 @@ export function workflows(state, act) {
   const note = state.control ? null : "This page only looks. To repair workflows, you need the right of control, or talma-cli";
   return div(
     null,
-    isFiltered(fields) ? p({ class: "back" }, a({ class: "link", href: "#workflows" }, "← Summary")) : card("Where the open workflows stand", note, wholeSummary(state, act), aged(old, phases())),
+    isFiltered(fields) ? p({ class: "back" }, a({ class: "link", href: "#workflows" }, "← Summary")) : card("Where the open workflows stand", note, wholeSummary(state, act, shown.outlineTrouble), dimmed(old !== null, phases())),
     section(
       { key: "list", class: "card listing" },
       title(isFiltered(fields) ? note : null),
