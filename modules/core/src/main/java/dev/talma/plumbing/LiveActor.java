@@ -101,6 +101,8 @@ public interface LiveActor extends ActorInspection {
   /// Gets the collections of an actor.
   @FunctionalInterface
   interface SizeListener {
+    /// Called once for each collection that has elements.
+    ///
     /// @param name such as `stash`, `history` or `state.items`
     /// @param collection only for its identity, because several actors may share it
     void onSize(String name, int size, Object collection);
