@@ -39,6 +39,7 @@ public final class TalmaCli {
   private static final List<Class<?>> COMMANDS =
       List.of(
           MembersCommand.class,
+          ActorsCommand.class,
           ObserveCommand.class,
           CertCommand.class,
           StateCommand.class,

@@ -62,6 +62,20 @@ class RequestGuardTest {
   }
 
   @Test
+  void pageWithoutPasswordNeedsTheRandomPartOfItsAddress() {
+    URI page = Observer.open(system).address();
+    String other = Observer.open(system).address().getRawPath();
+    assertStatus(200, Http.ask(page, PULSE));
+    for (String path : new String[] {"/", other, page.getRawPath().substring(0, 36) + "/"}) {
+      assertStatus(403, Http.ask(page.resolve(path), PULSE));
+      String response = Http.get(page.resolve(path), "/");
+      assertStatus(403, response);
+      assertFalse(response.contains(page.getRawPath()), response);
+    }
+    assertEquals("/", Observer.open(system, o -> o.withPassword(PASSWORD)).address().getPath());
+  }
+
+  @Test
   void requestsOfOtherSitesAreRefused() {
     URI page = Observer.open(system).address();
     String own = "http://" + page.getAuthority();
@@ -116,6 +130,18 @@ class RequestGuardTest {
   }
 
   @Test
+  void requestPastTheLimitIsRejectedWithThatLimit() {
+    URI page = Observer.open(system).address();
+    String longest = PULSE + " ".repeat(ObserverPage.LONGEST_BODY - PULSE.length());
+    assertStatus(200, Http.ask(page, longest));
+    for (String body : new String[] {longest + " ", "é".repeat(40_000), longest.repeat(20)}) {
+      String response = Http.ask(page, body);
+      assertStatus(413, response);
+      assertTrue(response.endsWith("at most 65,536 bytes"), response);
+    }
+  }
+
+  @Test
   void pageWithPasswordNeedsIt() {
     URI page = Observer.open(system, o -> o.withPassword(PASSWORD)).address();
     assertStatus(401, Http.get(page, "/"));
@@ -150,7 +176,8 @@ class RequestGuardTest {
     URI page = Observer.open(system, o -> o.withTls(file, "changeit")).address();
     assertEquals("https", page.getScheme());
     try (var socket = trusting(file).getSocketFactory().createSocket("localhost", page.getPort())) {
-      socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+      String request = "GET " + page.getRawPath() + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(UTF_8));
       assertStatus(200, new String(socket.getInputStream().readNBytes(20), UTF_8));
     }
     assertThrows(
@@ -230,6 +257,8 @@ class RequestGuardTest {
     ActorRef<String> actor = system.spawn("actor", Actor.<String>handler(() -> (_, _) -> {}));
     String stop = "{\"type\":\"Stop\",\"path\":\"/actor\",\"kill\":false}";
     assertTrue(Http.ask(Observer.open(system).address(), stop).contains("withControl()"));
+    String interrupt = "{\"type\":\"Interrupt\",\"path\":\"/actor\",\"delivery\":\"\"}";
+    assertStatus(403, Http.ask(Observer.open(system).address(), interrupt));
     assertTrue(actor.isAlive());
     URI page = Observer.open(system, ObserverSettings::withControl).address();
     assertTrue(Http.ask(page, stop).contains("Done"));

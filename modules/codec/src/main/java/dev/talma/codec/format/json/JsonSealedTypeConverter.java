@@ -86,7 +86,11 @@ final class JsonSealedTypeConverter implements ValueToJsonConverter {
         }
         throw JsonMisfit.of(node, "an object with the field \"" + VALUE + "\"");
       }
-      case null -> throw unknown(union, SafeToString.of(name));
+      case null ->
+          throw unknown(union, SafeToString.of(name))
+              .orForCaller(
+                  "the field \"type\" names no part of %s. Its parts are: %s"
+                      .formatted(union.name, String.join(", ", members.keySet())));
     };
   }
 
