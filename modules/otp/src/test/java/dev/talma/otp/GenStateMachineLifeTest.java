@@ -161,7 +161,8 @@ class GenStateMachineLifeTest {
   @Test
   @Tag("SM-3")
   void enterEventCannotChangeState() {
-    assertRefusedWhileEntering((m, e, n) -> m.nextState("C"), "changed its state to java.lang.String");
+    assertRefusedWhileEntering(
+        (m, e, n) -> m.nextState("C"), "changed its state to java.lang.String");
   }
 
   @Test

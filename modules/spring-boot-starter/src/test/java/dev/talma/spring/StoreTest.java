@@ -1,15 +1,15 @@
 package dev.talma.spring;
 
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.WorkflowType;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

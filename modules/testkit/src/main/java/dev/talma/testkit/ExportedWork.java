@@ -57,7 +57,9 @@ public final class ExportedWork {
     try {
       // An editor may have put a byte order mark in front, and blanks at the ends of lines.
       fields.load(
-          new StringReader(Files.readString(ConfiguredPath.of(file)).replaceAll("(?md)\\A\\uFEFF|[ \\t\\r]++$", "")));
+          new StringReader(
+              Files.readString(ConfiguredPath.of(file))
+                  .replaceAll("(?md)\\A\\uFEFF|[ \\t\\r]++$", "")));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the export " + file.toAbsolutePath(), e);
     }

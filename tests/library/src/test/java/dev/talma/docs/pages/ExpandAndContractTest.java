@@ -130,10 +130,12 @@ class ExpandAndContractTest {
     deploys.deploy(Expanded.TYPE);
     assertEquals(Map.of("ada", new Coins(120, 0)), coinsIn(Expanded.TYPE));
     deploys.deploy(Switched.TYPE);
-    var failure = assertThrows(TargetStoppedException.class, () -> coinsIn(Switched.TYPE));
+    assertEquals(Map.of("ada", new Coins(120, 0)), coinsIn(Switched.TYPE));
+    deploys.deploy(Contracted.TYPE);
+    var failure = assertThrows(TargetStoppedException.class, () -> coinsIn(Contracted.TYPE));
     assertInstanceOf(UnreadableStateException.class, failure.getCause());
-    deploys.deploy(Expanded.TYPE);
-    assertEquals(Map.of("ada", new Coins(120, 0)), coinsIn(Expanded.TYPE));
+    deploys.deploy(Switched.TYPE);
+    assertEquals(Map.of("ada", new Coins(120, 0)), coinsIn(Switched.TYPE));
   }
 
   @Test

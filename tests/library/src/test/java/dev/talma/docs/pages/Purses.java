@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
+import dev.talma.codec.FromFields;
 import dev.talma.codec.Removed;
 import java.time.Duration;
 import java.util.function.BiFunction;
@@ -83,6 +84,11 @@ final class Purses {
       Purse { // stage 3: earned and bought are the truth
         coins = earned + bought;
       }
+
+      @FromFields("coins")
+      Purse(int coins) { // for the data of the first version
+        this(coins, coins, 0);
+      }
     }
 
     static final ActorType<Player> TYPE =
@@ -101,7 +107,15 @@ final class Purses {
 
   static final class Contracted {
     @Removed("coins")
-    record Purse(int earned, int bought) {}
+    record Purse(int earned, int bought) {
+      Purse() { // for the data of the first version
+        this(neverRewritten(), 0);
+      }
+
+      static int neverRewritten() {
+        throw new IllegalStateException("this purse was never rewritten");
+      }
+    }
 
     static final ActorType<Player> TYPE =
         type(

@@ -1,9 +1,9 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.types.OptionalLibraryReflection;
 import dev.talma.codec.format.json.JsonNode.Digits;
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.json.JsonNode.Items;
+import dev.talma.codec.format.types.OptionalLibraryReflection;
 import dev.talma.codec.format.types.SubstituteConversion;
 import java.math.BigDecimal;
 import java.util.function.UnaryOperator;
@@ -45,7 +45,8 @@ record JacksonValueConverter(SubstituteConversion conversion) implements ValueTo
     boolean isKept = read != null && (given != JsonNode.Null.NULL || read == JsonNode.Null.NULL);
     if (given instanceof Fields(var all) && read instanceof Fields(var kept)) {
       for (var each : all.entrySet()) {
-        isKept &= isKept(each.getValue(), kept.get(each.getKey()), place + step(place, each.getKey()));
+        isKept &=
+            isKept(each.getValue(), kept.get(each.getKey()), place + step(place, each.getKey()));
       }
     } else if (given instanceof Items(var all) && read instanceof Items(var kept)) {
       for (int i = 0; i < Math.min(all.size(), kept.size()); i++) {
@@ -55,7 +56,8 @@ record JacksonValueConverter(SubstituteConversion conversion) implements ValueTo
         && read instanceof Digits(String kept)
         && new BigDecimal(exact).stripTrailingZeros().scale() > 0
         && new BigDecimal(exact).toBigInteger().toString().equals(kept)) {
-      throw new JsonMisfit("there is a number with a fraction where a whole number belongs").in(place);
+      throw new JsonMisfit("there is a number with a fraction where a whole number belongs")
+          .in(place);
     }
     return isKept;
   }

@@ -118,8 +118,7 @@ record JsonScalarConverter(Scalar kind) implements ValueToJsonConverter {
       return parsed(text);
     } catch (IllegalArgumentException | ArithmeticException | DateTimeException _) {
       // The parser's exception quotes the value, so it must not become the cause.
-      throw new JsonMisfit(
-          "there is a value which is no " + kind.text + ". Correct the text");
+      throw new JsonMisfit("there is a value which is no " + kind.text + ". Correct the text");
     }
   }
 

@@ -221,8 +221,8 @@ final class ValueToJsonConverters {
     int place = constants.names().indexOf(text);
     if (place < 0) {
       throw new JsonMisfit(
-          "there is a text which is no constant of %s. If a constant was renamed, give it the annotation @KnownAs with its former name"
-              .formatted(constants.name))
+              "there is a text which is no constant of %s. If a constant was renamed, give it the annotation @KnownAs with its former name"
+                  .formatted(constants.name))
           .orForCaller(
               "the value is no constant of %s. Its constants are: %s"
                   .formatted(constants.name, String.join(", ", constants.names())));
