@@ -149,6 +149,10 @@ final class WorkflowFilterOptions {
     if (phase.isPresent() && !WorkflowFilter.isPhase(phase.map(Phase::name))) {
       throw CommandFailure.wrongUse("--phase is one of " + WorkflowFilter.phases());
     }
+    if (keys.stream().anyMatch(key -> key.matches("(?s)[^=]*=\\s*"))) {
+      throw CommandFailure.wrongUse(
+          "The key in --key is empty, perhaps because a variable is not set");
+    }
     var filter =
         new WorkflowFilter(
             type,

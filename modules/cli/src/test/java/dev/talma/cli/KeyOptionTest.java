@@ -57,6 +57,7 @@ class KeyOptionTest {
               .contains("first"));
       Run.of("workflows", "list", store, "--key", "tenat=007").fails(1, "{order=[tenant]}");
       Run.of("workflows", "list", store, "--key", "007").fails(1, "INDEX=KEY");
+      Run.of("workflows", "list", store, "--key", "tenant=").fails(2, "is empty");
       Run.servedBy(
               shop, time, "workflows", "all", "abandon", "order", store, "--key", "tenant=007,a=b")
           .prints();

@@ -34,6 +34,16 @@ public final class PrivateFile {
     }
   }
 
+  /// Takes the rights of other accounts from a file that another library has just created.
+  ///
+  /// @param file the file; nothing happens if it does not exist
+  /// @throws IOException if the mode cannot be changed
+  public static void restrict(Path file) throws IOException {
+    if (hasModes(file) && Files.exists(file)) {
+      Path _ = Files.setPosixFilePermissions(file, MODE);
+    }
+  }
+
   /// {@return whether the mode of a file gives no right to other accounts}
   ///
   /// @param file the file

@@ -1,5 +1,11 @@
 package dev.talma.spring;
 
+import java.util.List;
+import java.time.Instant;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import dev.talma.admin.Release;
 import dev.talma.durable.Store;
 import dev.talma.plumbing.ConfiguredPath;
@@ -15,8 +21,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -28,7 +32,6 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /// Lets durable actors keep their state in the database of the application.
@@ -37,10 +40,6 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(StoreConfiguration.Enabled.class)
 class StoreConfiguration {
   private static final String DATA_SOURCE = "talma.store.data-source";
-
-  /// A URL with the plain name of a file, and not with `:memory:` or a URI.
-  private static final Pattern SQLITE_FILE =
-      Pattern.compile("jdbc:sqlite:(?!file:|:)([^?]+)(\\?.*)?");
 
   /// Whether the store is switched on: see [ClusterConfiguration.Enabled].
   static final class Enabled implements Condition {
@@ -57,15 +56,16 @@ class StoreConfiguration {
 
   /// Customizers of the application run earlier, so they can set another store.
   @Bean
-  SystemSettingsCustomizer talmaStoreCustomizer(TalmaProperties properties, BeanFactory beans) {
+  SystemSettingsCustomizer talmaStoreCustomizer(TalmaProperties properties, BeanFactory beans, ApplicationContext context) {
+    Instant startup = Instant.ofEpochMilli(context.getStartupDate() + 1);
     return settings ->
         settings.store().isPresent()
             ? settings
-            : open(properties.store(), beans).map(settings::withStore).orElse(settings);
+            : open(properties.store(), beans, startup).map(settings::withStore).orElse(settings);
   }
 
   /// {@return a new store; empty if the application has no database}
-  private static Optional<Store> open(StoreProperties properties, BeanFactory beans) {
+  private static Optional<Store> open(StoreProperties properties, BeanFactory beans, Instant startup) {
     Release.logOnce(); // the store opens before its system, and may log
     if (properties.inMemory()) {
       LoggerFactory.getLogger("dev.talma.spring")
@@ -86,17 +86,23 @@ class StoreConfiguration {
     if (properties.file() != null) {
       return Optional.of(sqlite.apply(ConfiguredPath.of(properties.file())));
     }
-    createPrivately(beans.getBean(Environment.class).getProperty("spring.datasource.url", ""));
-    return dataSource(properties, beans).map(source -> open(source, properties, sqlite, sharing));
+    Function<Path, Store> ofPool = file -> sqlite.apply(restrictedIfNew(file, startup));
+    return dataSource(properties, beans).map(source -> open(source, properties, ofPool, sharing));
   }
 
-  /// The application's pool would create a new file of SQLite so that all accounts can read it.
-  private static void createPrivately(String url) {
-    Matcher file = SQLITE_FILE.matcher(url.strip());
+  /// The application's pool creates a file of SQLite so that all accounts can read it. Such a file is new
+  /// if it was created during the start of this application, for example for a migration.
+  private static Path restrictedIfNew(Path file, Instant startup) {
     try {
-      boolean _ = file.matches() && PrivateFile.create(Path.of(file.group(1)));
-    } catch (IOException _) {
-      // The pool cannot create the file either, and reports the cause.
+      FileTime created = Files.readAttributes(file, BasicFileAttributes.class).creationTime();
+      if (created.toInstant().isAfter(startup)) {
+        for (String suffix : List.of("", "-wal", "-shm")) {
+          PrivateFile.restrict(Path.of(file + suffix));
+        }
+      }
+      return file;
+    } catch (IOException e) {
+      throw new UncheckedIOException("The new store " + file + " cannot be made private", e);
     }
   }
 

@@ -119,14 +119,17 @@ class StoreTest {
   }
 
   @Test
-  void newFileOfTheApplicationsDataSourceIsPrivate() throws IOException {
+  void newFileOfTheApplicationsDataSourceIsPrivateAndThenKeepsItsMode() throws IOException {
     Path file = folder.resolve("app.db");
-    runner
-        .withBean(DataSource.class, () -> source("jdbc:sqlite:" + file))
-        .withPropertyValues("spring.datasource.url=jdbc:sqlite:" + file + "?busy_timeout=30000")
-        .run(context -> assertThat(switchOn(context)).isEqualTo(1));
+    var application = runner.withBean(DataSource.class, () -> source("jdbc:sqlite:file:" + file));
+    application.run(context -> assertThat(switchOn(context)).isEqualTo(1));
     assertThat(Files.getPosixFilePermissions(file))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+
+    var shared = PosixFilePermissions.fromString("rw-r-----");
+    Files.setPosixFilePermissions(file, shared);
+    application.run(context -> assertThat(switchOn(context)).isEqualTo(2));
+    assertThat(Files.getPosixFilePermissions(file)).isEqualTo(shared);
   }
 
   @Test
