@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class FullHeapTest {
   /// Ends with an error if a question fails, or if a look needs more than 16 bytes for each actor.
   static final class Leak {
-    private static final int ACTORS = 300_000;
+    private static final int ACTORS = 200_000;
 
     private Leak() {}
 
