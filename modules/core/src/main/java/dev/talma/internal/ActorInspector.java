@@ -220,7 +220,7 @@ public final class ActorInspector {
 
     @Override
     public boolean isDurable() {
-      return DurableEffectGate.of(cell) != null;
+      return ActorSavedState.isStored(cell);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.plumbing.HandlerWrapper;
 import dev.talma.plumbing.LiveActor.SizeListener;
 import java.lang.reflect.Field;
@@ -108,8 +107,7 @@ final class ActorSizes {
       handler = wrapper.wrapped();
     }
     if (state == null) {
-      DurableActor durable = DurableEffectGate.of(actor);
-      state = durable != null ? durable.stateIfAny() : has == null ? null : has.saved;
+      state = ActorSavedState.peek(actor);
     }
     if (state != null && !reportCollection(state, "", "state", listener)) {
       reportFields(state, "state.", DEPTH, listener);
