@@ -208,7 +208,9 @@ class DurableBrowserTest extends OperatorDesk {
 
   private void showsActor(String link) throws IOException {
     Await.until(
-        link + " has details", SOON, () -> !all(browser, ".details > .figures, .workflow").isEmpty());
+        link + " has details",
+        SOON,
+        () -> !all(browser, ".details > .figures, .workflow").isEmpty());
     if (link.endsWith("payment%3A1003")) {
       shows(".details", "idle", "Stored state", "500", "receipt", "Rows of lines", "two tickets");
     } else if (link.endsWith("payment%3A4711")) {
