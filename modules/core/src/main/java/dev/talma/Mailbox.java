@@ -9,9 +9,14 @@ import java.util.function.Function;
 ///
 /// The usual way to read a mailbox is `for (var msg : mailbox)`. The loop waits for messages, and
 /// ends when the actor is asked to stop. The loop still returns the messages that were sent before
-/// the stop; later messages become dead letters. When the actor takes the next message, the
-/// previous message counts as handled. If the previous message was a request and has no reply yet,
-/// its ask fails.
+/// the stop; later messages become dead letters, unless this is a named actor: then the next actor
+/// of the name gets them. When the actor takes the next message, the previous message counts as
+/// handled. If the previous message was a request and has no reply yet, its ask fails.
+///
+/// A mailbox is in memory, also that of a durable actor, so a crash of the process loses the
+/// waiting messages. Only [stored messages][ActorRef#send(Object)] and reminders come again. A
+/// mailbox has no size limit unless the actor is [bounded][Actor#bounded(int, Overflow)], which
+/// gives back-pressure.
 ///
 /// *Threading*: only the actor itself may use its mailbox; other threads get an
 /// [IllegalStateException]. An actor that waits for a message blocks no other actor. An interrupt
@@ -36,9 +41,10 @@ public interface Mailbox<M> extends Iterable<M> {
   ///   the messages that were sent before the stop. Do not catch this exception
   <T> T receive(Function<? super M, Selection<T>> selector);
 
-  /// As [#receive(Function)], but with a timeout. In the middle of a message of the loop, a stop waits for
-  /// this call if the timeout ends within four fifths of the stop timeout, and no earlier receive of that
-  /// message has timed out.
+  /// Takes the first message that the selector accepts, and waits up to a timeout for it. Skipped
+  /// messages stay in the mailbox, as for [#receive(Function)]. In the middle of a message of the
+  /// loop, a stop waits for this call if the timeout ends within four fifths of the stop timeout,
+  /// and no earlier receive of that message has timed out.
   ///
   /// @param selector decides whether to take a message
   /// @param timeout the longest wait; with zero, the call looks only at the waiting messages

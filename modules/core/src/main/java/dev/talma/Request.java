@@ -1,7 +1,8 @@
 package dev.talma;
 
-/// A message that wants a reply. The type parameters name the protocol and the type of the reply.
-/// So the compiler checks `int n = ref.ask(new Get())`.
+/// A message that wants a reply. The type parameters name the *protocol*, which is the type of all
+/// messages of the actor, and the type of the reply. So the compiler checks
+/// `int n = ref.ask(new Get())`.
 ///
 /// {@snippet :
 /// sealed interface Counter {
@@ -9,6 +10,10 @@ package dev.talma;
 ///   record Get() implements Counter, Request<Counter, Integer> {}
 /// }
 /// }
+///
+/// The actor answers with [Context#reply(Request, Object)] on each path of its code, or the ask
+/// fails with a [NotAnsweredException]. A reply is never null; use [Done] for "no result". For an
+/// expected failure, reply with a value that says so, or call [Context#fail].
 ///
 /// A program can also send a request with [ActorRef#send(Object)]. The reply is then dropped and
 /// counted.

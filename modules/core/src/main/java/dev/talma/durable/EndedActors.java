@@ -9,7 +9,7 @@ public interface EndedActors {
   /// number of them.
   ///
   /// An actor stays while it has a [wake-up time][Change#wake()] or failed work. If its label has
-  /// changed since its end, only its mark is deleted.
+  /// changed since its end, the actor is kept, and no longer counts as ended.
   ///
   /// @param type the name of the type
   /// @param latest the latest time of an end

@@ -52,9 +52,9 @@ public interface Journal {
   /// @param hasWork whether the actor has to run even if it gets no message
   void markWork(boolean hasWork);
 
-  /// Lets the store delete the state and the journal, when the [retention][Companion#retention()]
-  /// of the type has passed since a time. The mark holds while the label stays as this message
-  /// leaves it.
+  /// Marks this actor as ended, so that the store deletes its state and its journal after the
+  /// [retention][Companion#retention()] of the type. If a later message changes the label, that
+  /// cancels the deletion.
   ///
   /// @param time when the work of this actor has ended
   void markEnded(Instant time);

@@ -19,7 +19,7 @@ public interface Metrics {
   /// @return gets what happens in this system from now on
   Recorder begin(ActorSystem system);
 
-  /// Gets what happens in one system.
+  /// Receives the measurements of one actor system.
   ///
   /// *Threading*: every thread may call every method, also several threads at the same time. The
   /// methods must not block or start an actor. If a method throws an exception, the system logs the

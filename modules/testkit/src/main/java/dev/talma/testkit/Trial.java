@@ -250,8 +250,10 @@ public final class Trial {
     clock.sleep(time);
   }
 
-  /// {@return a system, as soon as no crash, restart or outage of the store is in progress} The
-  /// next fault may end it.
+  /// Waits on virtual time until no crash, restart or outage of the store is in progress, and
+  /// returns a running system. Do not keep the system, because the next fault may end it.
+  ///
+  /// @return a running system
   public ActorSystem system() {
     while (!injector.isCalm()) {
       clock.sleep(SECOND);

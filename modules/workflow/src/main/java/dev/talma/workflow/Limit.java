@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Bounds how many steps or workflows run at once, and how many begin in a time, in the whole
-/// cluster. Give [#actors()] to `withTypes`, and the limit to [StepOptions#withLimit] or
+/// cluster. Register [#actors()] in `withTypes`, and pass the limit to [StepOptions#withLimit] or
 /// [WorkflowType#withLimit].
 ///
 /// The bounds of the limit in `withTypes` count. If a step or a workflow has the same limit with a
@@ -120,8 +120,8 @@ public final class Limit {
     return actors.name();
   }
 
-  /// {@return the type of the actor that grants the permits, for `withTypes`} It has the bounds of
-  /// this object.
+  /// {@return the type of the actor that grants the permits} Pass the result to `withTypes` to
+  /// register this limit with its current settings.
   public ActorType<?> actors() {
     return actors;
   }

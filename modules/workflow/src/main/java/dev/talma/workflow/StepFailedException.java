@@ -6,6 +6,7 @@ import dev.talma.workflow.internal.model.Failure;
 /// A step has failed, and gets no further attempt. Talma builds this exception from the journal, so
 /// that it is the same in each replay. Its cause is therefore null: [#exception()] and [#reason()]
 /// describe the original exception. If the function does not catch the failure, the workflow fails.
+/// After a [pivot][Workflow#pivot] that protects an undo, the workflow is stuck instead.
 public final class StepFailedException extends WorkflowFailedException {
   private static final long serialVersionUID = 1L;
 
