@@ -91,46 +91,52 @@ public final class SystemSettings {
     return values.tracing;
   }
 
-  /// {@return these settings with another [#askTimeout()]}
+  /// {@return these settings with the timeout of each ask whose caller passes no timeout} The
+  /// default is 5 s. A second call replaces the first.
   ///
   /// @param value a positive duration
   public SystemSettings withAskTimeout(Duration value) {
     return with(copy -> copy.askTimeout = positive(value, "askTimeout"));
   }
 
-  /// {@return these settings with another [#stopTimeout()]}
+  /// {@return these settings with the time that an owner waits for a child to stop, before it kills
+  /// the child} The default is 5 s. A second call replaces the first.
   ///
   /// @param value a positive duration
   public SystemSettings withStopTimeout(Duration value) {
     return with(copy -> copy.stopTimeout = positive(value, "stopTimeout"));
   }
 
-  /// {@return these settings with another [#shutdownTimeout()]} This timeout also covers the wait
-  /// for running steps of workflows, and for running jobs. Without this call, steps first get the stop
-  /// timeout of their type, and jobs get their stop timeout, but at most 10 s.
+  /// {@return these settings with the time that a shutdown waits for the actors, before it kills
+  /// the remaining ones} This timeout also covers the wait for running steps of workflows, and for
+  /// running jobs. Without this call, steps first get the stop timeout of their type, and jobs get
+  /// their stop timeout, but at most 10 s. The default is 10 s. A second call replaces the first.
   ///
   /// @param value a positive duration
   public SystemSettings withShutdownTimeout(Duration value) {
     return with(copy -> copy.shutdownTimeout = positive(value, "shutdownTimeout"));
   }
 
-  /// {@return these settings with another [#timeSource()]}
+  /// {@return these settings with the clock for timers and timeouts} The default is the machine's
+  /// clock. A second call replaces the first.
   ///
   /// @param value the clock
   public SystemSettings withTimeSource(TimeSource value) {
     return with(copy -> copy.timeSource = Objects.requireNonNull(value, "timeSource"));
   }
 
-  /// {@return these settings with another [#logContext()]}
+  /// {@return these settings with or without the actor's path in SLF4J's MDC, under the key
+  /// `actor`} See [#logContext()] for the cost. The default is false. A second call replaces the
+  /// first.
   ///
   /// @param value whether log lines have the actor's path
   public SystemSettings withLogContext(boolean value) {
     return with(copy -> copy.logContext = value);
   }
 
-  /// {@return these settings with further types of named actors that the system knows from its start}
-  /// A second call adds its types. A type replaces an earlier one with the same name, as the stub of a
-  /// test does.
+  /// {@return these settings with further types of named actors that the system knows from its
+  /// start} A second call adds its types. A type replaces an earlier one with the same name, as the
+  /// stub of a test does. By default, no type is registered.
   ///
   /// Other types become known to the system at their first use by [ActorSystem#actor(ActorType,
   /// String)]. But some actors have to run even if the program never looks them up: actors with a
@@ -155,7 +161,8 @@ public final class SystemSettings {
   }
 
   /// {@return these settings with a store for durable actors} When the system closes, it closes the
-  /// store, too. So each system needs its own store.
+  /// store, too. So each system needs its own store. By default, a system has no store, and so
+  /// cannot run durable actors or workflows. A second call replaces the first.
   ///
   /// @param value the store
   public SystemSettings withStore(Store value) {
@@ -168,7 +175,8 @@ public final class SystemSettings {
   }
 
   /// {@return these settings with a framework that runs the transactions of projections and of
-  /// `flow.transaction`} The starter for Spring Boot sets this value.
+  /// `flow.transaction`} The starter for Spring Boot sets this value. By default, Talma uses plain
+  /// JDBC. A second call replaces the first.
   ///
   /// @param value begins and ends the transactions
   public SystemSettings withTransactionManager(OwnTransaction.Manager value) {
@@ -176,10 +184,10 @@ public final class SystemSettings {
     return with(copy -> copy.transactionManager = Optional.of(value));
   }
 
-  /// {@return these settings with another [#requestRetention()]} If a request with an id is
-  /// repeated after the retention time, the actor handles it again: see [ActorRef#askOnce(String,
-  /// Request)]. If a stored message between actors is older than the retention time, it is not sent
-  /// again.
+  /// {@return these settings with the time for which the store remembers the ids of
+  /// [askOnce][ActorRef#askOnce(String, Request)]} If a request is repeated after this time, the
+  /// actor handles it again. So choose a time that is longer than any client retries. The default
+  /// is 30 days. A second call replaces the first.
   ///
   /// @param value a positive duration, the same for all systems that share a database
   public SystemSettings withRequestRetention(Duration value) {
@@ -188,7 +196,8 @@ public final class SystemSettings {
 
   /// {@return these settings with an object that collects the metrics of the system} The module
   /// `talma-micrometer` has such an object for Micrometer. With metrics, the system also counts the
-  /// waiting messages of each type of actors.
+  /// waiting messages of each type of actors. By default, a system collects no metrics. A second
+  /// call replaces the first.
   ///
   /// @param value collects the metrics; several systems can have the same object
   public SystemSettings withMetrics(Metrics value) {
@@ -196,7 +205,8 @@ public final class SystemSettings {
   }
 
   /// {@return these settings with an object that follows the messages of the system} The module
-  /// `talma-opentelemetry` has such an object for OpenTelemetry.
+  /// `talma-opentelemetry` has such an object for OpenTelemetry. By default, a system makes no
+  /// traces. A second call replaces the first.
   ///
   /// @param value makes the traces
   public SystemSettings withTracing(Tracing value) {
@@ -212,8 +222,10 @@ public final class SystemSettings {
     return values.defaultRetryLanes.orElseGet(SystemSettings::retryLanesProperty);
   }
 
-  /// {@return these settings with another [#defaultRetryLanes()]} A type's own `withRetryLanes` takes
-  /// precedence.
+  /// {@return these settings with or without the standard [retry
+  /// lanes][dev.talma.durable.RetryLanes], which limit how many retries of a type run at a time} A
+  /// type's own `withRetryLanes` takes precedence. The default is the system property
+  /// `talma.default-retry-lanes`, or true without that property. A second call replaces the first.
   ///
   /// @param value false to start each retry when its delay is over
   public SystemSettings withDefaultRetryLanes(boolean value) {
@@ -225,11 +237,11 @@ public final class SystemSettings {
     return values.warmUp;
   }
 
-  /// {@return these settings with or without a warm-up} In a warm-up, the start first runs Talma's own
-  /// code, so that the first request need not load its classes: a system with workflows runs a temporary
-  /// workflow, and a node with named actors moves temporary actors between two nodes on the loopback
-  /// interface. That happens once in each JVM, and takes at most 10 s. By default, only a cluster node
-  /// that joins running nodes warms up.
+  /// {@return these settings with or without a warm-up} In a warm-up, the start first runs Talma's
+  /// own code, so that the first request need not load its classes: a system with workflows runs a
+  /// temporary workflow, and a node with named actors moves temporary actors between two nodes on
+  /// the loopback interface. That happens once in each JVM, and takes at most 10 s. By default,
+  /// only a cluster node that joins running nodes warms up. A second call replaces the first.
   ///
   /// @param value true to warm up also a single instance or a first node; false for no warm-up
   public SystemSettings withWarmUp(boolean value) {

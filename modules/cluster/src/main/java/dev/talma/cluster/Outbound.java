@@ -78,29 +78,33 @@ public final class Outbound {
     return patience;
   }
 
-  /// {@return these limits with another number of messages that may wait}
+  /// {@return these limits with the number of messages that may wait for one node} The default is
+  /// 65,536. A second call replaces the first.
   ///
   /// @param value at least 1
   public Outbound withFrames(int value) {
     return new Outbound(value, bytes, whenFull, patience);
   }
 
-  /// {@return these limits with another number of bytes that may wait}
+  /// {@return these limits with the number of bytes that may wait for one node} The default is 64
+  /// MiB. A second call replaces the first.
   ///
   /// @param value at least 1
   public Outbound withBytes(long value) {
     return new Outbound(frames, value, whenFull, patience);
   }
 
-  /// {@return these limits with another choice of what happens to a sender when too many messages
-  /// wait}
+  /// {@return these limits with the choice of what happens to a sender when too many messages wait}
+  /// The default is [WhenFull#WAIT]. A second call replaces the first.
   ///
   /// @param value what happens to the sender
   public Outbound withWhenFull(WhenFull value) {
     return new Outbound(frames, bytes, value, patience);
   }
 
-  /// {@return these limits with another time that a sender waits for room}
+  /// {@return these limits with the time that a sender waits for room, under [WhenFull#WAIT]} After
+  /// this time, the sender gets a [dev.talma.MailboxFullException]. The default is 5 s. A second
+  /// call replaces the first.
   ///
   /// @param value a positive duration
   public Outbound withPatience(Duration value) {

@@ -68,14 +68,17 @@ public final class Timing {
     return rejoinInterval;
   }
 
-  /// {@return this timing with another [#lease()]}
+  /// {@return this timing with the [lease][#lease()], after which a member that does not renew it
+  /// is removed} A shorter lease speeds up a failover, but it must be longer than the longest pause
+  /// of a healthy node. The default, in [#lan()], is 3 s. A second call replaces the first.
   ///
   /// @param value from 1 ms to 1 h
   public Timing withLease(Duration value) {
     return new Timing(value, rejoinInterval);
   }
 
-  /// {@return this timing with another [#rejoinInterval()]}
+  /// {@return this timing with the pause between two attempts of a node to connect to a seed} The
+  /// default, in [#lan()], is 250 ms. A second call replaces the first.
   ///
   /// @param value from 1 ms to 1 h
   public Timing withRejoinInterval(Duration value) {

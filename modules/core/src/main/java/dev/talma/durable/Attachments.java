@@ -22,14 +22,16 @@ public final class Attachments {
     return NONE;
   }
 
-  /// {@return a copy with changed maps}
+  /// {@return a copy with the changes of stored maps that belong to the commit} By default, no map
+  /// changes. A second call replaces the first.
   ///
   /// @param value see [#rows()]
   public Attachments withRows(List<RowStore.Update> value) {
     return new Attachments(List.copyOf(value), ended);
   }
 
-  /// {@return a copy that marks the end of the actor}
+  /// {@return a copy that marks the end of the actor} By default, the mark stays as it is. A second
+  /// call replaces the first.
   ///
   /// @param time see [#ended()]
   public Attachments withEnded(Instant time) {

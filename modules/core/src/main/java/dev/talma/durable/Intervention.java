@@ -172,8 +172,8 @@ public record Intervention(Action action, String type, String name, String by) {
   }
 
   /// {@return this change, without the check that would reject it} An erasure then also deletes the
-  /// undelivered messages from its actor. A fork then runs steps again with their old idempotency keys,
-  /// even if their data have changed.
+  /// undelivered messages from its actor. A fork then runs steps again with their old idempotency
+  /// keys, even if their data have changed. By default, the check applies.
   ///
   /// @throws IllegalStateException if this is no erasure and no fork
   public Intervention withOverride() {
@@ -187,7 +187,8 @@ public record Intervention(Action action, String type, String name, String by) {
     return changed.verb().of(type, by, changed.arguments().toArray(String[]::new));
   }
 
-  /// {@return this change, with a reason for the log and the [ActionLog]} It becomes a part of [#by()].
+  /// {@return this change, with a reason for the log and the [ActionLog]} It becomes a part of
+  /// [#by()]. By default, a change has no reason. A second call replaces the first.
   ///
   /// @param reason why the operator makes the change
   public Intervention withReason(String reason) {

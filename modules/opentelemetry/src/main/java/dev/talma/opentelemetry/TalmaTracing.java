@@ -66,8 +66,8 @@ public final class TalmaTracing implements Tracing {
     return new TalmaTracing(openTelemetry, Duration.ofMinutes(10), "traceId", "spanId");
   }
 
-  /// {@return a copy with other keys for the ids in SLF4J's MDC} The default keys are `traceId` and
-  /// `spanId`.
+  /// {@return a copy that sets the keys under which SLF4J's MDC has the ids of the trace and the
+  /// span} The default keys are `traceId` and `spanId`. A second call replaces the first.
   ///
   /// @param traceId the key of the trace's id
   /// @param spanId the key of the span's id
@@ -79,10 +79,11 @@ public final class TalmaTracing implements Tracing {
         Objects.requireNonNull(spanId, "spanId"));
   }
 
-  /// {@return a copy with another time limit; 10 minutes by default} When this time has passed
-  /// since an actor has handled the first message of a trace, further messages do not belong to the
-  /// trace. So an actor that sends messages to itself, or sets a timer again and again, does not
-  /// make a trace without an end. Each node measures the time for itself.
+  /// {@return a copy that limits how long a trace can grow} When this time has passed since an
+  /// actor has handled the first message of a trace, further messages do not belong to the trace.
+  /// So an actor that sends messages to itself, or sets a timer again and again, does not make a
+  /// trace without an end. Each node measures the time for itself. The default is 10 minutes. A
+  /// second call replaces the first.
   ///
   /// @param value a positive duration
   /// @throws IllegalArgumentException if the duration is not positive

@@ -149,7 +149,8 @@ public final class ChildSpec<M> {
 
   // --- changed copies
 
-  /// {@return this spec with another id}
+  /// {@return this spec with the id by which the supervisor knows the child} It replaces the id
+  /// with which the spec was made, so that one spec can serve several children.
   ///
   /// @param value the id, as for [#server(String, Supplier)]
   /// @throws IllegalArgumentException if the id is empty or too long
@@ -159,14 +160,17 @@ public final class ChildSpec<M> {
         value, childFactory, restart, shutdown, significant, backoff, initTimeout);
   }
 
-  /// {@return this spec with another type of restart}
+  /// {@return this spec with the rule for when the supervisor restarts the child} The default is
+  /// [RestartType#PERMANENT]. A second call replaces the first.
   ///
   /// @param value when the child is restarted
   public ChildSpec<M> withRestart(RestartType value) {
     return new ChildSpec<>(id, childFactory, value, shutdown, significant, backoff, initTimeout);
   }
 
-  /// {@return this spec with another way to stop the child}
+  /// {@return this spec with the way in which the supervisor stops the child} By default, a child
+  /// has 5 s to stop, and a child that is a supervisor has no limit. A second call replaces the
+  /// first.
   ///
   /// @param value how the supervisor stops the child
   public ChildSpec<M> withShutdown(Shutdown value) {
@@ -175,7 +179,8 @@ public final class ChildSpec<M> {
 
   /// {@return this spec, with the child declared as significant or as not significant} The end of a
   /// significant child may end its supervisor: see [AutoShutdown]. A permanent child cannot be
-  /// significant, because it is always restarted.
+  /// significant, because it is always restarted. The default is false. A second call replaces the
+  /// first.
   ///
   /// @param value whether the child is significant
   public ChildSpec<M> withSignificant(boolean value) {
@@ -183,7 +188,7 @@ public final class ChildSpec<M> {
   }
 
   /// {@return this spec with a back-off for this child} A child without its own back-off has the
-  /// back-off of the supervisor.
+  /// back-off of the supervisor. A second call replaces the first.
   ///
   /// @param value the wait before each restart
   public ChildSpec<M> withBackoff(Backoff value) {
@@ -194,7 +199,7 @@ public final class ChildSpec<M> {
   /// {@return this spec with a limit for the time that `init` may take} If `init` takes longer, the
   /// child is killed, and the start fails with a
   /// [TimeoutException][java.util.concurrent.TimeoutException]. By default, `init` may take any
-  /// time.
+  /// time. A second call replaces the first.
   ///
   /// @param value the time that `init` may take; positive. If the child is a supervisor, the time
   ///   includes the start of all its children
@@ -210,7 +215,9 @@ public final class ChildSpec<M> {
   }
 
   /// {@return this spec with a changed actor} For example, the actor can get a bounded mailbox. The
-  /// stop timeout of the actor has no effect, because the [Shutdown] of this spec replaces it.
+  /// stop timeout of the actor has no effect, because the [Shutdown] of this spec replaces it. By
+  /// default, the actor is unchanged. A second call adds its change, which gets the result of the
+  /// first.
   ///
   /// {@snippet :
   /// var orders =

@@ -26,8 +26,9 @@ public final class DynamicSupervisorSpec {
     this.backoff = backoff;
   }
 
-  /// {@return this spec with another limit for restarts} If more restarts are needed within the
-  /// window, the supervisor stops all its children and ends with the reason `shutdown`.
+  /// {@return this spec with a limit for the number of restarts within a time} If more restarts are
+  /// needed within the window, the supervisor stops all its children and ends with the reason
+  /// `shutdown`. The default is 1 restart in 5 s. A second call replaces the first.
   ///
   /// @param restarts how many restarts are allowed; with 0, the first crash ends the supervisor
   /// @param window the time in which the restarts are counted; positive
@@ -36,7 +37,8 @@ public final class DynamicSupervisorSpec {
     return new DynamicSupervisorSpec(new RestartLimit(restarts, window), maxChildren, backoff);
   }
 
-  /// {@return this spec with a limit for the number of children}
+  /// {@return this spec with a limit for the number of children} By default, there is no limit. A
+  /// second call replaces the first.
   ///
   /// @param value how many children there may be, including the children that wait for a restart
   /// @throws IllegalArgumentException if the number is negative
@@ -49,7 +51,8 @@ public final class DynamicSupervisorSpec {
   }
 
   /// {@return this spec with a wait before each restart} If a child has its own back-off, the
-  /// back-off of the supervisor has no effect on the child.
+  /// back-off of the supervisor has no effect on the child. By default, a restart does not wait. A
+  /// second call replaces the first.
   ///
   /// @param value the wait before each restart
   public DynamicSupervisorSpec withBackoff(Backoff value) {

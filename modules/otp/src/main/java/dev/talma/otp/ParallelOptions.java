@@ -38,7 +38,8 @@ public final class ParallelOptions {
   }
 
   /// {@return these options with a timeout for each item} An item that takes longer is cancelled,
-  /// and fails with a [TimeoutException][java.util.concurrent.TimeoutException].
+  /// and fails with a [TimeoutException][java.util.concurrent.TimeoutException]. By default, there
+  /// is no timeout. A second call replaces the first.
   ///
   /// @param value the longest time for one item; positive
   /// @throws IllegalArgumentException if the time is not positive
@@ -51,16 +52,17 @@ public final class ParallelOptions {
   }
 
   /// {@return these options without an order: the caller gets each result as soon as its task has
-  /// ended} So a slow item does not delay the results of later items.
+  /// ended} So a slow item does not delay the results of later items. By default, the results come
+  /// in the order of the items.
   public ParallelOptions withoutOrder() {
     return new ParallelOptions(limit, timeout, /* ordered= */ false, isReadByCaller);
   }
 
-  /// {@return these options with a choice of the thread that reads the items of a stream} By default,
-  /// the caller's thread reads them, so the iterator has the caller's transaction and thread-local
-  /// values. While that thread waits for an item, it hands out no result. A stream [without
-  /// order][#withoutOrder()] logs a warning if results wait for more than a second in this way, unless
-  /// this method was called.
+  /// {@return these options with a choice of the thread that reads the items of a stream} By
+  /// default, the caller's thread reads them, so the iterator has the caller's transaction and
+  /// thread-local values. While that thread waits for an item, it hands out no result. A stream
+  /// [without order][#withoutOrder()] logs a warning if results wait for more than a second in this
+  /// way, unless this method was called. A second call replaces the first.
   ///
   /// @param value false if the iterator may block for long, as a queue does, and works in any thread.
   ///   Another thread then waits for the items, and finished results do not wait for them

@@ -42,10 +42,11 @@ public final class SupervisorSpec {
         strategy, RestartLimit.DEFAULT, AutoShutdown.NEVER, Optional.empty(), List.of());
   }
 
-  /// {@return this spec with another limit for restarts} If more restarts are needed within the
-  /// window, the supervisor stops all its children and ends with the reason `shutdown`. The next
-  /// higher supervisor then decides whether to restart this supervisor. A restart counts until the
-  /// restarted child has run for longer than the window.
+  /// {@return this spec with a limit for the number of restarts within a time} If more restarts are
+  /// needed within the window, the supervisor stops all its children and ends with the reason
+  /// `shutdown`. The next higher supervisor then decides whether to restart this supervisor. A
+  /// restart counts until the restarted child has run for longer than the window. The default is 1
+  /// restart in 5 s. A second call replaces the first.
   ///
   /// @param restarts how many restarts are allowed; with 0, the first crash ends the supervisor
   /// @param window the time in which the restarts are counted; positive
@@ -56,7 +57,7 @@ public final class SupervisorSpec {
   }
 
   /// {@return this spec with an auto-shutdown: the supervisor ends when significant children have
-  /// ended}
+  /// ended} The default is [AutoShutdown#NEVER]. A second call replaces the first.
   ///
   /// @param value whether the supervisor ends after the end of its significant children
   public SupervisorSpec withAutoShutdown(AutoShutdown value) {
@@ -66,7 +67,8 @@ public final class SupervisorSpec {
   /// {@return this spec with a wait before each restart} If several children are restarted
   /// together, they stop at once, and start after the wait. The [limit for
   /// restarts][#withIntensity(int, Duration)] still applies. If a child has its own back-off, the
-  /// back-off of the supervisor has no effect on the child.
+  /// back-off of the supervisor has no effect on the child. By default, a restart does not wait. A
+  /// second call replaces the first.
   ///
   /// @param value the wait before each restart
   public SupervisorSpec withBackoff(Backoff value) {
@@ -74,7 +76,8 @@ public final class SupervisorSpec {
     return new SupervisorSpec(strategy, limit, autoShutdown, given, children);
   }
 
-  /// {@return this spec with one more child, which starts after all existing children}
+  /// {@return this spec with one more child, which starts after all existing children} By default,
+  /// a spec has no children. Each call adds one.
   ///
   /// @param child the child
   public SupervisorSpec withChild(ChildSpec<?> child) {
@@ -83,7 +86,8 @@ public final class SupervisorSpec {
     return withChildren(more);
   }
 
-  /// {@return this spec with these children, instead of the existing children}
+  /// {@return this spec with these children, instead of the existing children} By default, a spec
+  /// has no children.
   ///
   /// @param value the children, in the order in which they start
   public SupervisorSpec withChildren(List<ChildSpec<?>> value) {

@@ -111,7 +111,7 @@ public final class Rehearsal {
 
   /// {@return a copy that reads only a share of the rows} It reads runs of up to 100 rows, at even
   /// distances in the order of the names. It reads the first run of each type in each table, and
-  /// compares the classes of each type.
+  /// compares the classes of each type. A second call replaces the first.
   ///
   /// @param share from 0.001 to 1; the default is 1
   /// @throws IllegalArgumentException if the share is outside of this range
@@ -123,7 +123,8 @@ public final class Rehearsal {
     return new Rehearsal(dialect, settings, ignored, share);
   }
 
-  /// {@return a copy that skips the rows of some types, and the messages to them}
+  /// {@return a copy that skips the rows of some types, and the messages to them} By default, no
+  /// type is skipped. A second call replaces the earlier names, so pass all of them in one call.
   ///
   /// @param types the names of retired types, and of the types of other services in these tables
   public Rehearsal withIgnored(String... types) {

@@ -89,8 +89,9 @@ public final class Probe<M> {
     return probe;
   }
 
-  /// {@return the same probe with another patience} The old and the new probe object share the
-  /// received messages.
+  /// {@return a view of this probe that sets how long an expectation waits, in real time} The old
+  /// and the new probe object share the received messages. The default is the [patience of the
+  /// test][TestSettings#withPatience]. The old probe object keeps its patience.
   ///
   /// @param patience the longest wait of an expectation
   public Probe<M> withPatience(Duration patience) {

@@ -78,7 +78,8 @@ public final class Simulation {
     return new Simulation(1, 100, EnumSet.allOf(Fault.class), 5, 0, Duration.ofSeconds(30));
   }
 
-  /// {@return a copy that runs only one seed}
+  /// {@return a copy that runs only one seed} By default, the seeds 1 to 100 run. This call
+  /// replaces the seeds of earlier calls.
   ///
   /// @param seed the seed, for example from the message of a failure
   public Simulation withSeed(long seed) {
@@ -86,7 +87,7 @@ public final class Simulation {
   }
 
   /// {@return a copy that runs a number of seeds} They begin at 1, or at the seed of an earlier
-  /// call of [#withSeed].
+  /// call of [#withSeed]. The default is 100. A second call replaces the first.
   ///
   /// @param count positive
   public Simulation withSeeds(int count) {
@@ -94,7 +95,8 @@ public final class Simulation {
         firstSeed, positive(count, "number of seeds"), kinds, most, spacing, patience);
   }
 
-  /// {@return a copy without some kinds of faults}
+  /// {@return a copy without some kinds of faults} By default, all kinds occur. A second call
+  /// leaves out further kinds.
   ///
   /// @param faults the kinds to leave out
   public Simulation without(Fault... faults) {
@@ -103,7 +105,8 @@ public final class Simulation {
     return new Simulation(firstSeed, seeds, left, most, spacing, patience);
   }
 
-  /// {@return a copy with another number and density of faults, for a long load}
+  /// {@return a copy that sets how many faults a trial has at most, and how often they hit} Use it
+  /// for a long load. By default, a trial has at most 5 faults. A second call replaces the first.
   ///
   /// @param atMost the greatest number of faults in a trial; positive
   /// @param oneIn on average, a fault hits one of so many commits, requests and calls; positive. By
@@ -118,7 +121,8 @@ public final class Simulation {
         patience);
   }
 
-  /// {@return a copy with another limit for a trial that hangs}
+  /// {@return a copy that sets how long a trial may take before it fails as hanging} A second call
+  /// replaces the first.
   ///
   /// @param value the real time that one trial may take; 30 s by default. Pauses of the JVM do not
   ///   count

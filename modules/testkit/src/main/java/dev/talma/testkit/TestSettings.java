@@ -41,26 +41,31 @@ public record TestSettings(
         settings -> settings);
   }
 
-  /// {@return these settings with a new virtual clock}
+  /// {@return these settings with a new virtual clock, which moves only when the test moves it} By
+  /// default, a test uses the machine's clock. This call replaces an earlier clock.
   public TestSettings withVirtualTime() {
     return withTime(new VirtualTime());
   }
 
-  /// {@return as [#withVirtualTime()], with a clock that begins at a chosen date}
+  /// {@return these settings with a new [virtual clock][#withVirtualTime()] that begins at a chosen
+  /// date} By default, a test uses the machine's clock. This call replaces an earlier clock.
   ///
   /// @param start the instant at which the clock begins
   public TestSettings withVirtualTimeAt(Instant start) {
     return withTime(new VirtualTime(start));
   }
 
-  /// {@return these settings with a virtual clock} Several systems may share one clock.
+  /// {@return these settings with a virtual clock} Several systems may share one clock. By default,
+  /// a test uses the machine's clock. This call replaces an earlier clock.
   ///
   /// @param value the clock
   public TestSettings withTime(VirtualTime value) {
     return new TestSettings(Optional.of(value), patience, toleratesCrashes, system);
   }
 
-  /// {@return these settings with another patience}
+  /// {@return these settings with the time that an expectation waits before it fails} The default
+  /// is the system property `talma.patience`, or 3 s without that property. A second call replaces
+  /// the first.
   ///
   /// @param value the longest wait of an expectation, in real time
   public TestSettings withPatience(Duration value) {
@@ -74,7 +79,8 @@ public record TestSettings(
 
   /// {@return these settings, with a change to the settings of the actor system} If you call this
   /// method several times, all changes apply, in the order of the calls. The virtual clock of these
-  /// settings replaces a clock that such a change has set.
+  /// settings replaces a clock that such a change has set. By default, the settings of the system
+  /// are unchanged.
   ///
   /// @param change changes the settings of the system
   public TestSettings withSystem(UnaryOperator<SystemSettings> change) {

@@ -58,7 +58,8 @@ public final class Limit {
     return new Limit(LimitActor.type(name(), changed), changed, key, priority);
   }
 
-  /// {@return a copy that bounds how many run at once}
+  /// {@return a copy that limits how many steps or workflows run at once in the cluster} By
+  /// default, that number is unlimited. A second call replaces the first.
   ///
   /// @param count the greatest number; 0 lets nothing begin
   public Limit withMaxRunning(int count) {
@@ -67,7 +68,8 @@ public final class Limit {
             Optional.of(count), rules.runningPerKey(), rules.rate(), rules.ratePerKey()));
   }
 
-  /// {@return a copy that bounds how many run at once with the same [#key]}
+  /// {@return a copy that limits how many steps or workflows with the same [#key] run at once} By
+  /// default, that number is unlimited. A second call replaces the first.
   ///
   /// @param count the greatest number; 0 lets nothing begin
   public Limit withMaxRunningPerKey(int count) {
@@ -75,7 +77,8 @@ public final class Limit {
         new LimitRules(rules.running(), Optional.of(count), rules.rate(), rules.ratePerKey()));
   }
 
-  /// {@return a copy that bounds how many begin in a time}
+  /// {@return a copy that limits how many steps or workflows begin within a time, as a rate limit}
+  /// By default, that number is unlimited. A second call replaces the first.
   ///
   /// @param count the greatest number; positive
   /// @param time the length of the sliding window
@@ -88,7 +91,8 @@ public final class Limit {
             rules.ratePerKey()));
   }
 
-  /// {@return a copy that bounds how many begin in a time with the same [#key]}
+  /// {@return a copy that limits how many steps or workflows with the same [#key] begin within a
+  /// time} By default, that number is unlimited. A second call replaces the first.
   ///
   /// @param count the greatest number; positive
   /// @param time the length of the sliding window

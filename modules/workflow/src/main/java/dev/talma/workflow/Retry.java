@@ -45,14 +45,17 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
     return upTo(Integer.MAX_VALUE);
   }
 
-  /// {@return a copy with other delays}
+  /// {@return a copy that sets the waits between the attempts} In [#standard()], they double from 1
+  /// s to 1 minute. A second call replaces the first.
   ///
   /// @param value the waits between the attempts
   public Retry withDelays(Backoff value) {
     return new Retry(attempts, value, timeout);
   }
 
-  /// {@return a copy with another timeout for each attempt}
+  /// {@return a copy that sets how long one attempt may take} At the timeout, the thread is
+  /// interrupted, and the attempt has failed. In [#standard()], the timeout is 5 minutes. A second
+  /// call replaces the first.
   ///
   /// @param value a positive duration
   public Retry withTimeout(Duration value) {

@@ -55,7 +55,8 @@ public final class WorkflowQuery {
   }
 
   /// {@return a copy of this query that requires one more key} The store follows the index of the
-  /// first key, so name the rarest key first.
+  /// first key, so name the rarest key first. By default, a query requires no key. Each call adds
+  /// one.
   ///
   /// @param index an [index of the type][WorkflowType#withIndex]
   /// @param key the exact text; no character is a wildcard
@@ -65,7 +66,8 @@ public final class WorkflowQuery {
     return with(copy -> copy.keys = keys);
   }
 
-  /// {@return a copy of this query for the workflows in one of these phases}
+  /// {@return a copy of this query for the workflows in one of these phases} By default, a query
+  /// matches all phases.
   ///
   /// @param phases they replace those of an earlier call; none for all phases
   /// @throws IllegalArgumentException for [Phase#NOT_STARTED]
@@ -77,7 +79,8 @@ public final class WorkflowQuery {
     return with(copy -> copy.phases = selected);
   }
 
-  /// {@return a copy of this query for the workflows whose names begin with a string}
+  /// {@return a copy of this query for the workflows whose names begin with a string} By default, a
+  /// query matches all names. A second call replaces the first.
   ///
   /// @param prefix the exact text; no character is a wildcard
   public WorkflowQuery withNamePrefix(String prefix) {
@@ -85,8 +88,9 @@ public final class WorkflowQuery {
     return with(copy -> copy.prefix = prefix);
   }
 
-  /// {@return a copy of this query for the workflows that have started in a range of time} The query
-  /// also needs a [key][#withKey]. Starts and both bounds count in whole milliseconds.
+  /// {@return a copy of this query for the workflows that have started in a range of time} The
+  /// query also needs a [key][#withKey]. Starts and both bounds count in whole milliseconds. By
+  /// default, a query matches all times. A second call replaces the first.
   ///
   /// @param since inclusive; [Instant#MIN] for no bound
   /// @param before exclusive; [Instant#MAX] for no bound
@@ -100,7 +104,8 @@ public final class WorkflowQuery {
                     since.truncatedTo(ChronoUnit.MILLIS), before.truncatedTo(ChronoUnit.MILLIS)));
   }
 
-  /// {@return a copy of this query for the workflows whose last change is in a range of time}
+  /// {@return a copy of this query for the workflows whose last change is in a range of time} By
+  /// default, a query matches all times. A second call replaces the first.
   ///
   /// @param since inclusive; [Instant#MIN] for no bound
   /// @param before exclusive; [Instant#MAX] for no bound
@@ -118,7 +123,8 @@ public final class WorkflowQuery {
     }
   }
 
-  /// {@return a copy of this query with another size of the page} The default is 50.
+  /// {@return a copy of this query that sets how many workflows a page has at most} The default is
+  /// 50. A second call replaces the first.
   ///
   /// @param limit the greatest number of workflows
   /// @throws IllegalArgumentException if the limit is not positive
@@ -130,7 +136,8 @@ public final class WorkflowQuery {
   }
 
   /// {@return a copy of this query that continues after a page} A cursor is only a position, so it
-  /// cannot lift a condition of the query.
+  /// cannot lift a condition of the query. By default, a query returns the first page. A second
+  /// call replaces the first.
   ///
   /// @param cursor the [WorkflowPage#next()] of the same query; the empty string for the first page
   public WorkflowQuery withCursor(String cursor) {
