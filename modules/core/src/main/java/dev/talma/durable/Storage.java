@@ -85,7 +85,7 @@ public interface Storage {
 
   /// {@return when the system was created, by its own clock}
   default Instant openedAt() {
-    throw new UnsupportedOperationException(getClass().getName() + " was not made by Talma");
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement openedAt");
   }
 
   /// {@return the message of a stored reminder} A calendar reminder has its schedule in the text.
@@ -94,6 +94,6 @@ public interface Storage {
   /// @param text see [StoredTimer#message()]
   /// @throws UnreadableStateException if the message or its schedule cannot be read
   default Object readReminder(String type, String text) {
-    throw new UnsupportedOperationException(getClass().getName() + " was not made by Talma");
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement readReminder");
   }
 }

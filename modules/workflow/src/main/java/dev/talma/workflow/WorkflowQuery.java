@@ -119,7 +119,7 @@ public final class WorkflowQuery {
     if (!Objects.requireNonNull(since, "since")
         .isBefore(Objects.requireNonNull(before, "before"))) {
       throw new IllegalArgumentException(
-          "No time is since %s and before %s".formatted(since, before));
+          "The time range is empty: %s is not before %s".formatted(since, before));
     }
   }
 

@@ -315,7 +315,7 @@ class ProblemsTest {
     List<String> texts = new ArrayList<>();
     refused.forEach(call -> texts.add(assertThrows(RuntimeException.class, call).getMessage()));
     texts.forEach(text -> assertTrue(text.contains("47\\n11"), text));
-    awaitLine("crashed");
+    awaitLine("is stuck: ");
     texts.addAll(log.messages());
     texts.forEach(text -> assertTrue(text.chars().noneMatch(Character::isISOControl), text));
   }

@@ -129,15 +129,15 @@ class LoggerTest extends WorkflowTestBase {
     await(job("bolt/1").start("bolt"), Phase.WAITING, "Note");
     crashAndRestart();
     job("bolt/1").deliver("id", new Note("go"));
-    advanceUntil("the bug is logged", () -> !talma.all("job:bolt/1 crashed").isEmpty());
+    advanceUntil("the bug is logged", () -> !talma.all("job:bolt/1 is stuck: ").isEmpty());
     await(job("bolt/1"), Phase.STUCK, "");
     job("bolt/1").abandon();
 
     assertContext(own, "at the start");
     assertContext(own, "in the function");
     assertContext(own, "in a step");
-    assertContext(talma, "job:bolt/1 has failed");
-    assertContext(talma, "job:bolt/1 crashed");
+    assertContext(talma, "job:bolt/1 failed; retrying");
+    assertContext(talma, "job:bolt/1 is stuck: ");
     assertEquals(List.of(), talma.all("-run-"));
   }
 

@@ -8,6 +8,7 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.ActorCell;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.plumbing.SafeToString;
+import dev.talma.spi.PlainText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +16,11 @@ import org.slf4j.LoggerFactory;
 /// The log lines about the crash of an actor, and about what that crash costs.
 public final class CrashLog {
   private static final int MAX_CAUSES = 10;
+
+  /// The actor that runs a workflow's function crashes with this exception, whose message says more
+  /// than the crash does. The module of workflows depends on this one, so only the name is known here.
+  private static final String STUCK_WORKFLOW = "dev.talma.workflow.WorkflowStuckException";
+
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
   private CrashLog() {}
@@ -40,7 +46,9 @@ public final class CrashLog {
         () -> {
           try {
             Throwable last = endOfLongChain(cause);
-            if (last == null) {
+            if (cause.getClass().getName().equals(STUCK_WORKFLOW)) {
+              LOG.error("{}", PlainText.of(cause.getMessage()), last == null ? cause : last);
+            } else if (last == null) {
               LOG.error("{} crashed {}", cell, when, cause);
             } else {
               String text = SafeToString.of(cause);

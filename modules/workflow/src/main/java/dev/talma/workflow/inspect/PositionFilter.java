@@ -25,7 +25,7 @@ public record PositionFilter(
   public PositionFilter {
     if (since.isPresent() && before.isPresent() && !since.get().isBefore(before.get())) {
       throw new IllegalArgumentException(
-          "No time is since %s and before %s".formatted(since.get(), before.get()));
+          "The time range is empty: %s is not before %s".formatted(since.get(), before.get()));
     }
   }
 

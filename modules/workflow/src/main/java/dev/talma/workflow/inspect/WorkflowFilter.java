@@ -88,7 +88,7 @@ public record WorkflowFilter(
     }
     if (since.isPresent() && before.isPresent() && !since.get().isBefore(before.get())) {
       throw new IllegalArgumentException(
-          "No time is since %s and before %s".formatted(since.get(), before.get()));
+          "The time range is empty: %s is not before %s".formatted(since.get(), before.get()));
     }
   }
 

@@ -363,7 +363,7 @@ class FindWorkflowsTest extends DataTestBase {
     assertRejected("cursor", () -> sales.find(system(), ALL.withCursor("page 2")));
     assertRejected("withIndex", () -> names(ALL.withKey(Order.STATUS, "open")));
     assertRejected("needs a key", () -> names(ALL.withStarted(Instant.EPOCH, Instant.MAX)));
-    assertRejected("No time", () -> ALL.withChanged(Instant.MAX, Instant.MIN));
+    assertRejected("The time range is empty", () -> ALL.withChanged(Instant.MAX, Instant.MIN));
     assertRejected("at least 1", () -> ALL.withLimit(0));
     assertRejected("already", () -> sales.withIndex(TENANT));
     assertRejected("[tenat]", () -> namesForTools("tenat=acme"));

@@ -153,7 +153,7 @@ final class TcpSession implements Session, FrameSink {
               + peer.node()
               + ": the limit of the two nodes is "
               + limit
-              + ". Send less at once, or raise the limit on both");
+              + ". Send less at once");
     }
     if (!open.get()) {
       return Offer.CLOSED;

@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.internal.decide.KeyLife;
 import dev.talma.workflow.internal.decide.RetryRule;
@@ -7,6 +8,7 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.StepRules;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,10 +29,11 @@ record AttemptLog(CallRecorder calls, Call call, RetryRule rule, StepRules<?> op
     if (!rule.isStuck(after)) {
       Cause cause = cause(thrown, LOG.isWarnEnabled());
       LOG.warn(
-          "An attempt of the {} of the workflow {} has failed; {}{}",
+          "Attempt {} of the {} of the workflow {} failed; {}{}",
+          before.attempts() + 1,
           call,
           calls.self,
-          rule.isExhausted(after) ? "it was the last one" : "it is tried again",
+          next(after),
           cause.text,
           cause.trace);
     } else if (after.waitsForHelp()) {
@@ -56,6 +59,19 @@ record AttemptLog(CallRecorder calls, Call call, RetryRule rule, StepRules<?> op
           cause.text,
           cause.trace);
     }
+  }
+
+  /// {@return what follows a failed attempt of a call that is not stuck}
+  private String next(Pending after) {
+    if (rule.isExhausted(after)) {
+      return "it was the last one";
+    }
+    return after
+        .until()
+        .map(time -> Duration.between(calls.time.now(), time))
+        .filter(Duration::isPositive)
+        .map(delay -> "retrying in " + SafeToString.of(delay))
+        .orElse("retrying");
   }
 
   /// An exception in the log: either a text at the end of the line, or a stack trace.
