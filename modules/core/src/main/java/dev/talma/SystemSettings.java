@@ -108,9 +108,10 @@ public final class SystemSettings {
   }
 
   /// {@return these settings with the time that a shutdown waits for the actors, before it kills
-  /// the remaining ones} This timeout also covers the wait for running steps of workflows, and for
-  /// running jobs. Without this call, steps first get the stop timeout of their type, and jobs get
-  /// their stop timeout, but at most 10 s. The default is 10 s. A second call replaces the first.
+  /// the remaining ones} The default is 10 s. A timeout that you set also covers the wait for
+  /// running steps of workflows, and for running jobs. Without this call, steps first get the stop
+  /// timeout of their type, and jobs get their stop timeout, but at most 10 s. A second call
+  /// replaces the first.
   ///
   /// @param value a positive duration
   public SystemSettings withShutdownTimeout(Duration value) {
@@ -186,7 +187,7 @@ public final class SystemSettings {
 
   /// {@return these settings with the time for which the store remembers the ids of
   /// [askOnce][ActorRef#askOnce(String, Request)]} If a request is repeated after this time, the
-  /// actor handles it again. So choose a time that is longer than any client retries. The default
+  /// actor handles it again. So choose a time that outlasts the retries of all clients. The default
   /// is 30 days. A second call replaces the first.
   ///
   /// @param value a positive duration, the same for all systems that share a database

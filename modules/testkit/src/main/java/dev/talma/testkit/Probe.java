@@ -91,7 +91,7 @@ public final class Probe<M> {
 
   /// {@return a view of this probe that sets how long an expectation waits, in real time} The old
   /// and the new probe object share the received messages. The default is the [patience of the
-  /// test][TestSettings#withPatience]. The old probe object keeps its patience.
+  /// test][TestSettings#withPatience]. A second call replaces the first.
   ///
   /// @param patience the longest wait of an expectation
   public Probe<M> withPatience(Duration patience) {
