@@ -94,6 +94,7 @@ public interface Storage {
   /// @param text see [StoredTimer#message()]
   /// @throws UnreadableStateException if the message or its schedule cannot be read
   default Object readReminder(String type, String text) {
-    throw new UnsupportedOperationException(getClass().getName() + " does not implement readReminder");
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement readReminder");
   }
 }

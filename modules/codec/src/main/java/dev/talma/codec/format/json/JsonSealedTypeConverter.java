@@ -66,7 +66,9 @@ final class JsonSealedTypeConverter implements ValueToJsonConverter {
         to.out.writeString(ValueToJsonConverters.nameOf(constants, value));
         to.out.writeEndObject();
       }
-      case null -> throw new ClassCastException(type.getName() + " is not a permitted subtype of " + union.name);
+      case null ->
+          throw new ClassCastException(
+              type.getName() + " is not a permitted subtype of " + union.name);
     }
   }
 
