@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Bounds how many steps or workflows run at once, and how many begin in a time, in the whole
-/// cluster. Give [#actors()] to `withTypes`, and the limit to [StepOptions#withLimit] or
+/// cluster. Register [#actors()] in `withTypes`, and pass the limit to [StepOptions#withLimit] or
 /// [WorkflowType#withLimit].
 ///
 /// The bounds of the limit in `withTypes` count. If a step or a workflow has the same limit with a
@@ -58,7 +58,8 @@ public final class Limit {
     return new Limit(LimitActor.type(name(), changed), changed, key, priority);
   }
 
-  /// {@return a copy that bounds how many run at once}
+  /// {@return a copy that limits how many steps or workflows run at once in the cluster} By
+  /// default, that number is unlimited. A second call replaces the first.
   ///
   /// @param count the greatest number; 0 lets nothing begin
   public Limit withMaxRunning(int count) {
@@ -67,7 +68,8 @@ public final class Limit {
             Optional.of(count), rules.runningPerKey(), rules.rate(), rules.ratePerKey()));
   }
 
-  /// {@return a copy that bounds how many run at once with the same [#key]}
+  /// {@return a copy that limits how many steps or workflows with the same [#key] run at once} By
+  /// default, that number is unlimited. A second call replaces the first.
   ///
   /// @param count the greatest number; 0 lets nothing begin
   public Limit withMaxRunningPerKey(int count) {
@@ -75,7 +77,8 @@ public final class Limit {
         new LimitRules(rules.running(), Optional.of(count), rules.rate(), rules.ratePerKey()));
   }
 
-  /// {@return a copy that bounds how many begin in a time}
+  /// {@return a copy that limits how many steps or workflows begin within a time, as a rate limit}
+  /// By default, that number is unlimited. A second call replaces the first.
   ///
   /// @param count the greatest number; positive
   /// @param time the length of the sliding window
@@ -88,7 +91,8 @@ public final class Limit {
             rules.ratePerKey()));
   }
 
-  /// {@return a copy that bounds how many begin in a time with the same [#key]}
+  /// {@return a copy that limits how many steps or workflows with the same [#key] begin within a
+  /// time} By default, that number is unlimited. A second call replaces the first.
   ///
   /// @param count the greatest number; positive
   /// @param time the length of the sliding window
@@ -120,8 +124,8 @@ public final class Limit {
     return actors.name();
   }
 
-  /// {@return the type of the actor that grants the permits, for `withTypes`} It has the bounds of
-  /// this object.
+  /// {@return the type of the actor that grants the permits} Pass the result to `withTypes` to
+  /// register this limit with its current settings.
   public ActorType<?> actors() {
     return actors;
   }
