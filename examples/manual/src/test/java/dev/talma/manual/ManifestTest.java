@@ -26,8 +26,8 @@ class ManifestTest {
   }
 
   @Test
-  void manualShowsTheWholeFile() throws IOException {
-    assertTrue(Files.readString(Path.of("../../docs/manual/production.md")).contains(text));
+  void referenceShowsTheWholeFile() throws IOException {
+    assertTrue(Files.readString(Path.of("../../docs/reference/deploys.md")).contains(text));
   }
 
   @ParameterizedTest

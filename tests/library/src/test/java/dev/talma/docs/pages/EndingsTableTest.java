@@ -68,7 +68,7 @@ class EndingsTableTest {
   private final MemoryStore store = new MemoryStore();
 
   static List<Arguments> cases() throws IOException {
-    String page = Files.readString(Path.of("../../docs/manual/supervision.md"));
+    String page = Files.readString(Path.of("../../docs/reference/actors.md"));
     List<String> rows =
         page.substring(page.indexOf("| ending |"))
             .lines()

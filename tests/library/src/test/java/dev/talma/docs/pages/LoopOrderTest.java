@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the sorted loop of `docs/manual/workflows.md`, and the repair of `docs/reference/deploys.md`.
+/// Runs the sorted loop and the repair of `docs/reference/deploys.md`.
 /// A reversed loop stands for the order of a `HashMap` in another JVM.
 class LoopOrderTest {
   enum Warehouse {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteDataSource;
 
-/// Runs the two projections of `docs/manual/data.md` that fill one table.
+/// Runs the two projections of `docs/reference/data.md` that fill one table.
 class SharedTableTest {
   record Write(String text) implements Request<Write, Done> {}
 

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/// Runs the waiting list of `docs/manual/asks.md`.
+/// Runs the waiting list of `docs/reference/actors.md`.
 class WaitingListTest {
   sealed interface Licence {
     record Borrow(UUID id) implements Licence, Request<Licence, Done> {}
