@@ -33,12 +33,7 @@ final class Main {
                     .withPostgres(pool) // keeps the members
                     .withSystem(s -> s.withStore(Stores.postgres(pool))) // keeps the states
                     .withTypes(
-                        Show.TYPE,
-                        Points.TYPE,
-                        Lobby.TYPE,
-                        Countdown.TYPE,
-                        purchases.actors(),
-                        sales.actors()));
+                        Show.TYPE, Points.TYPE, Lobby.TYPE, purchases.actors(), sales.actors()));
     Runnable shutdown =
         () -> {
           web.stop(5); // takes no more requests, and gives the open ones 5 s

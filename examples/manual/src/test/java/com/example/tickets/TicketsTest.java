@@ -9,6 +9,7 @@ import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Simulation;
 import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
+import dev.talma.testkit.TestWorkflows;
 import dev.talma.testkit.Trial;
 import dev.talma.testkit.junit.TalmaExtension;
 import dev.talma.workflow.WorkflowType;
@@ -29,6 +30,16 @@ class TicketsTest {
     assertEquals(99, show.ask(new Show.Free()));
     system.advanceThrough(Duration.ofMinutes(15));
     assertEquals(100, show.ask(new Show.Free()));
+  }
+
+  @Test
+  void customerPaysOnceDespiteCrashes(TestSystem system) {
+    FakeBank bank = new FakeBank();
+    WorkflowType<Purchase, Done> purchases = TestWorkflows.crashing(Purchase.type(bank));
+    system.actor(Show.TYPE, "hamlet").askOnce("hold-1", new Show.Hold("1", "ada"));
+    Purchase input = new Purchase("hamlet", "1");
+    TestWorkflows.finish(system, purchases.on(system, "hamlet/1").start(input));
+    assertEquals(List.of(true), List.copyOf(bank.isPaid.values()));
   }
 
   @Test

@@ -21,10 +21,17 @@ class OnePageTest {
   private final String page = DocumentationTest.read(MANUAL.resolve("one-page.md"));
 
   @Test
-  void pageHasAtMost6000WordsAndNoInferredVariables() {
+  void pageHasAtMost4200WordsAndNoInferredVariables() {
     int words = page.split("\\s+").length;
-    assertTrue(words <= 6_000, words + " words");
+    assertTrue(words <= 4_200, words + " words");
     assertFalse(Pattern.compile("\\bvar\\b").matcher(page).find());
+  }
+
+  @Test
+  void pageHasAtMostSixWorstMistakes() {
+    String list = page.substring(page.indexOf("## The worst mistakes")).split("\n## ", -1)[0];
+    long mistakes = Pattern.compile("(?m)^(\\d+\\.|-) ").matcher(list).results().count();
+    assertTrue(mistakes >= 1 && mistakes <= 6, mistakes + " mistakes");
   }
 
   @Test
