@@ -56,6 +56,7 @@ const PARTS = {
   },
   Reference: {
     Overview: 'docs/reference/README.md',
+    'All pages': 'docs/contents.md',
     Artifacts: 'docs/reference/artifacts.md',
     Examples: 'docs/reference/examples.md',
     Glossary: 'docs/reference/glossary.md',
