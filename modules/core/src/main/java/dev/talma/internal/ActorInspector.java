@@ -270,6 +270,11 @@ public final class ActorInspector {
     }
 
     @Override
+    public boolean hasInternalType() {
+      return TelemetrySlowMessages.isInternal(type());
+    }
+
+    @Override
     public boolean isAtTalmasOwnWork() {
       return ActorInspector.isAtTalmasOwnWork(cell);
     }

@@ -84,6 +84,9 @@ public interface LiveActor extends ActorInspection {
   /// {@return for how long the actor has been in its message; zero if the system has no metrics}
   Duration timeInMessage();
 
+  /// Whether the type of the actor is an internal class of Talma.
+  boolean hasInternalType();
+
   /// Whether the actor or its current message belongs to Talma, such as the runner of a workflow's step.
   boolean isAtTalmasOwnWork();
 

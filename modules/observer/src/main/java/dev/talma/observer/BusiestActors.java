@@ -157,7 +157,7 @@ final class BusiestActors implements AutoCloseable {
   private static boolean isCandidate(LiveActor actor) {
     return actor.state() != State.STOPPED
         && !ActorTree.isHidden(actor)
-        && !actor.type().startsWith("dev.talma.workflow.internal.");
+        && !actor.hasInternalType();
   }
 
   @Override

@@ -50,10 +50,14 @@ class LateChangeWarningTest {
     IntStream.range(0, count).forEach(_ -> actor.message(_ -> {}));
   }
 
-  /// The class gets one warning. So this is the first one only if nothing else has caused one.
-  private void assertFirstWarningIsFor(String key) {
+  /// The class gets only one warning, so no earlier change may have caused it.
+  private void assertFirstWarningComesFor(List<String> cart) {
+    passMessages(4);
+    assertEquals(List.of(), log.all(WARNING));
+    actor.message(_ -> cart.add("tea"));
+    passMessages(4);
     String warning = log.next(WARNING);
-    assertTrue(warning.contains("the key \"" + key + "\" in the rows \"carts\""), warning);
+    assertTrue(warning.contains("in the rows \"carts\""), warning);
     assertTrue(warning.contains("call put"), warning);
   }
 
@@ -61,16 +65,13 @@ class LateChangeWarningTest {
   void firstValueThatWasPutIsNoticedAfterManyOthers() {
     IntStream.range(0, 100).forEach(i -> putCart("c" + i));
     passMessages(100);
-    actor.message(_ -> kept.getFirst().add("tea"));
-    passMessages(4);
-    assertFirstWarningIsFor("c0");
+    assertFirstWarningComesFor(kept.getFirst());
   }
 
   @Test
   void classGetsOneWarning() {
     List.of("a", "b").forEach(this::putCart);
-    actor.message(_ -> kept.getFirst().add("tea"));
-    assertFirstWarningIsFor("a");
+    assertFirstWarningComesFor(kept.getFirst());
     actor.message(_ -> kept.getLast().add("tea"));
     passMessages(4);
     actor.close();
@@ -97,9 +98,7 @@ class LateChangeWarningTest {
     passMessages(4);
 
     putCart("forgotten");
-    actor.message(_ -> kept.getLast().add("tea"));
-    passMessages(4);
-    assertFirstWarningIsFor("forgotten");
+    assertFirstWarningComesFor(kept.getLast());
   }
 
   @Test

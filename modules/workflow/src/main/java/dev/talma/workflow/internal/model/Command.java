@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.model;
 
+import dev.talma.plumbing.InternalCommand;
 import dev.talma.AskException;
 import dev.talma.Done;
 import dev.talma.Request;

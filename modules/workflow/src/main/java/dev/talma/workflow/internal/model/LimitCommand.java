@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.model;
 
+import dev.talma.plumbing.InternalCommand;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
