@@ -155,9 +155,7 @@ final class BusiestActors implements AutoCloseable {
 
   /// The runner of a workflow's step waits by design, and has its own report.
   private static boolean isCandidate(LiveActor actor) {
-    return actor.state() != State.STOPPED
-        && !ActorTree.isHidden(actor)
-        && !actor.hasInternalType();
+    return actor.state() != State.STOPPED && !ActorTree.isHidden(actor) && !actor.hasInternalType();
   }
 
   @Override

@@ -1,11 +1,5 @@
 package dev.talma.spring;
 
-import java.util.List;
-import java.time.Instant;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
 import dev.talma.admin.Release;
 import dev.talma.durable.Store;
 import dev.talma.plumbing.ConfiguredPath;
@@ -14,11 +8,17 @@ import dev.talma.spring.TalmaProperties.StoreProperties;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -56,7 +56,8 @@ class StoreConfiguration {
 
   /// Customizers of the application run earlier, so they can set another store.
   @Bean
-  SystemSettingsCustomizer talmaStoreCustomizer(TalmaProperties properties, BeanFactory beans, ApplicationContext context) {
+  SystemSettingsCustomizer talmaStoreCustomizer(
+      TalmaProperties properties, BeanFactory beans, ApplicationContext context) {
     Instant startup = Instant.ofEpochMilli(context.getStartupDate() + 1);
     return settings ->
         settings.store().isPresent()
@@ -65,7 +66,8 @@ class StoreConfiguration {
   }
 
   /// {@return a new store; empty if the application has no database}
-  private static Optional<Store> open(StoreProperties properties, BeanFactory beans, Instant startup) {
+  private static Optional<Store> open(
+      StoreProperties properties, BeanFactory beans, Instant startup) {
     Release.logOnce(); // the store opens before its system, and may log
     if (properties.inMemory()) {
       LoggerFactory.getLogger("dev.talma.spring")

@@ -394,7 +394,7 @@ class JacksonTest {
   }
 
   @Test
-  @Tag("V-24")
+  @Tag("V-25")
   void failureNamesTheFieldAndTheProgramsExceptionButNoValueAndNoKey() {
     for (String value : List.of("\"hunter2\"", "[\"hunter2\"]", "1.5", "20000000000")) {
       String failure = failureOf("{\"pins\": {\"hunter2\": " + value + "}}");

@@ -169,7 +169,7 @@ class PayloadsStayPrivateTest {
   }
 
   @Test
-  @Tag("V-24")
+  @Tag("V-25")
   @Tag("V-18")
   void failuresOfServersAndSupervisors() {
     var logIn = new LogIn(Wish.SAVE);
@@ -206,7 +206,7 @@ class PayloadsStayPrivateTest {
   }
 
   @Test
-  @Tag("V-24")
+  @Tag("V-25")
   void failuresOfADurableActor() {
     try (ActorSystem system = open(DURABLE)) {
       ActorRef<LogIn> user = system.actor(DURABLE, NAME);
@@ -222,7 +222,7 @@ class PayloadsStayPrivateTest {
 
   /// In the stored JSON, a backtick stands for a double quote.
   @ParameterizedTest
-  @Tag("V-24")
+  @Tag("V-25")
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -249,7 +249,7 @@ class PayloadsStayPrivateTest {
   }
 
   @Test
-  @Tag("V-24")
+  @Tag("V-25")
   void failuresOfAWorkflow() throws SQLException {
     var signUps =
         WorkflowType.resilient(
@@ -289,7 +289,7 @@ class PayloadsStayPrivateTest {
   }
 
   @Test
-  @Tag("V-24")
+  @Tag("V-25")
   void failuresBetweenTwoNodes() {
     try (var cluster =
         DevelopmentCluster.start(2, c -> c.withTypes(IN_MEMORY).withSystem(outputs::watch))) {

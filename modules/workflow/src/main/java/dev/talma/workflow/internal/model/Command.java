@@ -1,12 +1,12 @@
 package dev.talma.workflow.internal.model;
 
-import dev.talma.plumbing.InternalCommand;
 import dev.talma.AskException;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.codec.Removed;
 import dev.talma.jdbc.Pinned;
+import dev.talma.plumbing.InternalCommand;
 import dev.talma.plumbing.Life;
 import dev.talma.plumbing.Poll;
 import dev.talma.plumbing.RetriedCaller;
@@ -20,7 +20,7 @@ import java.util.Set;
 
 /// The messages of a `WorkflowActor`. They are stored, and go to other nodes, so their names must stay.
 @KnownAs("dev.talma.workflow.Command")
-public sealed interface Command extends Pinned {
+public sealed interface Command extends Pinned, InternalCommand {
 
   /// The reply to a request for a change.
   ///

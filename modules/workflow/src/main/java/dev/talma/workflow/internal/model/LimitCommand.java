@@ -1,10 +1,10 @@
 package dev.talma.workflow.internal.model;
 
-import dev.talma.plumbing.InternalCommand;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.jdbc.Pinned;
+import dev.talma.plumbing.InternalCommand;
 import dev.talma.workflow.Limit;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /// The messages of a `LimitActor`. They are stored, and go to other nodes, so their names must
 /// stay.
 @KnownAs("dev.talma.workflow.LimitCommand")
-public sealed interface LimitCommand extends Pinned {
+public sealed interface LimitCommand extends Pinned, InternalCommand {
   /// Stands for a step or a workflow that wants a permit.
   ///
   /// @param id the key of the step, or the id of the workflow
