@@ -167,8 +167,14 @@ public final class TelemetryHungActors {
   private static String placeIn(StackTraceElement[] stack) {
     List<StackTraceElement> lines =
         Stream.of(stack).filter(it -> !LIBRARY.matcher(it.getClassName()).lookingAt()).toList();
-    return lines.isEmpty()
-        ? ""
-        : ", at " + lines.getFirst() + (lines.size() == 1 ? "" : ", below " + lines.getLast());
+    if (lines.isEmpty()) {
+      return "";
+    }
+    StackTraceElement inner = lines.getFirst();
+    StackTraceElement outer = lines.getLast(); // may be the compiler's bridge to the same method
+    boolean isSame =
+        inner.getClassName().equals(outer.getClassName())
+            && inner.getMethodName().equals(outer.getMethodName());
+    return ", at " + inner + (isSame ? "" : ", below " + outer);
   }
 }

@@ -29,7 +29,7 @@ public final class TableRights {
       """
       with listed as (select to_regclass(name)::oid from unnest(string_to_array('%s', ' ')) as name)
         select distinct c.oid::regclass::text as relation, coalesce(r.rolname, 'public')::text as holder,
-          pg_has_role(c.relowner, 'usage') as is_owned
+          pg_has_role(c.relowner, 'usage') and a.grantor = c.relowner as is_owned
         from (select * from listed union select objid from pg_depend
             where classid = 'pg_class'::regclass and refclassid = classid
               and refobjid in (select * from listed)) as own (id)
@@ -63,7 +63,7 @@ public final class TableRights {
   private TableRights() {}
 
   /// Revokes these rights. If there are none, the method only reads. A role that does not own the tables
-  /// cannot revoke anything, and logs what their owner has to do.
+  /// cannot revoke anything, and an owner can revoke only its own grants. The method logs such rights.
   ///
   /// @param connection leads to PostgreSQL
   /// @throws SQLException if the database fails
@@ -85,7 +85,7 @@ public final class TableRights {
     }
     if (!foreign.isEmpty()) {
       LOG.warn(
-          "Talma's tables are open to {}, and this role does not own them. Grant your program's role its own rights. Then, as their owner, run: revoke all on {} from {}",
+          "Talma's tables are open to {}, and this role cannot revoke that. Grant your program's role its own rights. Then, as the role that has granted them, usually the owner, run: revoke all on {} from {}",
           holders,
           String.join(", ", foreign),
           String.join(", ", holders));

@@ -23,6 +23,9 @@ public final class PrivateFile {
   /// @param file the file
   /// @throws IOException if the file cannot be created
   public static synchronized boolean create(Path file) throws IOException {
+    if (Files.isSymbolicLink(file) && Files.notExists(file)) { // such as a link to a new volume
+      return create(file.resolveSibling(Files.readSymbolicLink(file)));
+    }
     try {
       Path _ =
           hasModes(file)

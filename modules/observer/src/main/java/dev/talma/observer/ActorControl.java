@@ -5,6 +5,8 @@ import dev.talma.ActorSystem;
 import dev.talma.Restart;
 import dev.talma.Supervision;
 import dev.talma.observation.ActorInspection.Handled;
+import dev.talma.observation.ActorSnapshot.State;
+import dev.talma.observation.ActorSnapshot.Style;
 import dev.talma.plumbing.LiveActor;
 import dev.talma.spi.PlainText;
 import java.util.Collections;
@@ -77,19 +79,29 @@ final class ActorControl {
 
   private static String afterCrash(LiveActor actor, String all) {
     Supervision supervision = actor.supervision();
+    boolean isLoop = actor.style() == Style.LOOP;
+    boolean isStopping = actor.state() == State.STOPPING;
     if (supervision == Supervision.resume()) {
-      return lost("0") + " The actor continues with its next message.";
+      return lost("0")
+          + (isStopping
+              ? " The actor handles them, and then ends, because it has been asked to stop."
+              : " The actor continues with its next message.");
+    }
+    if (isStopping) {
+      return lost(isLoop || supervision instanceof Supervision.ByCause ? "up to " + all : all)
+          + " The actor has been asked to stop, so no restart follows. "
+          + afterEnd(actor);
     }
     if (supervision instanceof Restart) {
       return lost("0")
-          + " The actor comes back, because its supervision restarts it. If it has reached its limit of restarts, it ends instead, and the loss is %s."
-              .formatted(all);
+          + " The actor comes back, because its supervision restarts it. If it has reached its limit of restarts%s, it ends instead, and the loss is %s."
+              .formatted(isLoop ? ", or if its loop catches the interrupt and returns" : "", all);
     }
     if (supervision instanceof Supervision.ByCause) {
       return lost("up to " + all)
           + " Its supervision decides by the exception whether the actor comes back, and keeps them.";
     }
-    return lost(all)
+    return lost(isLoop ? "up to " + all : all) // a loop can call ctx.resume
         + (supervision == Supervision.escalate()
             ? " The actor ends, and its supervision escalates the crash to its owner. "
             : " The actor ends, because it has no supervision that restarts it. ")

@@ -151,6 +151,8 @@ record ActorsSnapshot(
       long age = Math.max(seen, actor.timeInMessage().toNanos());
       Optional<Object> oldest = actor.oldestWaiting();
       boolean staysOldest = was != null && oldest.equals(was.oldest) && (was.isSkipping || !isSame);
+      // A loop that searches its mailbox is neither idle, nor in a message.
+      boolean keepsSkipping = was != null && staysOldest && (handled.isPresent() || was.isSkipping);
       return new Busy(
           actor,
           handled,
@@ -162,7 +164,7 @@ record ActorsSnapshot(
           oldest,
           actor.style() == Style.LOOP
               && oldest.isPresent()
-              && (state == State.IDLE || (handled.isPresent() && staysOldest)));
+              && (state == State.IDLE || keepsSkipping));
     }
 
     private int growth(@Nullable Busy was, int messages) {

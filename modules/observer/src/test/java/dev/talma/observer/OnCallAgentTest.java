@@ -291,5 +291,10 @@ class OnCallAgentTest {
         withTwoWaiting(
             system.spawn(hanging.supervised(Supervision.byCause(_ -> Supervision.stop()))));
     assertSays(byCause.interrupt(), "would be lost: up to 2.");
+
+    ActorRef<String> stopping = system.spawn(hanging.supervised(Restart.always()));
+    var _ = withTwoWaiting(stopping);
+    stopping.stop();
+    assertSays(effects(stopping).interrupt(), "would be lost: 2.", "no restart follows");
   }
 }

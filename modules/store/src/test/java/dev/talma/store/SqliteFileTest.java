@@ -83,6 +83,14 @@ class SqliteFileTest {
   }
 
   @Test
+  @Tag("DA-31")
+  void newFileBehindASymbolicLinkIsPrivate() throws IOException {
+    Files.createSymbolicLink(folder.resolve("shop.db"), Path.of("volume.db"));
+    assertEquals("nowhere", move("shop.db", "Mill Lane"));
+    assertEquals("rw-------", mode("volume.db"));
+  }
+
+  @Test
   @Tag("DA-32")
   void erasureLeavesNoVersionOfAStateInTheFiles() throws IOException {
     try (ActorSystem system = open("shop.db")) {

@@ -1,6 +1,7 @@
 package dev.talma.docs.pages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorType;
@@ -161,6 +162,9 @@ class StagesInEachPlaceTest {
       assertEquals(
           Set.of("states", "rows", "reminders", "messages", "replies", "events", "open workflows"),
           breaks(file, four));
+
+      String report = Rehearsal.of(file, four.types()).run().toString();
+      assertTrue(report.contains("north [ada]"), report);
 
       TestSystem system = deploys.deploy(three.types());
       three.note("reply", system.actor(three.bank, "north").askOnce("payment", three.show));

@@ -106,7 +106,12 @@ class TableRightsTest {
     run(database, "grant select on talma_state to anon");
     try (var log = new LoggedErrors(Level.WARN)) {
       runProgram(as("rights_app", database), as("rights_app", database), "1");
-      log.next("as their owner, run: revoke all on talma_state from anon");
+      log.next("usually the owner, run: revoke all on talma_state from anon");
+
+      run(database, "grant select on talma_row to rights_app with grant option");
+      run(as("rights_app", database), "grant select on talma_row to anon");
+      runProgram(database, database, "2");
+      log.next("run: revoke all on talma_row from anon");
     }
   }
 }

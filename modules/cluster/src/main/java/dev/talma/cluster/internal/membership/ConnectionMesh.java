@@ -273,7 +273,7 @@ final class ConnectionMesh {
       if (failure instanceof TlsRejectedException && !link.hasLoggedTls) {
         link.hasLoggedTls = true;
         LOG.warn(
-            "The member {} cannot be reached because of TLS. {}",
+            "The member {} cannot be reached because of TLS or its secret. {}",
             PlainText.of(link.id.toString()),
             PlainText.of(String.valueOf(failure.getMessage())));
       }

@@ -79,7 +79,6 @@ final class LateMutationCheck {
       if (isLost(value)) {
         if (!wasPutUnderAnotherKey(value.held, Stream.concat(current.get(), sampled()))) {
           throw value.map.refused(
-              value.held,
               "an earlier message has read, and has not put it, so the change would be lost. Call put in the message that changes the value. For a draft or a buffer, change a copy");
         }
         value.held.snapshot = null;

@@ -207,7 +207,7 @@ public final class RehearsalChecks implements AutoCloseable {
         case ROW -> row(type, item);
       }
     } catch (Exception | LinkageError | AssertionError failure) {
-      add(Sort.VALUE, table.kind, item.receiver(), failure);
+      add(Sort.VALUE, table.kind, item.example(), failure);
     }
   }
 

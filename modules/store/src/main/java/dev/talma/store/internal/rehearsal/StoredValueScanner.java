@@ -94,7 +94,10 @@ public final class StoredValueScanner {
   ///
   /// @param receiver the actor whose classes have to read the value
   /// @param note the key of a reminder, the kind of the request of a reply, or the map of a row
-  public record Item(ActorId owner, ActorId receiver, String text, Optional<String> note) {}
+  /// @param example the receiver, as a report names it. For a row, the name also has the key, which no
+  ///   log shows
+  public record Item(
+      ActorId owner, ActorId receiver, String text, Optional<String> note, ActorId example) {}
 
   /// An actor at one instant.
   record Journalled(ActorId actor, String state, List<JournalEntry> journal) {}
@@ -308,12 +311,17 @@ public final class StoredValueScanner {
         || (table == Table.STATE && note.isPresent() && !dialect.instant(row, 4).isAfter(now))) {
       return Optional.empty(); // deleted or expired
     }
+    var receiver = new ActorId(row.getString(2), ColumnText.read(row.getString(3)));
     return Optional.of(
         new Item(
             new ActorId(type, ColumnText.read(row.getString(5))),
-            new ActorId(row.getString(2), ColumnText.read(row.getString(3))),
+            receiver,
             text,
-            note));
+            note,
+            table == Table.ROW
+                ? new ActorId(
+                    type, receiver.name() + " [" + ColumnText.read(row.getString(7)) + "]")
+                : receiver));
   }
 
   /// Reads the journals of actors of one type, and their states again.
