@@ -230,7 +230,9 @@ public final class ActorInspector {
       for (Envelope each = cell.front; each != null && count < limit; each = each.next) {
         count += each instanceof Mailbox.Mark ? 0 : 1;
       }
-      return count + cell.inbox.count(limit - count);
+      count += cell.inbox.count(limit - count);
+      boolean hasStopSignal = count > 0 && count < limit && cell.lifecycle.order() != null;
+      return hasStopSignal ? count - 1 : count;
     }
 
     @Override

@@ -47,7 +47,10 @@ public final class CrashLog {
           try {
             Throwable last = endOfLongChain(cause);
             if (cause.getClass().getName().equals(STUCK_WORKFLOW)) {
-              LOG.error("{}", PlainText.of(cause.getMessage()), last == null ? cause : last);
+              LOG.error(
+                  "{}",
+                  PlainText.of(String.valueOf(cause.getMessage())),
+                  last == null ? cause : last);
             } else if (last == null) {
               LOG.error("{} crashed {}", cell, when, cause);
             } else {

@@ -156,7 +156,6 @@ class StagesInEachPlaceTest {
       before.await("the loan sleeps", () -> open.status().phase() == Phase.WAITING);
       before.advanceThrough(Duration.ofSeconds(1));
       deploys.deploy(one.types());
-      deploys.close();
 
       assertEquals(Set.of(), breaks(file, three));
       assertEquals(

@@ -103,7 +103,7 @@ class PayloadsStayPrivateTest {
         return state;
       }
       case CRASH -> throw new IllegalStateException("a bug");
-      case READ_ROW -> ctx.rows(CARDS).get(SECRET).orElseThrow();
+      case READ_ROW -> assertTrue(ctx.rows(CARDS).get(SECRET).isPresent());
       case PUT_NULL -> ctx.rows(CARDS).put(SECRET, Profile.with(SECRET, null));
       case SAVE -> ctx.rows(CARDS).put(SECRET, logIn.profile);
       case SAVE_NULL -> {}
