@@ -120,9 +120,10 @@ class MetricsPageTest {
     }
   }
 
+  /// Stays well above the threshold of 10 ms, because the clock of slow messages is coarse.
   private static void takeLong(String message, Context<String> ctx) {
     long begin = System.nanoTime();
-    while (System.nanoTime() - begin <= Duration.ofMillis(10).toNanos()) {
+    while (System.nanoTime() - begin <= Duration.ofMillis(50).toNanos()) {
       Thread.onSpinWait();
     }
   }
