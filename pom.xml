@@ -87,55 +87,57 @@
 
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <junit.version>6.1.3</junit.version>
     <reactive-streams.version>1.0.4</reactive-streams.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
-    <pekko.version>1.7.0</pekko.version>
+    <pekko.version>1.7.0</pekko.version> <!-- the release of the published figures -->
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <jackson.version>3.3.1</jackson.version>
-    <jackson2.version>2.22.3</jackson2.version>
-    <kotlin.version>2.4.21</kotlin.version>
+    <jackson2.version>2.23.1</jackson2.version>
+    <kotlin.version>2.5.0</kotlin.version>
     <microraft.version>0.9</microraft.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <netty.version>4.2.22.Final</netty.version>
     <scalecube.version>2.7.10</scalecube.version>
     <shade.version>3.6.2</shade.version>
     <reactor.version>3.9.1</reactor.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <spring-framework.version>7.1.0</spring-framework.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-framework.version>7.1.1</spring-framework.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <picocli.version>4.7.7</picocli.version>
-    <selenium.version>4.35.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <!-- The JavaScript libraries of the observer's page. -->
     <preact.version>10.26.4</preact.version> <!-- 10.28.0 loses rows when a list grows -->
     <uplot.version>1.6.30</uplot.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <mariadb.version>3.5.11</mariadb.version>
+    <mariadb.version>4.0.0</mariadb.version>
     <dbos.version>1.1.0-m6</dbos.version>
-    <checker-qual.version>3.55.1</checker-qual.version>
-    <fabric8.version>7.3.1</fabric8.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
+    <fabric8.version>8.0.0</fabric8.version>
     <hikari.version>7.1.0</hikari.version>
-    <opentelemetry.version>1.69.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <!-- Every warning of Error Prone fails the build too. Off for all is only what argues with the kind
          of code this is; a single place that is right as it is has @SuppressWarnings with a reason.
          DoNotCallSuggester: takes an unfinished method for a forbidden one.
+         IfChainToSwitch, RefactorSwitch: a matter of style.
+         MixedMutabilityReturnType: rejects List.of() for an empty result that callers only read.
          ReferenceEquality: actors, envelopes and queue nodes are the same or not, never equal.
          StringSplitter: asks for another library's.
          ThreadPriorityCheck: means Thread.yield, which a wait for another thread's next store needs. -->
-    <errorprone.checks>-Xep:DoNotCallSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</errorprone.checks>
+    <errorprone.checks>-Xep:DoNotCallSuggester:OFF -Xep:IfChainToSwitch:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:RefactorSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</errorprone.checks>
     <!-- Tests declare protocols of which they use a part, and send what nobody waits for. Theirs are
          tables of calls, causes that are thrown in one place and looked for in another, and methods
          that stand for a null of any type. -->
     <errorprone.checks.test>-Xep:ArrayRecordComponent:OFF -Xep:ExposedPrivateType:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:NullAway:OFF</errorprone.checks.test>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.36.1</google-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google-java-format.version>1.36.1</google-java-format.version> <!-- 1.37 fails in Spotless, and 2.0 has another style -->
   </properties>
 
   <dependencyManagement>
@@ -341,7 +343,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- @{…} is read when the tests start, after JaCoCo has put its agent there. -->
             <argLine>@{argLine} ${talma.jvm} ${talma.jvm.local} -Dtalma.seed=${talma.seed} -Dtalma.patience=${talma.patience} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
@@ -365,7 +367,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -409,11 +411,12 @@
     </pluginManagement>
 
     <plugins>
-      <!-- Sets talma.commit, unless the command line has set it. -->
+      <!-- Sets talma.commit, unless the command line has set it. The plugin warns of each property that
+           Maven has already, so .mvn/jvm.config shows only its errors. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>commit</id>
@@ -465,7 +468,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tools</id>
@@ -481,8 +484,8 @@
                   <message>Talma needs JDK 25 or newer to build; this is JDK ${java.version}. Set JAVA_HOME to one, or use ./talma, which finds it by itself.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
-                  <message>Talma needs Maven 3.8 or newer to build; this is Maven ${maven.version}.</message>
+                  <version>[3.10,)</version>
+                  <message>Talma needs Maven 3.10 or newer to build; this is Maven ${maven.version}. Install it, or use ./mvnw.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -772,7 +775,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.15</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <id>agent</id>

@@ -22,6 +22,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -46,6 +47,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - run: .ci/run flaky
         env:
           TALMA_RUNS: 12
@@ -72,4 +74,5 @@ jobs:
           distribution: temurin
           java-version: ${{ steps.newest.outputs.version }}
           cache: maven
+      - uses: ./.github/actions/tools
       - run: ./talma test

@@ -21,6 +21,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - uses: actions/cache@v5
         with:
           path: ~/.cache/talma # the compiled classes of old releases
@@ -45,6 +46,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - uses: actions/cache@v5
         with:
           path: ~/.cache/talma # the compiled classes of old releases

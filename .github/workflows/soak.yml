@@ -26,6 +26,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v3
         with:
           environment-name: postgres

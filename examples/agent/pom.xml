@@ -18,7 +18,7 @@
   <properties>
     <talma.gate.groups>!long</talma.gate.groups>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <langchain4j.version>1.19.0</langchain4j.version>
+    <langchain4j.version>1.26.0</langchain4j.version>
     <!-- The versions of Spring Boot ${spring-boot.version}. -->
     <slf4j.version>2.0.20</slf4j.version>
     <jackson.version>3.1.8</jackson.version>

@@ -48,7 +48,7 @@
     <dependency> <!-- prints the log -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.6.6</version>
+      <version>1.6.10</version>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
@@ -88,7 +88,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>--enable-native-access=ALL-UNNAMED</argLine> <!-- for SQLite -->
         </configuration>
@@ -96,7 +96,7 @@
       <plugin> <!-- mvn compile exec:exec -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>java</executable>
           <commandlineArgs>--enable-native-access=ALL-UNNAMED -cp %classpath ${main}</commandlineArgs>

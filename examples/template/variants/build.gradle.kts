@@ -31,7 +31,7 @@ dependencies {
     implementation("dev.talma:talma-store") // keeps the state of durable actors
     implementation("dev.talma:talma-workflow")
 #if kotlin
-    implementation("org.jetbrains.kotlinx:kotlinx-coroutines-core:1.10.2") // for a suspend function in a step
+    implementation("org.jetbrains.kotlinx:kotlinx-coroutines-core:1.11.0") // for a suspend function in a step
 #end
 #if kotlin spring
     implementation(kotlin("reflect")) // Spring needs it

@@ -150,7 +150,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
 #if plain
-        <version>3.6.1</version>
+        <version>3.7.0</version>
 #end
         <configuration>
           <argLine>--enable-native-access=ALL-UNNAMED</argLine> <!-- for SQLite -->
@@ -166,7 +166,7 @@
       <plugin> <!-- mvn compile exec:exec -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <commandlineArgs>--enable-native-access=ALL-UNNAMED -cp %classpath com.example.MainKt</commandlineArgs>

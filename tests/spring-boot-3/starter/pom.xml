@@ -10,7 +10,7 @@
   <artifactId>talma-tests-spring-boot-3-starter</artifactId>
 
   <properties>
-    <selenium.version>4.35.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
   </properties>
 
   <dependencies>

@@ -192,7 +192,7 @@ class ScriptsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"v20.1.0, true", "v18.0.0, false"})
+  @CsvSource({"v26.1.0, true", "v24.0.0, false"})
   void formatIncludesThePagesIfNodeIsNewEnough(String node, boolean hasPages) throws Exception {
     writeScript("bin/node", "echo " + node);
     writeScript("bin/npm", "echo \"$*\" >>calls");
@@ -278,12 +278,12 @@ class ScriptsTest {
     assertTrue(run(0, "./talma publish ./" + name).contains("<url>file://"));
   }
 
-  /// Maven 3.8 writes `status:`, and Maven 3.9 writes `status code:`.
   @ParameterizedTest
   @CsvSource({
     "'Failed to deploy artifacts: transfer failed, status: 400 Bad Request', true",
     "'Failed to deploy artifacts: authorization failed, status: 403 Forbidden', true",
     "'Failed to deploy artifacts: status code: 409, reason phrase: Conflict (409)', true",
+    "'Failed to deploy artifacts: Could not transfer artifact: HTTP Status: 409', true",
     "'Failed to deploy artifacts: authentication failed, status: 401 Unauthorized', false",
     "'Could not resolve dependencies: authorization failed, status: 403 Forbidden', false"
   })
