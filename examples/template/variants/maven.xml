@@ -47,7 +47,7 @@
     <dependency> <!-- for a suspend function in a step -->
       <groupId>org.jetbrains.kotlinx</groupId>
       <artifactId>kotlinx-coroutines-core-jvm</artifactId>
-      <version>1.10.2</version>
+      <version>1.11.0</version>
     </dependency>
 #end
 #if kotlin spring
