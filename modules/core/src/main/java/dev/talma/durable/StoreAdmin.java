@@ -23,7 +23,8 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param most where the count of one group stops; counting a large group takes long
   List<Group> groups(int most);
 
-  /// {@return a page of the actors that have data, sorted by name}
+  /// {@return a page of the actors that have data, sorted by name} Replies and parked messages alone
+  /// do not count as data.
   ///
   /// @param type the name of the type
   /// @param label the label; empty for all actors of the type

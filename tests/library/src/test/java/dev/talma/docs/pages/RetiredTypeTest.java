@@ -3,6 +3,7 @@ package dev.talma.docs.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -21,9 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -48,7 +51,8 @@ class RetiredTypeTest {
   private static final List<String> TABLES =
       List.of("state", "row", "timer", "reply", "event", "schema", "mark");
 
-  record Redeem() implements Request<Redeem, Done> {}
+  /// A credit of zero only ends the reminder. A negative one changes no state, and is parked.
+  record Redeem(int credit) implements Request<Redeem, Done> {}
 
   record Credit(int cents) implements Request<Credit, Integer> {}
 
@@ -69,6 +73,10 @@ class RetiredTypeTest {
 
   static void eraseAll(ActorSystem system, ActorType<?> type) {
     StoreAdmin store = system.settings().store().flatMap(Store::admin).orElseThrow();
+    var work = store.backlog(Set.of(type.name()), Instant.parse("9999-01-01T00:00:00Z"));
+    if (!work.overdue().isEmpty() || !work.parked().isEmpty()) {
+      throw new IllegalStateException("There are still reminders or parked messages: " + work);
+    }
     var page = store.actors(type.name(), Optional.empty(), "", 200);
     while (!page.isEmpty()) {
       page.forEach(row -> system.erase(type, row.actor().name()));
@@ -79,6 +87,10 @@ class RetiredTypeTest {
   private Integer credit(Integer cents, Credit credit, Context<Credit> ctx)
       throws InterruptedException {
     walletWorks.await();
+    if (credit.cents < 0) {
+      ctx.fail(credit, new IllegalArgumentException("a negative credit"));
+      return cents;
+    }
     if (credit.cents > 0) {
       ctx.rows(USES).put("credit " + cents, "coupon");
     }
@@ -87,11 +99,18 @@ class RetiredTypeTest {
   }
 
   private Integer redeem(Integer uses, Redeem redeem, Context<Redeem> ctx) {
+    ctx.reply(redeem);
+    if (redeem.credit == 0) {
+      ctx.cancelReminder("again");
+      return uses;
+    }
+    ctx.system().actor(wallets, "ada").send(new Credit(redeem.credit));
+    if (redeem.credit < 0) {
+      return uses;
+    }
     ctx.rows(USES).put("first", "ada");
     ctx.emit("redeemed");
     ctx.remind("again", Duration.ofDays(30), redeem);
-    ctx.system().actor(wallets, "ada").send(new Credit(1));
-    ctx.reply(redeem);
     return uses + 1;
   }
 
@@ -134,6 +153,11 @@ class RetiredTypeTest {
         "shop", s -> s.withStore(store).withTypes(types).withAskTimeout(PATIENCE));
   }
 
+  private void assertEraseIsRejected(ActorSystem system, String work) {
+    var rejection = assertThrows(IllegalStateException.class, () -> eraseAll(system, coupons));
+    assertTrue(rejection.getMessage().contains(work), rejection::getMessage);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"sqlite", "postgres"})
   @Tag("CC-17")
@@ -151,7 +175,12 @@ class RetiredTypeTest {
     try (ActorSystem system = start(store.get(), wallets, coupons)) {
       try {
         for (int number = 0; number < COUPONS; number++) {
-          system.actor(coupons, "c" + number).askOnce("order-" + number, new Redeem());
+          system.actor(coupons, "c" + number).askOnce("order-" + number, new Redeem(1));
+        }
+        assertEraseIsRejected(system, "overdue={coupon=" + COUPONS + "}");
+        assertEquals(COUPONS, query("select name from talma_timer where type = 'coupon'").size());
+        for (int number = 0; number < COUPONS; number++) {
+          system.actor(coupons, "c" + number).ask(new Redeem(0));
         }
         assertThrows(IllegalStateException.class, () -> eraseAll(system, coupons));
         assertEquals(COUPONS, query(check).size());
@@ -159,6 +188,12 @@ class RetiredTypeTest {
         walletWorks.countDown();
       }
       Await.untilPasses(PATIENCE, () -> assertEquals(List.of(), query(check)));
+
+      system.actor(coupons, "without a state").ask(new Redeem(-1));
+      Await.untilPasses(PATIENCE, () -> assertEquals(1, system.parkedWork().list(2).size()));
+      assertEraseIsRejected(system, "parked={wallet=1}");
+      assertTrue(system.parkedWork().discard(system.parkedWork().list(1).getFirst().id()));
+
       eraseAll(system, coupons);
       assertEquals(List.of(), system.names(coupons, "", 1));
     }
