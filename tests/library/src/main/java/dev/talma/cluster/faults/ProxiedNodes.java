@@ -146,7 +146,7 @@ public final class ProxiedNodes implements AutoCloseable {
   }
 
   /// The first frame of a connection contains the name of the node that has opened it. If the
-  /// connection is relayed, the frame ends with the address of the node that forwards it.
+  /// connection is relayed, the frame also has the address of the node that forwards it.
   private void connect(Socket from, String to) throws IOException {
     InputStream in = new BufferedInputStream(from.getInputStream(), HELLO);
     in.mark(HELLO);
@@ -177,7 +177,8 @@ public final class ProxiedNodes implements AutoCloseable {
     String _ = hello.readUTF(); // the incarnation
     String _ = hello.readUTF(); // the host
     hello.skipNBytes(2 + 4); // the port, and the greatest length of a frame
-    return hello.available() > 0 ? named(hello.readUTF()) : node;
+    String relay = hello.readUTF();
+    return relay.isEmpty() ? node : named(relay);
   }
 
   /// {@return the name of the node with an address}
