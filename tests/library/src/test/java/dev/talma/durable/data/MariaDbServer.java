@@ -61,7 +61,7 @@ final class MariaDbServer {
   }
 
   private boolean isReady() {
-    try (Connection _ = new MariaDbDataSource(url).getConnection()) {
+    try (Connection _ = source("").getConnection()) {
       return true;
     } catch (SQLException _) {
       return false;
@@ -71,11 +71,15 @@ final class MariaDbServer {
   /// {@return an empty database} Its driver counts only the rows whose values an update changes.
   DataSource newDatabase() throws SQLException {
     String name = "test" + ++databases;
-    try (Connection connection = new MariaDbDataSource(url).getConnection();
+    try (Connection connection = source("").getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute("create database " + name);
     }
-    return new MariaDbDataSource(url + name + "?useAffectedRows=true");
+    return source(name);
+  }
+
+  private DataSource source(String database) throws SQLException {
+    return new MariaDbDataSource(url + database + "?sslMode=disable&useAffectedRows=true");
   }
 
   void stop() throws InterruptedException {
