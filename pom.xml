@@ -97,7 +97,7 @@
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <jackson.version>3.3.1</jackson.version>
     <jackson2.version>2.23.1</jackson2.version>
-    <kotlin.version>2.5.0</kotlin.version>
+    <kotlin.version>2.4.21</kotlin.version> <!-- the release that Spring Boot manages -->
     <microraft.version>0.9</microraft.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <netty.version>4.2.22.Final</netty.version>
