@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.postgres.PostgresServer;
+import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -107,12 +108,13 @@ class OrdersTest {
 
   @Test
   void transactionAroundTheFunctionLeavesItStuckWithAdvice() throws SQLException {
-    var order =
-        WorkflowType.resilient("careless", String.class, String.class, careless::ship)
-            .on(system, "1")
-            .start("careless");
-    Await.until("the refusal", () -> order.status().phase() == Phase.STUCK);
-    assertTrue(order.status().detail().contains("Move @Transactional"), order.status().detail());
+    var type = WorkflowType.resilient("careless", String.class, String.class, careless::ship);
+    try (var own =
+        ActorSystem.create("own", s -> s.withStore(new MemoryStore()).withTypes(type.actors()))) {
+      var order = type.on(own, "1").start("careless");
+      Await.until("the refusal", () -> order.status().phase() == Phase.STUCK);
+      assertTrue(order.status().detail().contains("Move @Transactional"), order.status().detail());
+    }
     assertNull(history("careless"));
   }
 }
