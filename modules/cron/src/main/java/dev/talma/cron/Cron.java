@@ -7,15 +7,12 @@ import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.admin.JobType;
 import dev.talma.admin.Operable;
+import dev.talma.cron.internal.CronSchedule;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.Schedule;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.zone.ZoneOffsetTransition;
-import java.time.zone.ZoneRules;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -34,14 +31,10 @@ import java.util.Optional;
 /// *Threading*: immutable.
 public final class Cron implements Schedule {
 
-  private final String expression;
-  private final ZoneId zone;
-  private final CronTimes times;
+  private final CronSchedule schedule;
 
-  private Cron(String expression, ZoneId zone) {
-    this.expression = expression;
-    this.zone = zone;
-    this.times = new CronTimes(expression);
+  private Cron(CronSchedule schedule) {
+    this.schedule = schedule;
   }
 
   /// The code of a [job][#job].
@@ -61,57 +54,12 @@ public final class Cron implements Schedule {
   /// @param zone the time zone of the hours and days
   /// @throws IllegalArgumentException if the expression is wrong, ambiguous, or never due
   public static Cron of(String expression, ZoneId zone) {
-    Objects.requireNonNull(zone, "zone");
-    String fields = CronTimes.normalized(expression);
-    Cron cron;
-    try {
-      cron = new Cron(fields, zone);
-    } catch (RuntimeException wrong) { // the library throws several kinds
-      throw new IllegalArgumentException(
-          "\"%s\" is no cron expression: %s. Write minute, hour, day of the month, month and day of the week, as in \"30 2 * * *\", or the second before these"
-              .formatted(expression, String.valueOf(wrong.getMessage()).replaceAll("[.!]+$", "")),
-          wrong);
-    }
-    if (cron.times.nextAfter(LocalDateTime.of(2000, 1, 1, 0, 0)).isEmpty()) {
-      throw new IllegalArgumentException(
-          "The cron expression \"" + expression + "\" is never due: no year has such a day");
-    }
-    return cron;
+    return new Cron(CronSchedule.of(expression, Objects.requireNonNull(zone, "zone")));
   }
 
   @Override
   public Optional<Instant> nextAfter(Instant time) {
-    return times.isHourly ? byPassingHours(time) : byWallClock(time);
-  }
-
-  private Optional<Instant> byWallClock(Instant time) {
-    Optional<LocalDateTime> local = times.nextAfter(LocalDateTime.ofInstant(time, zone));
-    while (local.isPresent() && !firstInstant(local.get()).isAfter(time)) {
-      local = times.nextAfter(local.get()); // the clocks repeat this time
-    }
-    return local.map(this::firstInstant);
-  }
-
-  private Instant firstInstant(LocalDateTime local) {
-    ZoneOffsetTransition change = zone.getRules().getTransition(local);
-    return change != null && change.isGap() ? change.getInstant() : local.atZone(zone).toInstant();
-  }
-
-  private Optional<Instant> byPassingHours(Instant time) {
-    ZoneRules rules = zone.getRules();
-    Instant after = time;
-    Instant periodOfOffset = time;
-    while (true) {
-      ZoneOffset offset = rules.getOffset(periodOfOffset);
-      Optional<Instant> next =
-          times.nextAfter(LocalDateTime.ofInstant(after, offset)).map(it -> it.toInstant(offset));
-      ZoneOffsetTransition change = rules.nextTransition(periodOfOffset);
-      if (next.isEmpty() || change == null || next.get().isBefore(change.getInstant())) {
-        return next;
-      }
-      periodOfOffset = change.getInstant();
-      after = periodOfOffset.minusSeconds(1);
-    }
+    return schedule.nextAfter(time);
   }
 
   /// {@return the type of a job that runs at these times, on one node of a cluster} Give it to
@@ -169,7 +117,7 @@ public final class Cron implements Schedule {
   /// {@return the word `cron`, the zone and the expression}
   @Override
   public String text() {
-    return "cron " + zone.getId() + " " + expression;
+    return schedule.text();
   }
 
   @Override

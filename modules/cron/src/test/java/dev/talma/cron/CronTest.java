@@ -96,6 +96,10 @@ class CronTest {
     "0 0 9 * * L, L alone",
     "? 9 * * *, fields of days",
     "0 0 22-2 * * *, runs backwards",
+    "0 0 6 1 NOV-FEB *, runs backwards",
+    "0 0 6 1 11-feb *, runs backwards",
+    "'0 0 6 1 JUN,NOV-2 *', runs backwards",
+    "0 6 L 11-2 *, runs backwards",
     "@reboot, @daily",
     "0 0 0 30 2 *, never due"
   })
@@ -104,5 +108,18 @@ class CronTest {
         assertThrows(IllegalArgumentException.class, () -> Cron.of(expression, BERLIN))
             .getMessage();
     assertTrue(message.contains(cause), message);
+  }
+
+  @Test
+  @Tag("DA-16")
+  void storedBackwardRangeKeepsItsTimesAndTwoRangesCoverTheWinter() {
+    Instant november = Instant.parse("2027-11-02T00:00:00Z");
+    String text = "cron Z 0 0 6 1 NOV-FEB *";
+    Schedule stored = new CronReader().read(text).orElseThrow();
+    assertEquals(text, stored.text());
+    assertEquals(Optional.of(Instant.parse("2028-11-01T06:00:00Z")), stored.nextAfter(november));
+    assertEquals(
+        Optional.of(Instant.parse("2027-12-01T06:00:00Z")),
+        Cron.of("0 0 6 1 NOV-DEC,JAN-FEB *", ZoneOffset.UTC).nextAfter(november));
   }
 }

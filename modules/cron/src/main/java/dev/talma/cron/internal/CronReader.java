@@ -1,13 +1,12 @@
 package dev.talma.cron.internal;
 
-import dev.talma.cron.Cron;
 import dev.talma.spi.Schedule;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Reads the text of a stored [Cron].
+/// Reads the text of a stored [dev.talma.cron.Cron].
 public final class CronReader implements Schedule.Reader {
   /// A program has few schedules, and may have millions of reminders with them.
   private static final int MOST_KEPT = 1_000;
@@ -26,6 +25,7 @@ public final class CronReader implements Schedule.Reader {
     if (kept.size() >= MOST_KEPT) {
       kept.clear();
     }
-    return Optional.of(kept.computeIfAbsent(text, _ -> Cron.of(parts[2], ZoneId.of(parts[1]))));
+    return Optional.of(
+        kept.computeIfAbsent(text, _ -> new CronSchedule(parts[2], ZoneId.of(parts[1]))));
   }
 }

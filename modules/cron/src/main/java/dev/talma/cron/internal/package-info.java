@@ -1,4 +1,4 @@
-/// The service by which core reads stored schedules; not exported.
+/// The times of cron expressions, and the service by which core reads stored ones; not exported.
 @NullMarked
 package dev.talma.cron.internal;
 

@@ -1,4 +1,4 @@
-package dev.talma.cron;
+package dev.talma.cron.internal;
 
 import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
@@ -7,6 +7,7 @@ import com.cronutils.parser.CronParser;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.Month;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
@@ -50,6 +51,7 @@ final class CronTimes {
           "@hourly", "0 * * * *");
 
   final boolean isHourly;
+  private final String months;
   private final ExecutionTime times;
   private final ChronoUnit unit;
   private final Predicate<LocalDate> days;
@@ -67,6 +69,7 @@ final class CronTimes {
     fields.replaceAll(field -> field.equals("?") ? "*" : field);
     String ofMonth = fields.get(3);
     String ofWeek = fields.get(5);
+    this.months = fields.get(4);
     this.isHourly = ALL_HOURS.contains(fields.get(2));
     this.unit = hasSeconds ? ChronoUnit.SECONDS : ChronoUnit.MINUTES;
     if (!hasSeconds && !SPECIAL_DAY.matcher(ofMonth + " " + ofWeek).find()) {
@@ -121,10 +124,21 @@ final class CronTimes {
       throw new IllegalArgumentException(
           "L alone is ambiguous as a day of the week. Name the day, as in SAT, or FRIL for the last Friday");
     }
-    if (Stream.of(0, 1, 2, 3, 4)
-        .anyMatch(place -> hasSeconds && runsBackwards(fields.get(place)))) {
+    if (Stream.of(0, 1, 2, 3).anyMatch(place -> hasSeconds && runsBackwards(fields.get(place)))) {
       throw new IllegalArgumentException(
           "a range runs backwards. Write two ranges, as in 22-23,0-2");
+    }
+  }
+
+  /// The library accepts a backward range of months, and would run `NOV-FEB` only in November.
+  void requireForwardMonths() {
+    String numbers = months;
+    for (Month month : Month.values()) {
+      numbers = numbers.replace(month.name().substring(0, 3), String.valueOf(month.getValue()));
+    }
+    if (runsBackwards(numbers)) {
+      throw new IllegalArgumentException(
+          "a range runs backwards. Write two ranges, as in NOV-DEC,JAN-FEB");
     }
   }
 
@@ -210,7 +224,7 @@ final class CronTimes {
     return next;
   }
 
-  /// The library gets a zone without summer time, so only the rules of [Cron] apply.
+  /// The library gets a zone without summer time, so only the rules of [CronSchedule] apply.
   private Optional<LocalDateTime> onAnyDay(LocalDateTime after) {
     return times
         .nextExecution(after.truncatedTo(unit).atZone(ZoneOffset.UTC))
