@@ -83,6 +83,8 @@ class ClusterConfiguration {
       BeanFactory beans,
       ObjectProvider<SslProperties> ssl,
       ObjectProvider<ClusterSettingsCustomizer> customizers) {
+    UnresolvedPlaceholders.reject(environment, "talma.cluster", ClusterProperties.class);
+    UnresolvedPlaceholders.reject(environment, "talma.cluster.ssl.bundle");
     return (_, system) ->
         Cluster.join(
             defaults -> {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.Environment;
 
 /// Finds the database of the application.
 final class DataSources {
@@ -18,6 +19,7 @@ final class DataSources {
   static Optional<DataSource> find(
       @Nullable String name, String property, String use, BeanFactory beans) {
     if (name != null) {
+      UnresolvedPlaceholders.reject(beans.getBean(Environment.class), property);
       return Optional.of(beans.getBean(name, DataSource.class));
     }
     try {

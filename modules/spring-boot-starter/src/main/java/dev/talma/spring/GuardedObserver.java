@@ -40,6 +40,7 @@ final class GuardedObserver implements SmartLifecycle {
       ObserverProperties properties,
       ObjectProvider<RoleHierarchy> hierarchy,
       Environment environment) {
+    UnresolvedPlaceholders.reject(environment, "talma.observer", ObserverProperties.class);
     this.application = ObserverProperties.application(environment);
     this.system = system;
     this.properties = properties;
