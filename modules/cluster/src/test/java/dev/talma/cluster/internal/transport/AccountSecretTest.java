@@ -12,11 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,12 +125,22 @@ class AccountSecretTest {
     var _ = start("b", "bob", false);
     assertFalse(Files.exists(folder.resolve("bob")));
 
-    String noHome =
-        assertThrows(IOException.class, () -> start("c", "missing/secret", true)).getMessage();
-    assertTrue(noHome.contains("or use TLS, or call withInsecure()"), noHome);
-
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     String open = assertThrows(IOException.class, () -> start("d", "ada", true)).getMessage();
     assertTrue(open.contains("other accounts have rights on it"), open);
+  }
+
+  @Test
+  @Tag("C-81")
+  void nodesWithoutAHomeFolderConnectOnlyWithinTheirJvm() throws Exception {
+    Nodes.Node homeless = start("m", "missing/secret", true);
+    assertEquals(homeless.id(), start("a", "missing/secret", true).connect(homeless).peer());
+
+    Nodes.Node other = start("z", "ada", true);
+    for (Executable connection :
+        List.<Executable>of(() -> other.connect(homeless), () -> homeless.connect(other))) {
+      String cause = assertThrows(ExecutionException.class, connection).getMessage();
+      assertTrue(cause.contains("cannot create ~/.talma-secret"), cause);
+    }
   }
 }
