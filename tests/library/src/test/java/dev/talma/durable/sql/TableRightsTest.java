@@ -24,17 +24,17 @@ class TableRightsTest {
   private static final String WEB_API =
       """
       do $$ declare name text; begin
-        foreach name in array array['anon', 'authenticated', 'rights_app'] loop
+        foreach name in array array['anon', 'anonymous', 'web_anon', 'authenticated', 'rights_app'] loop
           if to_regrole(name) is null then execute format('create role %I login', name); end if;
         end loop;
       end $$;
-      alter default privileges grant all on tables to public, anon, authenticated, rights_app;
-      alter default privileges grant all on sequences to public, anon, authenticated, rights_app;
+      alter default privileges grant all on tables to public, anon, anonymous, web_anon, authenticated, rights_app;
+      alter default privileges grant all on sequences to public, anon, anonymous, web_anon, authenticated, rights_app;
       create table talma_notes (text text)""";
 
   private static final String OPEN =
       """
-      select coalesce(string_agg(distinct relname, ' '), '') from pg_class, unnest(array['anon', 'authenticated']) as visitor
+      select coalesce(string_agg(distinct relname, ' '), '') from pg_class, unnest(array['anon', 'anonymous', 'web_anon', 'authenticated']) as visitor
       where relname like 'talma%' and case when relkind = 'S' then has_sequence_privilege(visitor, oid, 'usage, select, update')
         when relkind in ('r', 'v') then has_any_column_privilege(visitor, oid, 'select, insert, update')
           or has_table_privilege(visitor, oid, 'delete, truncate, trigger') end""";
