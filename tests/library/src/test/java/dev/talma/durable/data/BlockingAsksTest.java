@@ -9,6 +9,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
+import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
@@ -387,5 +388,42 @@ class BlockingAsksTest extends DataTestBase {
       crash();
     }
     assertEquals(Set.of(1), shown);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("DU-51")
+  void eachMessageLeavesOnceIfAHandlerTellsManyActorsAndThenAsksHalfOfThem(boolean fails) {
+    List<ActorRef<Add>> counters = new ArrayList<>();
+    var gatherer =
+        ActorType.stateful(
+                "gatherer",
+                Add.class,
+                Integer.class,
+                () -> 0,
+                (_, add, ctx) -> {
+                  counters.forEach(each -> each.send(PAY));
+                  int sum = counters.stream().limit(500).mapToInt(each -> each.ask(READ)).sum();
+                  if (fails) {
+                    throw new IllegalStateException("too late");
+                  }
+                  ctx.reply(add, sum);
+                  return sum;
+                })
+            .durable();
+    types = List.of(gatherer);
+    for (int i = 0; i < 1_000; i++) {
+      var coins = new AtomicInteger();
+      Handler<Add> counter = (add, ctx) -> ctx.reply(add, coins.addAndGet(add.coins()));
+      counters.add(system().spawn(Actor.handler(() -> counter)));
+    }
+    ActorRef<Add> day = system().actor(gatherer, "today");
+    if (fails) {
+      assertFailsWith("too late", day);
+    } else {
+      assertEquals(500 * 30, day.ask(PAY));
+    }
+    assertEquals(
+        (fails ? 500 : 1_000) * 30, counters.stream().mapToInt(each -> each.ask(READ)).sum());
   }
 }

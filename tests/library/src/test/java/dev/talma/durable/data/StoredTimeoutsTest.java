@@ -247,13 +247,13 @@ class StoredTimeoutsTest extends DataTestBase {
 
   @Test
   @Tag("DU-64")
-  void machineIsNotIdleWhileATimeoutIsSet() {
+  void idleMachineIsPassivatedAndItsTimeoutLoadsItAgain() {
     seats = seats.withIdleTimeout(Duration.ofMinutes(1));
     types = List.of(seats);
     crash();
     var _ = ask(Step.HOLD);
     clock().jumpUntil(Duration.ofMinutes(1), () -> assertEquals(1, events.size()));
-    assertEquals(1, runOfLastEvent.get());
+    assertEquals(2, runOfLastEvent.get());
   }
 
   @Test
