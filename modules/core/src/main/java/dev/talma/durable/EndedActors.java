@@ -8,8 +8,9 @@ public interface EndedActors {
   /// Deletes the states and journals of actors that have ended. One call deletes only a limited
   /// number of them.
   ///
-  /// An actor stays while it has a [wake-up time][Change#wake()] or failed work. If its label has
-  /// changed since its end, the actor is kept, and no longer counts as ended.
+  /// An actor stays while it has a [wake-up time][Change#wake()] or failed work. A parked message
+  /// of the actor to itself keeps no actor, and stays parked. If the label of an actor has changed
+  /// since its end, the actor is kept, and no longer counts as ended.
   ///
   /// @param type the name of the type
   /// @param latest the latest time of an end

@@ -44,6 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @MethodSource("eachStore")
 class KeptSignalsTest extends ActorCallsTestBase {
+  private static final Instant FAR_FUTURE = Instant.parse("2200-01-01T00:00:00Z");
+
   sealed interface News {}
 
   record Paid(int cents, Instant at, Set<String> items) implements News {}
@@ -94,6 +96,27 @@ class KeptSignalsTest extends ActorCallsTestBase {
     awaitDelivery("1");
     assertContains("withExpendableMessages", awaitOneParked().error());
     assertTrue(system().erase(type.actors(), "1"));
+    assertNothingParked();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("WF-8")
+  void unreadSignalOutlivesItsWorkflowAndReachesNoLaterOne(boolean isNameReused) {
+    job().start("in").deliver("payment-7", paid(80));
+    finish();
+    ParkedWork.Item parked = awaitOneParked();
+    crashAndRestart();
+    var _ = system().settings().store().orElseThrow().ended().deleteUntil("job", FAR_FUTURE);
+    assertEquals(Phase.NOT_STARTED, job().status().phase());
+    if (isNameReused) {
+      job().start("next year");
+    }
+    assertTrue(system().parkedWork().retry(parked.id()));
+    awaitDelivery("1");
+    ParkedWork.Item again = awaitOneParked();
+    assertContains("whose retention is over", again.error());
+    assertTrue(system().parkedWork().discard(again.id()));
     assertNothingParked();
   }
 

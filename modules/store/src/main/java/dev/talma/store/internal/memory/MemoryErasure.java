@@ -96,7 +96,10 @@ public record MemoryErasure(
   /// See `EndedActors.deleteUntil`. {@return false: nothing more is left}
   public boolean deleteEnded(String type, Instant latest) {
     Set<ActorId> failing =
-        failures.values().stream().map(StoredFailure::owner).collect(Collectors.toSet());
+        failures.values().stream()
+            .filter(it -> !isOwnParkedMessage(it))
+            .map(StoredFailure::owner)
+            .collect(Collectors.toSet());
     entries.forEach(
         (actor, rows) -> {
           if (actor.type().equals(type) && !failing.contains(actor)) {
@@ -104,6 +107,12 @@ public record MemoryErasure(
           }
         });
     return false;
+  }
+
+  private static boolean isOwnParkedMessage(StoredFailure failure) {
+    return failure.status() == StoredFailure.Status.PARKED
+        && failure.reminder().isEmpty()
+        && failure.receiver().equals(failure.owner());
   }
 
   /// {@return whether a failure is that of an erased message}

@@ -29,11 +29,14 @@ public final class EndedRows implements EndedActors {
       insert into talma_ended (type, name, label, at) $values
       on conflict (type, name) do update set label = excluded.label, at = excluded.at""";
 
-  /// Whether the mark `e` counts, and nothing keeps the state `s`.
+  /// Whether the mark `e` counts, and nothing keeps the state `s`. A parked message of an actor to
+  /// itself, such as a signal that a workflow has not read, needs no state to stay parked.
   private static final String IS_FREE =
       """
       s.label is not distinct from e.label and s.wake is null
-        and not exists (select 1 from talma_failure as f where f.type = s.type and f.name = s.name)\
+        and not exists (select 1 from talma_failure as f where f.type = s.type and f.name = s.name
+          and not (f.status = 'PARKED' and f.reminder is null
+            and f.target_type = f.type and f.target_name = f.name))\
       """;
 
   /// The marks that are due, without those of actors that have to stay.
