@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeepTryingTest extends PaymentTestBase {
@@ -193,6 +194,30 @@ class KeepTryingTest extends PaymentTestBase {
     IntStream.range(0, 10).forEach(i -> type.on(system(), "" + i).start("tea"));
     system().advanceThrough(Duration.ofSeconds(2));
     assertEquals(asks ? 4 : 10, bank.waiting());
+  }
+
+  @Tag("WF-35")
+  @ParameterizedTest
+  @CsvSource({"true, false, 4", "false, false, 4", "true, true, 10"})
+  void stepThatCanRunOutOfAttemptsHasTheDefaultLanes(boolean fails, boolean isOff, int running) {
+    type = isOff ? type.withRetryLanes(RetryLanes.off()) : type;
+    Gate bank = system().gate("bank");
+    StepOptions<Object> options =
+        fails ? Retry.upTo(2).thenFail() : Retry.upTo(2).thenWaitForHelp();
+    code =
+        flow ->
+            flow.run(
+                "card",
+                key -> {
+                  if (flow.attempt().number() == 1) {
+                    loseAnswer(key);
+                  }
+                  bank.pass();
+                },
+                options);
+    IntStream.range(0, 10).forEach(i -> type.on(system(), "" + i).start("tea"));
+    system().advanceThrough(Duration.ofSeconds(2));
+    assertEquals(running, bank.waiting());
   }
 
   @Tag("WF-35")

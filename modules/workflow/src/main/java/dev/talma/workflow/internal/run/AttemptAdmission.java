@@ -4,6 +4,7 @@ import dev.talma.admission.RetryGate;
 import dev.talma.admission.WorkGate;
 import dev.talma.admission.WorkGate.Demand;
 import dev.talma.admission.WorkGate.Past;
+import dev.talma.workflow.internal.decide.RetryRule;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.ExecutionState;
 import dev.talma.workflow.internal.model.Pending;
@@ -35,12 +36,10 @@ final class AttemptAdmission {
 
   /// {@return the admission of an attempt} Ends the run if the attempt must not begin, or has to
   /// wait for its retry lane.
-  ///
-  /// @param allowed how many attempts the call has in all
-  static AttemptAdmission await(CallRecorder calls, Call call, Pending pending, int allowed) {
+  static AttemptAdmission await(CallRecorder calls, Call call, Pending pending, RetryRule rule) {
     RunContext context = calls.context;
     context.requireRunning();
-    RetryGate.Running lane = enterLane(calls, pending, allowed - pending.attempts() - 1);
+    RetryGate.Running lane = enterLane(calls, pending, rule);
     var item =
         new Item(
             context,
@@ -64,10 +63,12 @@ final class AttemptAdmission {
   /// The try of a stuck workflow has no lane: it has no attempt to lose. A retry that comes from the
   /// queue of a limit has passed its lane before. If it waited again, it would lose the permit of
   /// that limit.
-  private static RetryGate.Running enterLane(CallRecorder calls, Pending pending, int left) {
+  private static RetryGate.Running enterLane(CallRecorder calls, Pending pending, RetryRule rule) {
     RunContext context = calls.context;
     boolean hasPassed = context.takeServedTicket(pending);
-    if (pending.attempts() == 0 || left < 0) {
+    int left = rule.retry().attempts() - pending.attempts() - 1;
+    boolean hasLanes = rule.hasDefaultLanes() || calls.self.type().actors().hasOwnRetryLanes();
+    if (pending.attempts() == 0 || left < 0 || !hasLanes) {
       return RetryGate.Running.NONE;
     }
     RetryGate.Answer answer =
