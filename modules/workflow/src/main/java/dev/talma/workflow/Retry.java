@@ -75,6 +75,11 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
   /// {@return the options of a step that throws a [StepFailedException] after these attempts} This
   /// option overrides the defaults of [WorkflowType#withKeepTrying] and [Workflow#pivot].
   ///
+  /// **The step's undo runs even if the function catches the exception,** before the next pivot or
+  /// the return. For example, a charge loses its answer, and the `catch` looks the charge up, finds
+  /// it paid, and ships the order. Talma then refunds that charge. So make the lookup inside the
+  /// step, and let the step succeed if it finds the payment.
+  ///
   /// @param <T> the type of the step's result
   public <T> StepOptions<T> thenFail() {
     return StepOptions.of(this, Optional.of(false));

@@ -151,10 +151,11 @@ class CaughtBeforeUpgradeTest {
 
   @Test
   @Tag("WF-33")
-  void stepThatDeclaresItsFailureIsUndoneWithoutAQuestion() throws SQLException {
+  void undoOfAStepWithThenFailWaitsForAnOperatorToo() throws SQLException {
     startBeforeUpgrade(flow -> chargeAndShip(flow, Retry.upTo(1).thenFail()));
     proceed("1");
-    assertEquals(List.of("refund"), calls);
+    skipQuestion();
+    assertEquals(List.of(), calls);
   }
 
   @Test
