@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.plumbing.ChangeSignal;
 import dev.talma.plumbing.SystemMessage;
 import dev.talma.remote.AskFailure;
 import dev.talma.streams.Subscribe;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Simulates a handoff after the messages of each actor whose type has [trial
@@ -37,18 +37,23 @@ final class HandoffSimulatorForTests {
   @GuardedBy("this")
   private boolean isClosed;
 
+  private final ChangeSignal completed = new ChangeSignal();
+
   /// Prevents further trial moves, and waits for those in progress, at most for [#MAX_WAIT] of real
   /// time. [LocalSystem#close()] calls this before it stops any actor.
-  synchronized void close() {
-    isClosed = true;
-    long end = System.nanoTime() + MAX_WAIT.toNanos();
+  void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
     try {
-      while (!moving.isEmpty() && end - System.nanoTime() > 0) {
-        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-      }
+      boolean _ = completed.await(this::isAtRest, MAX_WAIT.toNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private synchronized boolean isAtRest() {
+    return moving.isEmpty();
   }
 
   /// Registers a trial move. {@return false if the system shuts down, or the actor is moving
@@ -59,7 +64,7 @@ final class HandoffSimulatorForTests {
 
   private synchronized void complete(ActorCell<?> cell) {
     if (moving.remove(cell)) {
-      notifyAll();
+      completed.signalAll();
     }
   }
 

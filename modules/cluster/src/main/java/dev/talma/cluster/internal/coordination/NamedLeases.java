@@ -7,6 +7,7 @@ import dev.talma.cluster.LeaderTask;
 import dev.talma.cluster.Lease;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.LeaseGrant;
+import dev.talma.plumbing.ChangeSignal;
 import dev.talma.remote.Gateway;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
@@ -50,6 +51,7 @@ public final class NamedLeases {
   private final Consumer<Map<String, Long>> wishes;
   private final BooleanSupplier isValid;
   private final Map<String, Deque<Wish>> all = new HashMap<>();
+  private final ChangeSignal changed = new ChangeSignal();
 
   /// The threads that wait to lead, or lead now. A cancelled thread is not in this set.
   private final Set<Thread> candidates = new HashSet<>();
@@ -168,30 +170,40 @@ public final class NamedLeases {
   }
 
   /// @param worker the thread to interrupt if the lease is lost later
-  private synchronized @Nullable Wish await(String name, long nanos, @Nullable Thread worker)
+  private @Nullable Wish await(String name, long nanos, @Nullable Thread worker)
       throws InterruptedException {
     long end = System.nanoTime() + nanos;
-    Wish wish = begin(name, worker != null);
-    boolean has = false;
-    try {
-      for (long left = nanos; !has && left > 0; left = end - System.nanoTime()) {
-        TimeUnit.NANOSECONDS.timedWait(this, left);
-        requireOpen();
-        if (wish.over) { // the lease was lost before this thread woke up
-          wish = begin(name, worker != null);
+    for (long left = nanos; ; left = end - System.nanoTime()) {
+      Wish wish = begin(name, worker != null);
+      boolean has = false;
+      try {
+        if (left <= 0 || !changed.await(() -> isDecided(wish), left)) {
+          return null;
         }
-        has = wish.token > 0;
-      }
-      wish.worker = worker;
-      return has ? wish : null;
-    } finally {
-      if (!has) {
-        end(wish);
+        has = tryTake(wish, worker);
+        if (has) {
+          return wish;
+        }
+      } finally {
+        if (!has) {
+          end(wish);
+        }
       }
     }
   }
 
-  private Wish begin(String name, boolean isLeader) {
+  private synchronized boolean isDecided(Wish wish) {
+    requireOpen();
+    return wish.over || wish.token > 0;
+  }
+
+  /// {@return false if the lease was lost before its thread woke up}
+  private synchronized boolean tryTake(Wish wish, @Nullable Thread worker) {
+    wish.worker = worker;
+    return !wish.over;
+  }
+
+  private synchronized Wish begin(String name, boolean isLeader) {
     requireOpen();
     Wish wish = new Wish(name, ++tickets, isLeader);
     all.computeIfAbsent(name, _ -> new ArrayDeque<>()).add(wish);
@@ -215,7 +227,7 @@ public final class NamedLeases {
       }
       tell();
     }
-    notifyAll();
+    changed.signalAll();
   }
 
   /// Tells the cluster the first wish for each name.
@@ -317,7 +329,7 @@ public final class NamedLeases {
       if (grant != null && first.isGrantedBy(grant)) {
         if (first.token == 0 && isValid.getAsBoolean()) {
           first.token = grant.token();
-          notifyAll();
+          changed.signalAll();
         }
         first.followToken(grant);
       } else if (first.token > 0) {
@@ -349,6 +361,6 @@ public final class NamedLeases {
   public synchronized void close(String why) {
     closed = why;
     follow(Map.of());
-    notifyAll();
+    changed.signalAll();
   }
 }

@@ -6,11 +6,11 @@ import dev.talma.cluster.internal.transport.NetworkSettings.Room;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.Session.Offer;
 import dev.talma.cluster.internal.transport.Session.TrafficClass;
+import dev.talma.plumbing.ChangeSignal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -67,6 +67,9 @@ public final class ReliableChannel {
 
   /// Whether frames wait in the queue. Lets [#isLong()] return without the lock.
   private volatile boolean hasQueuedFrames;
+
+  /// Wakes the senders that wait for a shorter queue.
+  private final ChangeSignal shortened = new ChangeSignal();
 
   /// Under back-pressure, this fair lock lets only one sender at a time create its frame.
   private final ReentrantLock senderLock = new ReentrantLock(true);
@@ -163,7 +166,7 @@ public final class ReliableChannel {
     session = null;
     direct = null;
     disconnectedAt = System.nanoTime();
-    notifyAll();
+    shortened.signalAll();
     return closed ? takeAll() : new Lost(List.of(), 0);
   }
 
@@ -171,7 +174,7 @@ public final class ReliableChannel {
   /// shorter queue.
   public synchronized void resumeSending() {
     drain();
-    notifyAll();
+    shortened.signalAll();
   }
 
   /// Closes the channel and its session. All later frames are rejected.
@@ -188,7 +191,7 @@ public final class ReliableChannel {
       if (last == null) {
         lost = takeAll();
       }
-      notifyAll();
+      shortened.signalAll();
     }
     if (last != null) {
       last.close(why);
@@ -272,7 +275,7 @@ public final class ReliableChannel {
       direct = now;
     }
     if (waiting.isEmpty() || (before && !isHalfLong())) {
-      notifyAll();
+      shortened.signalAll();
     }
   }
 
@@ -385,12 +388,12 @@ public final class ReliableChannel {
   /// Blocks until the queue is no longer [long][#isLong()], at most for `nanos` nanoseconds. An
   /// interrupt does not end the wait, because a killed actor still has to tell its linked actors
   /// about its end. {@return whether the queue is shorter now}
-  public synchronized boolean awaitShorter(long nanos) {
+  public boolean awaitShorter(long nanos) {
     long end = System.nanoTime() + nanos;
     boolean interrupted = false;
     for (long left = nanos; isLong() && left > 0; left = end - System.nanoTime()) {
       try {
-        TimeUnit.NANOSECONDS.timedWait(this, left);
+        boolean _ = shortened.await(() -> !isLong(), left);
       } catch (InterruptedException e) {
         interrupted = true;
       }

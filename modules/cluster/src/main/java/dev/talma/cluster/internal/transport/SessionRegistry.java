@@ -2,6 +2,7 @@ package dev.talma.cluster.internal.transport;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
+import dev.talma.plumbing.ChangeSignal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Contains the sessions of this node, at most one for each other node.
@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///   so that a dead session ends soon. But a direct connection replaces a relayed session.
 /// - The other node accepts every proposal of the leader, and closes its old session.
 final class SessionRegistry {
+  private final ChangeSignal changed = new ChangeSignal();
   private static final Comparator<NodeId> ORDER =
       Comparator.comparing(NodeId::name).thenComparing(NodeId::incarnation);
 
@@ -57,14 +58,13 @@ final class SessionRegistry {
   }
 
   /// Waits for a session with a node. {@return the session; empty if no session opens in time}
-  synchronized Optional<TcpSession> await(NodeId peer, long nanos) throws InterruptedException {
-    long end = System.nanoTime() + nanos;
-    for (long left = nanos;
-        left > 0 && !closing && !sessions.containsKey(peer);
-        left = end - System.nanoTime()) {
-      TimeUnit.NANOSECONDS.timedWait(this, left);
-    }
+  Optional<TcpSession> await(NodeId peer, long nanos) throws InterruptedException {
+    boolean _ = changed.await(() -> endsWaitFor(peer), nanos);
     return find(peer);
+  }
+
+  private synchronized boolean endsWaitFor(NodeId peer) {
+    return closing || sessions.containsKey(peer);
   }
 
   /// Adds a new session, unless this node does not need it. Closes the old session with the same
@@ -86,7 +86,7 @@ final class SessionRegistry {
       }
     }
     sessions.put(peer, session);
-    notifyAll();
+    changed.signalAll();
     CompletableFuture<Void> before =
         former.getOrDefault(peer, CompletableFuture.completedFuture(null));
     CompletableFuture<Void> all = CompletableFuture.allOf(before, session.whenEnded());
@@ -106,7 +106,7 @@ final class SessionRegistry {
   /// Refuses new sessions from now on. {@return the present sessions}
   synchronized List<TcpSession> close() {
     closing = true;
-    notifyAll();
+    changed.signalAll();
     return all();
   }
 
