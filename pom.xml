@@ -93,8 +93,8 @@
     <archunit.version>1.5.1</archunit.version>
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
-    <pekko.version>1.7.0</pekko.version> <!-- the release of the published figures -->
-    <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
+    <pekko.version>2.1.0</pekko.version>
+    <pekko-persistence-jdbc.version>2.0.0</pekko-persistence-jdbc.version>
     <jackson.version>3.3.1</jackson.version>
     <jackson2.version>2.23.1</jackson2.version>
     <kotlin.version>2.4.21</kotlin.version> <!-- the release that Spring Boot manages -->
@@ -111,9 +111,6 @@
     <sqlite.version>3.55.0.0</sqlite.version>
     <picocli.version>4.7.7</picocli.version>
     <selenium.version>4.55.0</selenium.version>
-    <!-- The JavaScript libraries of the observer's page. -->
-    <preact.version>10.26.4</preact.version> <!-- 10.28.0 loses rows when a list grows -->
-    <uplot.version>1.6.30</uplot.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>4.0.0</mariadb.version>
     <dbos.version>1.1.0-m6</dbos.version>
@@ -121,7 +118,7 @@
     <fabric8.version>8.0.0</fabric8.version>
     <hikari.version>7.1.0</hikari.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <opentelemetry-proto.version>1.12.0-alpha</opentelemetry-proto.version>
     <!-- Every warning of Error Prone fails the build too. Off for all is only what argues with the kind
          of code this is; a single place that is right as it is has @SuppressWarnings with a reason.
          DoNotCallSuggester: takes an unfinished method for a forbidden one.

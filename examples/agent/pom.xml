@@ -21,10 +21,10 @@
     <langchain4j.version>1.26.0</langchain4j.version>
     <!-- The versions of Spring Boot ${spring-boot.version}. -->
     <slf4j.version>2.0.20</slf4j.version>
-    <jackson.version>3.1.8</jackson.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <jackson.version>3.1.9</jackson.version>
+    <netty.version>4.2.22.Final</netty.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
-    <postgresql.version>42.7.14</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <sqlite.version>3.53.4.0</sqlite.version>
   </properties>
 

@@ -112,53 +112,23 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Copies the two JavaScript libraries of the page into the jar, with their licences. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
             <id>page</id>
             <phase>process-resources</phase>
             <goals>
-              <goal>unpack</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>preact</artifactId>
-                  <version>${preact.version}</version>
-                  <includes>**/${preact.version}/dist/preact.module.js,**/${preact.version}/LICENSE</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>^.*/preact.module.js$</pattern>
-                      <replacement>dev/talma/observer/page/preact.js</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>^.*/LICENSE$</pattern>
-                      <replacement>META-INF/licenses/preact.txt</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  </fileMappers>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>uplot</artifactId>
-                  <version>${uplot.version}</version>
-                  <includes>**/dist/uPlot.esm.js,**/dist/uPlot.min.css,**/${uplot.version}/LICENSE</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>^.*/uPlot.(esm|min).(js|css)$</pattern>
-                      <replacement>dev/talma/observer/page/uplot.$2</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                    <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                      <pattern>^.*/LICENSE$</pattern>
-                      <replacement>META-INF/licenses/uplot.txt</replacement>
-                    </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                  </fileMappers>
-                </artifactItem>
-              </artifactItems>
+              <target>
+                <ant antfile="${project.basedir}/page-libraries.xml">
+                  <property name="packages" location="${project.build.directory}/npm"/>
+                  <property name="classes" location="${project.build.outputDirectory}"/>
+                </ant>
+              </target>
             </configuration>
           </execution>
         </executions>

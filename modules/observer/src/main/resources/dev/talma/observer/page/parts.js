@@ -1,7 +1,7 @@
 // Small parts that all views use. Preact writes every text as text, so the name of an actor can
 // never become HTML.
 
-import { h, Component } from "./preact.js";
+import { h, Component, createRef } from "./preact.js";
 import uPlot from "./uplot.js";
 
 /** Makes elements: `tag.div({ class: "card" }, "text")`. */
@@ -137,9 +137,11 @@ const COLORS = ["--line-1", "--line-2", "--line-3", "--line-4", "--line-5", "--l
 
 /** A chart with one line for each node. */
 export class Chart extends Component {
+  element = createRef();
+
   componentDidMount() {
     this.resized = new ResizeObserver(() => this.draw());
-    this.resized.observe(this.base);
+    this.resized.observe(this.element.current);
     this.media = matchMedia("(prefers-color-scheme: dark)");
     this.redraw = () => this.draw(true);
     this.media.addEventListener("change", this.redraw);
@@ -159,7 +161,7 @@ export class Chart extends Component {
 
   draw(again) {
     const { times, lines, format } = this.props;
-    const width = this.base.clientWidth;
+    const width = this.element.current.clientWidth;
     const data = [times, ...lines.map((line) => line.values)];
     const kind = `${width} ${lines.map((line) => line.name).join("\n")}`;
     if (this.plot && kind === this.kind && !again) {
@@ -168,7 +170,7 @@ export class Chart extends Component {
     }
     this.kind = kind;
     this.plot?.destroy();
-    const style = getComputedStyle(this.base);
+    const style = getComputedStyle(this.element.current);
     const color = (name) => style.getPropertyValue(name);
     const axis = {
       stroke: color("--soft"),
@@ -203,12 +205,12 @@ export class Chart extends Component {
         ],
       },
       data,
-      this.base,
+      this.element.current,
     );
   }
 
   render() {
-    return div({ class: "chart" });
+    return div({ class: "chart", ref: this.element });
   }
 }
 
