@@ -8,6 +8,7 @@ import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,28 +17,35 @@ import org.slf4j.LoggerFactory;
 public final class SystemSerializabilityCheck {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
+  /// The check of the system that this thread is starting.
+  private static final ScopedValue<SystemSerializabilityCheck> OF_START = ScopedValue.newInstance();
+
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  /// The fields that would be stored or lost against the apparent wish of their classes.
-  private final Set<String> unclearFields = new LinkedHashSet<>();
+  /// What stops the start. One exception names all of it, so that one run is enough to fix it.
+  private final Set<String> refusals = new LinkedHashSet<>();
 
   private SystemSerializabilityCheck() {}
 
   /// Checks the registered types.
   ///
+  /// @param registration registers the types. Their libraries [report][#report] further classes
   /// @throws IllegalArgumentException if the state of a durable type cannot be stored, or if it is
   ///   unclear whether a field is to be stored
-  public static void run(LocalSystem system) {
+  public static void run(LocalSystem system, Runnable registration) {
     SystemSerializabilityCheck checks = new SystemSerializabilityCheck();
+    ScopedValue.where(OF_START, checks).run(registration);
     system.settings().types().forEach(type -> checks.check(system, type));
     checks.finish();
   }
 
   /// Implements [ClassCheck#report].
   public static void report(Type type, String place) {
-    SystemSerializabilityCheck checks = new SystemSerializabilityCheck();
+    SystemSerializabilityCheck checks = OF_START.orElse(new SystemSerializabilityCheck());
     checks.refusal(type, place, true).ifPresent(checks::unstorable);
-    checks.finish();
+    if (!OF_START.isBound()) {
+      checks.finish();
+    }
   }
 
   private void check(LocalSystem system, ActorType<?> type) {
@@ -48,24 +56,21 @@ public final class SystemSerializabilityCheck {
     String of = " of the actor type \"" + type.name() + "\"";
     Optional<String> state =
         type.stateType().flatMap(it -> refusal(it, "the state" + of, isStored));
-    Optional<String> first =
-        state.or(() -> refusal(type.protocol(), "the protocol" + of, isStored));
+    Optional<String> protocol = refusal(type.protocol(), "the protocol" + of, isStored);
     if (!isStored) {
-      first.ifPresent(
-          why -> warnings.add("It works here, but a cluster could not send it. " + why));
-    } else if (first.isPresent() && storeRefuses(system, type)) {
-      if (state.isPresent()) {
-        throw new IllegalArgumentException(
-            "The system does not start, because a state cannot be stored. " + state.get());
-      }
-      unstorable(first.get());
+      Stream.concat(state.stream(), protocol.stream())
+          .forEach(why -> warnings.add("It works here, but a cluster could not send it. " + why));
+    } else if ((state.isPresent() || protocol.isPresent()) && storeRefuses(system, type)) {
+      state.ifPresent(
+          why ->
+              refusals.add("The system does not start, because a state cannot be stored. " + why));
+      protocol.ifPresent(this::unstorable);
     }
     for (Rows<?> rows : type.rows()) {
-      Optional<String> why = refusal(rows.values().type(), "the " + rows + of, true);
-      if (why.isPresent()) {
-        throw new IllegalArgumentException(
-            "The system does not start, because rows cannot be stored. " + why.get());
-      }
+      refusal(rows.values().type(), "the " + rows + of, true)
+          .ifPresent(
+              why ->
+                  refusals.add("The system does not start, because rows cannot be stored. " + why));
     }
     type.events().flatMap(it -> refusal(it, "an event" + of, true)).ifPresent(this::unstorable);
   }
@@ -86,9 +91,7 @@ public final class SystemSerializabilityCheck {
       LossySerializationCheck.CODEC
           .check(type, place, isStored)
           .forEach(
-              it ->
-                  unclearFields.add(
-                      "It is unclear whether to store a field of " + place + ". " + it));
+              it -> refusals.add("It is unclear whether to store a field of " + place + ". " + it));
       return Optional.empty();
     } catch (IllegalArgumentException | TypeNotPresentException | LinkageError e) {
       return Optional.of(String.valueOf(e.getMessage()));
@@ -101,8 +104,8 @@ public final class SystemSerializabilityCheck {
 
   private void finish() {
     warnings.forEach(it -> LOG.warn("A class needs attention. {}", it));
-    if (!unclearFields.isEmpty()) {
-      throw new IllegalArgumentException(String.join("\n", unclearFields));
+    if (!refusals.isEmpty()) {
+      throw new IllegalArgumentException(String.join("\n", refusals));
     }
   }
 }

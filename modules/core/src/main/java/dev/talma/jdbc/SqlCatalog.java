@@ -23,6 +23,11 @@ public interface SqlCatalog {
   /// {@return whether the database has the functions}
   boolean hasFunctions();
 
+  /// {@return whether the data end with the process, as those of a test do}
+  default boolean isInMemory() {
+    return false;
+  }
+
   /// {@return whether the functions accept a call for a type now}
   ///
   /// @param type the name of the type

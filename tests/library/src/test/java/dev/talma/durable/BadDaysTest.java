@@ -61,7 +61,7 @@ class BadDaysTest {
 
   private static final Pages NONE = new Pages(List.of());
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = MarkedStores.knowing("book", "restarted", "brief");
   private final VirtualTime time = new VirtualTime();
   private final LinkedBlockingQueue<ReplyTo<Integer>> deferred = new LinkedBlockingQueue<>();
   private final Queue<Integer> printed = new ConcurrentLinkedQueue<>();

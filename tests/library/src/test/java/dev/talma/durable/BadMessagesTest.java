@@ -41,7 +41,7 @@ class BadMessagesTest {
           t ->
               t.withVirtualTime()
                   .toleratingCrashes()
-                  .withSystem(s -> s.withStore(new MemoryStore())));
+                  .withSystem(s -> s.withStore(MarkedStores.knowing("wallet", "eager", "relay"))));
   private final EventLog<SystemEvent.Restarting> restarts =
       system.record(SystemEvent.Restarting.class);
   private volatile Callable<?> atStart = () -> true;

@@ -63,7 +63,7 @@ class ClockMovesMeanwhileTest {
             .withState(Integer.class)
             .durable();
     try (var system =
-        ActorSystem.create("home", s -> s.withStore(new MemoryStore()).withTimeSource(hasty))) {
+        ActorSystem.create("home", s -> s.withStore(MarkedStores.knowing("alarm")).withTimeSource(hasty))) {
       system.actor(type, "a").send("set");
       Await.until("the reminder", hasCome::get);
     }

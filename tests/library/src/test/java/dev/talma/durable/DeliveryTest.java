@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("dev.talma.durable.DurableActorsTest#types")
 @FirstSetupIsQuick
 class DeliveryTest {
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = MarkedStores.knowing("loop", "stateful");
   private final VirtualTime time = new VirtualTime();
   private ActorSystem system;
 
@@ -103,7 +103,7 @@ class DeliveryTest {
   @Test
   @Tag("DU-11")
   void lateFirstCopyOfRepeatedMessageIsNotHandled() {
-    MemoryStore slow = new MemoryStore();
+    MemoryStore slow = MarkedStores.knowing("loop", "stateful");
     slow.hold();
     try (ActorSystem elsewhere =
         ActorSystem.create("elsewhere", s -> s.withStore(slow).withTimeSource(time))) {

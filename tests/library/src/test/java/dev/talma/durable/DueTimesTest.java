@@ -95,7 +95,7 @@ class DueTimesTest {
   @Tag("DU-12")
   void clockStopsAtEachReminder(boolean endsWhenIdle) {
     ActorType<Plan> type = endsWhenIdle ? plans.withIdleTimeout(Duration.ofMinutes(1)) : plans;
-    try (var system = system()) {
+    try (var system = system(type)) {
       system.actor(type, "eu/ada: 100%").ask(new Plan.Begin());
       system.advanceThrough(Duration.ofDays(70));
       assertEquals(days(28, 56), renewals);

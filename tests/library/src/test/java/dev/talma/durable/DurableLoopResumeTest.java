@@ -41,7 +41,7 @@ class DurableLoopResumeTest {
           t ->
               t.withVirtualTime()
                   .toleratingCrashes()
-                  .withSystem(s -> s.withStore(new MemoryStore())));
+                  .withSystem(s -> s.withStore(MarkedStores.knowing("relay", "wallet", "handler", "loop", "to-handler", "to-loop"))));
   private final EventLog<SystemEvent.Restarting> restarts =
       system.record(SystemEvent.Restarting.class);
 

@@ -42,7 +42,7 @@ class ObviousCodeTest {
     WORK
   }
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = MarkedStores.knowing("voucher");
   private final VirtualTime time = new VirtualTime();
   private ActorSystem system = start();
 

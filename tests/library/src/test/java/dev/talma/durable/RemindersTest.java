@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class RemindersTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = MarkedStores.knowing("alarm", "payer", "loop", "stateful");
   private final VirtualTime time = new VirtualTime();
   private ActorSystem system;
 

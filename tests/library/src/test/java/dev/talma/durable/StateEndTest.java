@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StateEndTest {
   private static final Duration MONTH = Duration.ofDays(30);
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = MarkedStores.knowing("restarts", "loop", "stateful");
   private final VirtualTime time = new VirtualTime();
   private ActorSystem system;
 

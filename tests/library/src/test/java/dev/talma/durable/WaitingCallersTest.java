@@ -57,7 +57,7 @@ class WaitingCallersTest {
         t ->
             t.withVirtualTime()
                 .toleratingCrashes()
-                .withSystem(s -> s.withStore(new MemoryStore()).withTypes(types)));
+                .withSystem(s -> s.withStore(MarkedStores.knowing("clerk")).withTypes(types)));
   }
 
   @Test
@@ -79,7 +79,7 @@ class WaitingCallersTest {
   @Test
   @Tag("RG-17")
   void crashOfADurableActorDoesNotKeepAClosedLock() {
-    try (var system = ActorSystem.create("shop", s -> s.withStore(new MemoryStore()))) {
+    try (var system = ActorSystem.create("shop", s -> s.withStore(MarkedStores.knowing("clerk")))) {
       var registry = Registry.<String, Go>unique(system, "locks");
       var clerk =
           durable(
@@ -114,7 +114,7 @@ class WaitingCallersTest {
         ActorSystem.create(
             "shop",
             s ->
-                s.withStore(new MemoryStore())
+                s.withStore(MarkedStores.knowing("clerk"))
                     .withAskTimeout(Duration.ofSeconds(30))
                     .withMetrics(_ -> recorder))) {
       var result = new CompletableFuture<String>();

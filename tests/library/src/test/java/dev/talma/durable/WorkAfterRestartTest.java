@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class WorkAfterRestartTest {
   private static final ActorId RECEIVER = new ActorId(Account.STATEFUL.name(), "b");
 
-  private final MemoryStore store = new MemoryStore();
+  private final MemoryStore store = MarkedStores.knowing("loop", "stateful");
   private final VirtualTime time = new VirtualTime();
   private ActorSystem system;
 

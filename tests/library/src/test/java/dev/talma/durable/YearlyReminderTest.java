@@ -28,7 +28,7 @@ class YearlyReminderTest {
             test ->
                 test.withVirtualTime()
                     .withPatience(Duration.ofSeconds(20))
-                    .withSystem(s -> s.withStore(new MemoryStore())))) {
+                    .withSystem(s -> s.withStore(MarkedStores.knowing("plan"))))) {
       Probe<Integer> renewals = system.probe();
       Actor<Plan> plan =
           Actor.stateful(

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /// Rejects workflows, reminders and stored messages that no system would resume after a restart, because no
 /// system has their type in `withTypes`. A job that only sends registers nothing, and relies on the
-/// mark that its service has left in the database. A store in memory is for tests, and has no marks.
+/// mark that its service has left in the store. A store of the program may have no marks.
 ///
 /// *Threading*: any thread.
 public final class TypeRegistrationCheck {

@@ -4,12 +4,14 @@ import dev.talma.ReplyTo;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.stream.Collectors;
 
 /// Creates the exceptions for types that can neither be sent nor stored. Each message says where
 /// the type was found, and what to do.
@@ -45,6 +47,20 @@ public final class UnsupportedTypeErrors {
     return named
         ? refusal
         : new IllegalArgumentException(sentence + ". It was found in " + purpose, refusal);
+  }
+
+  /// {@return one exception with a line for each problem}
+  ///
+  /// @param problems at least one
+  public static IllegalArgumentException together(List<IllegalArgumentException> problems) {
+    return problems.size() == 1
+        ? problems.getFirst()
+        : new IllegalArgumentException(
+            problems.stream()
+                .map(Throwable::getMessage)
+                .distinct()
+                .collect(Collectors.joining("\n")),
+            problems.getFirst());
   }
 
   private static String sentence(Class<?> type, String where) {
