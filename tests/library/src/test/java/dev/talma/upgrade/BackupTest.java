@@ -27,7 +27,7 @@ class BackupTest {
   private PGSimpleDataSource source;
 
   @ParameterizedTest
-  @ValueSource(strings = {"version-6", "version-7", "version-8"})
+  @ValueSource(strings = {"version-6", "version-7", "version-8", "version-9"})
   void backupFromBeforeTheUpgradeOpensAgain(String version) throws Exception {
     source =
         TestPostgres.newDatabase(

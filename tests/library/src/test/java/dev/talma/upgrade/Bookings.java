@@ -10,6 +10,7 @@ import dev.talma.testkit.VirtualTime;
 import dev.talma.upgrade.Jobs.Attempt;
 import dev.talma.workflow.NothingToUndoException;
 import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
@@ -58,7 +59,11 @@ final class Bookings {
       throw new WorkflowFailedException("sold out");
     }
     flow.pivot("paid");
-    flow.run("ticket", key -> call(flow, "ticket", key), StepOptions.retry(Retry.upTo(1)));
+    try {
+      flow.run("ticket", key -> call(flow, "ticket", key), StepOptions.retry(Retry.upTo(1)));
+    } catch (StepFailedException _) {
+      throw new WorkflowFailedException("no ticket");
+    }
     return "booked";
   }
 

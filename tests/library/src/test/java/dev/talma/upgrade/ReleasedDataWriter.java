@@ -98,6 +98,9 @@ final class ReleasedDataWriter {
     Files.write(
         Bookings.attemptsOf(database),
         bookings.attempts.stream().map(Jobs.Attempt::toString).toList());
+    new Kiosks().write(stores);
+    Shipments shipments = new Shipments();
+    shipments.write(stores, source);
     OpenWork work = new OpenWork();
     work.writeAndClose(stores.get(), source);
 
@@ -110,13 +113,14 @@ final class ReleasedDataWriter {
     OpenOrders open = new OpenOrders();
     Rentals rentals = new Rentals();
     ActorType<?>[] types =
-        Stream.of(work.types(), open.orders.types(), rentals.types())
+        Stream.of(work.types(), open.orders.types(), rentals.types(), shipments.types())
             .flatMap(Stream::of)
             .toArray(ActorType<?>[]::new);
     ActorSystem system = Wallet.system(losing(stores.get(), isLost), new VirtualTime(), types);
     work.write(system);
     open.write(system);
     rentals.write(system, frozen);
+    shipments.writeMessages(system, frozen);
     writeWallets(system, frozen);
     Files.write(
         Rentals.attemptsOf(database),

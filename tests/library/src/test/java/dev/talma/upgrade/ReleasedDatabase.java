@@ -46,7 +46,7 @@ abstract class ReleasedDatabase {
   final VirtualTime time = new VirtualTime();
   DataSource source;
   ActorSystem system;
-  private Supplier<Store> store;
+  Supplier<Store> store;
 
   @Parameter Path released;
 

@@ -125,8 +125,7 @@ class ReleasedFormat2Test extends ReleasedDatabase {
     assertEquals(List.of(), notes("reminded"));
     assertEquals(List.of(), notes("told"));
     ParkedWork parked = system.parkedWork();
-    List<ParkedWork.Item> items =
-        parked.list(10).stream().sorted(Comparator.comparing(it -> it.receiver().name())).toList();
+    List<ParkedWork.Item> items = parkedOfParcels();
     assertEquals(2, items.size());
     assertEquals(Optional.of("note"), items.getFirst().reminder());
     assertEquals(Optional.of(new ActorId("parcel", "p1")), items.getLast().sender());
@@ -137,7 +136,15 @@ class ReleasedFormat2Test extends ReleasedDatabase {
         () -> {
           assertEquals(List.of("late"), notes("reminded"));
           assertEquals(List.of("fragile"), notes("told"));
-          assertEquals(0, parked.count());
+          assertEquals(List.of(), parkedOfParcels());
         });
+  }
+
+  /// From `version-9` on, a workflow has a parked signal, too.
+  private List<ParkedWork.Item> parkedOfParcels() {
+    return system.parkedWork().list(10).stream()
+        .filter(it -> !it.receiver().equals(new ActorId("shipment", "unread")))
+        .sorted(Comparator.comparing(it -> it.receiver().name()))
+        .toList();
   }
 }

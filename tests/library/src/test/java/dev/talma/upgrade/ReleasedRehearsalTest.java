@@ -33,6 +33,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     var trips = new Trips();
     var invoices = new Invoices();
     var rentals = new Rentals();
+    var shipments = new Shipments();
     List<String> before = RehearsalTest.dump(source);
 
     var report =
@@ -60,7 +61,12 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 rentals.rental.actors(),
                 rentals.station,
                 rentals.inspection,
-                new Bookings().booking.actors())
+                new Bookings().booking.actors(),
+                new Kiosks().seat,
+                Kiosks.TILL,
+                Kiosks.WISHES,
+                shipments.basket,
+                shipments.shipment.actors())
             .run();
 
     // From version-4 on, the store has the times of ends. By the real clock, they are long ago.
@@ -76,6 +82,9 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     }
     if (since(8).contains(released)) {
       withEnded.add(withEnded.indexOf("trip"), "booking"); // the report sorts by count
+    }
+    if (since(9).contains(released)) {
+      withEnded.add(withEnded.indexOf("booking"), "shipment");
     }
     assertEquals(
         withEnded.stream().map(type -> type + ": ended workflows").toList(),
