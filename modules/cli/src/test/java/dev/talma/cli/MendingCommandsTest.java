@@ -205,7 +205,6 @@ class MendingCommandsTest {
     await(Phase.STUCK, "a");
     run("workflows fork order a a2 authorize --override").fails(1, "which has an undo");
     run("workflows all retry order --name a --override").fails(2, "only for fork");
-    run("workflows all restart order --name a").fails(2, "only up to release 12");
   }
 
   @Test

@@ -11,8 +11,7 @@ import java.util.Optional;
 /// @param repeated whether the actor may have handled the request already
 /// @param message the request
 /// @param nested whether Talma has made the id, for an ask of a durable actor
-/// @param caller the name of the [dev.talma.plumbing.RetriedCaller]; empty if the request comes from
-///   a node of the last release, which lacks this field
+/// @param caller the name of the [dev.talma.plumbing.RetriedCaller]; empty if it is not known
 /// @param <M> the type of the receiver's messages
 public record RepeatableRequest<M>(
     String id, boolean repeated, M message, boolean nested, Optional<String> caller)

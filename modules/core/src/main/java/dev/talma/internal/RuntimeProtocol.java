@@ -22,7 +22,6 @@ public final class RuntimeProtocol implements SystemProtocol {
         CastDelivery.class,
         DeliveryProbe.class,
         RetryParked.class,
-        JobProbe.class,
         RepeatableRequest.class,
         WaitProbe.class,
         ProgressProbe.class,

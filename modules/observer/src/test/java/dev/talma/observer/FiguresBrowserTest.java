@@ -194,7 +194,7 @@ class FiguresBrowserTest extends OperatorDesk {
   }
 
   @Test
-  void nodeOfTheLastReleaseHasNoDataInTheTables() {
+  void nodeWithoutAnAnswerHasNoDataInTheTables() {
     shop.spawn("cart", IDLE);
     browser.executeCdpCommand(
         "Page.addScriptToEvaluateOnNewDocument",
@@ -204,7 +204,7 @@ class FiguresBrowserTest extends OperatorDesk {
             const read = Response.prototype.json;
             Response.prototype.json = async function () {
               const replies = await read.call(this);
-              if (replies.nodes.shop?.type === "Pulse") replies.nodes.old = { ...replies.nodes.shop, tables: null };
+              if (replies.nodes.shop?.type === "Pulse") replies.nodes.old = { type: "Failed", reason: "No answer within 4 s" };
               return replies;
             };
             """));

@@ -54,8 +54,7 @@ final class NodeProgram {
   }
 
   private ClusterSettings settings(ClusterSettings defaults, PGSimpleDataSource source) {
-    // The first deploy after release 12, whose nodes cannot prove the secret of the account.
-    return (name.startsWith("new") ? defaults.withInsecure() : defaults)
+    return defaults
         .withNode(name)
         .withBind("127.0.0.1", 0)
         .withPostgres(source)

@@ -46,7 +46,6 @@ final class ObservedNode {
             c.withNode(name)
                 .withPostgres(database)
                 .withBind("127.0.0.1", 0)
-                .withInsecure() // release 12 cannot prove the secret of the account
                 .withTypes(orders.actors())
                 .withSystem(
                     s ->

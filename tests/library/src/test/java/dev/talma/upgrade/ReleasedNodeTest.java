@@ -92,32 +92,8 @@ class ReleasedNodeTest {
     checkAttempts();
   }
 
-  /// The nodes "new" have `withInsecure()`, and the nodes "secret" demand the secret of the account.
-  @Test
-  @Tag("C-81")
-  void twoDeploysLeadToTheSecretAndEachCanBeRolledBack(@TempDir Path folder)
-      throws IOException, SQLException {
-    String released = ReleasedCode.classPath(folder);
-    database = TestPostgres.newDatabase("").getUrl();
-    leaving = start("old-1", released);
-    int deposits = 0;
-    for (String next : List.of("new-1", "old-2", "new-2", "secret-1", "secret-2", "new-3")) {
-      staying = start(next, released);
-      List<String> both = Stream.of(leaving.toString(), next).sorted().toList();
-      for (NodeProcess node : List.of(leaving, staying)) {
-        node.await("members", both);
-        deposits++;
-        node.expect("deposit ada payment-" + deposits, deposits);
-      }
-      leaving.change("leave");
-      staying.await("members", List.of(next));
-      leaving.close();
-      leaving = staying;
-    }
-  }
-
   private NodeProcess start(String name, String released) throws IOException {
-    boolean isOld = name.startsWith("old");
+    boolean isOld = name.equals("old");
     var node =
         new NodeProcess(name, isOld ? released : System.getProperty("java.class.path"), database);
     nodes.add(node);

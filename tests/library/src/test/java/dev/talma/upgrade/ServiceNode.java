@@ -76,7 +76,6 @@ final class ServiceNode {
     return defaults
         .withNode(name)
         .withBind("127.0.0.1", 0)
-        .withInsecure() // release 12 cannot prove the secret of the account
         .withPostgres(source)
         .withTypes(METER)
         .withSystem(system -> system.withStore(Stores.postgres(source)));

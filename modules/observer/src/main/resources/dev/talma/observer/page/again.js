@@ -42,6 +42,6 @@ export async function fork(act, workflow, step, title, effect) {
   const field = { name: "name", label: "The name of the fork", value: `${workflow.name}-fork`, isRequired: true };
   const given = await askOperator(act, { title: `${what}?`, text: `${effect} ${OLD_KEYS}`, fields: [field, REASON], confirm: "Override and fork", isDangerous: true });
   if (given === null) return undefined;
-  const change = { type: "Rerun", workflow, name: given.name, step, undone: [], standing: [], isPreview: false, isOverride: true };
+  const change = { type: "Rerun", workflow, name: given.name, step, isOverride: true };
   return changeOne(act, `${what} as ${given.name}`, () => act.mend(workflow.type, change, given.reason));
 }

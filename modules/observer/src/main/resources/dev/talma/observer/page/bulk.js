@@ -2,7 +2,7 @@
 // Counts and changes all workflows that match a filter.
 
 import { askOperator, askReason } from "./dialog.js";
-import { filter, guarded, inWords, NO_EXCEPTION, START } from "./filter.js";
+import { filter, inWords, NO_EXCEPTION, START } from "./filter.js";
 import { changeAll } from "./mend.js";
 import { count, number, tag } from "./parts.js";
 import { ACTIONS } from "./workflow.js";
@@ -121,7 +121,7 @@ const keyOf = ({ type, name }) => `${type}:${name}`;
  * @param {ActorId} after
  */
 const countAfter = (act, { fields, node }, remedy, after) =>
-  act.ask(guarded(fields, { type: "CountMatches", filter: filter(fields), after, remedy }), node).catch((failure) => ({ type: "Failed", reason: failure.message }));
+  act.ask({ type: "CountMatches", filter: filter(fields), after, remedy }, node).catch((failure) => ({ type: "Failed", reason: failure.message }));
 
 /**
  * Says how many workflows a remedy would change now. `counted` has their keys; it is null if they are not all known.
@@ -187,7 +187,7 @@ async function* allMatches(act, { fields, types }, remedy, reason) {
   for (const actorType of fields.actorType === "" ? types : [fields.actorType]) {
     for (let after = START; after; ) {
       const change = { type: "Matches", filter: filter({ ...fields, actorType }), after, remedy };
-      const reply = await act.mend(actorType, guarded(fields, change, "matches"), reason);
+      const reply = await act.mend(actorType, change, reason);
       yield reply;
       after = reply.next;
     }

@@ -9,10 +9,9 @@ const { button, div } = tag;
 
 /**
  * @typedef {{ delivery: string | null, interrupt: string, stop: string, kill: string }} Effects
- * @typedef {{ message: string, effects?: Effects | null }} Details A node of release 12 sends no effects.
+ * @typedef {{ message: string, effects: Effects }} Details
  */
 
-const UNKNOWN = "This node runs release 12 of Talma, so it is unknown how many messages would be lost, and whether the actor comes back.";
 const MAX_QUOTED = 200;
 
 /**
@@ -28,15 +27,12 @@ export function control(act, { node, path }, { message, effects }) {
     if (await askOperator(act, { title: `${what}?`, text, confirm: verb, isDangerous: true })) await changeOne(act, what, () => act.ask(question, node));
   };
   const quoted = message.length > MAX_QUOTED ? `${message.slice(0, MAX_QUOTED)}…` : message;
-  const interrupt = () =>
-    effects
-      ? confirm("Interrupt", `This interrupts only the message ${quoted}. ${effects.interrupt}`, { type: "Interrupt", path, delivery: effects.delivery })
-      : askOperator(act, { title: "This node cannot interrupt an actor", text: "It runs release 12 of Talma." });
-  const isIdle = effects?.delivery === null;
+  const interrupt = () => confirm("Interrupt", `This interrupts only the message ${quoted}. ${effects.interrupt}`, { type: "Interrupt", path, delivery: effects.delivery });
+  const isIdle = effects.delivery === null;
   return div(
     { class: "actions all" },
     button({ disabled: isIdle, title: isIdle ? "The actor's code is in no message" : "Lets the current message fail", onClick: interrupt }, "Interrupt"),
-    button({ title: "Ends the actor after its waiting messages", onClick: () => confirm("Stop", effects?.stop ?? UNKNOWN, { type: "Stop", path, kill: false }) }, "Stop"),
-    button({ class: "danger", title: "Ends the actor at once", onClick: () => confirm("Kill", effects?.kill ?? UNKNOWN, { type: "Stop", path, kill: true }) }, "Kill"),
+    button({ title: "Ends the actor after its waiting messages", onClick: () => confirm("Stop", effects.stop, { type: "Stop", path, kill: false }) }, "Stop"),
+    button({ class: "danger", title: "Ends the actor at once", onClick: () => confirm("Kill", effects.kill, { type: "Stop", path, kill: true }) }, "Kill"),
   );
 }

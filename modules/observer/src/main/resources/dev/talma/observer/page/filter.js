@@ -14,10 +14,7 @@ export const NONE = { actorType: "", phase: "", name: "", key: "", cause: "", at
 export const START = { type: "", name: "" };
 export const NO_EXCEPTION = "none";
 
-/**
- * Stands for `workflows` in an address with filters by call. The page of the last release uses this
- * name, too.
- */
+/** Stands for `workflows` in an address with filters by call. */
 export const BY_POSITION = "workflows-at";
 
 /** @param {Fields} fields */
@@ -70,20 +67,6 @@ export function filter(fields) {
     keys: key ? [key] : [],
     position: hasPosition(fields) ? { at: at || null, notAt, exception: exception || null, since: instant(atSince), before: instant(atBefore) } : null,
   };
-}
-
-/**
- * Gives a question another type if its filter has a key or a position. A node of the releases 6 to
- * 11 can still join, because it speaks the last release's version of the protocol. If such a node
- * does not know a part of the filter, it would apply a bulk action without that part, but it
- * rejects a question of an unknown type.
- * @param {Fields} fields
- * @param {{ type: string } & Record<string, unknown>} question
- * @param {string} field
- */
-export function guarded(fields, question, field = "question") {
-  const suffix = hasPosition(fields) ? "ByPosition" : fields.key === "" ? "" : "ByKey";
-  return suffix === "" ? question : { type: question.type + suffix, [field]: question };
 }
 
 /**

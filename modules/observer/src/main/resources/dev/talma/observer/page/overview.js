@@ -46,8 +46,8 @@ export function overview(state, act) {
         "Fullest mailboxes",
         null,
         work(state, nodes, "fullest", (each) => -each.waiting, "No message waits.", [
-          ["Waiting", "number", (each) => `${isCut(each) ? "at least " : ""}${number(each.waiting)}`],
-          ["Growth", "number minor", (each) => (isCut(each) ? "unknown" : each.growth === 0 ? "" : `${each.growth > 0 ? "+" : ""}${number(each.growth)}/s`)],
+          ["Waiting", "number", (each) => `${each.isCut ? "at least " : ""}${number(each.waiting)}`],
+          ["Growth", "number minor", (each) => (each.isCut ? "unknown" : each.growth === 0 ? "" : `${each.growth > 0 ? "+" : ""}${number(each.growth)}/s`)],
           ["Handles", "minor", (each) => (each.isSkipping ? "skips them in a selective receive" : simple(each.message ?? ""))],
         ]),
       ),
@@ -55,12 +55,6 @@ export function overview(state, act) {
     bounds(nodes),
   );
 }
-
-/**
- * Whether more messages may wait than were counted. A node of release 12 does not say so, and stops at these numbers.
- * @param {{ waiting: number, isCut?: boolean | null }} work
- */
-const isCut = (work) => work.isCut ?? (work.waiting === 1000 || work.waiting >= 100_000);
 
 /** The file and the line that the code has reached, or the actor whose reply it waits for. */
 const where = (each) =>
@@ -193,7 +187,7 @@ function load(state) {
   const sum = (field) => last.reduce((all, point) => all + point[field], 0);
   const silent = silentNodes(state.nodes, "Pulse");
   const isPartial = last.length < Object.keys(state.nodes).length;
-  const isWaitingCut = state.pulses().some(([, pulse]) => pulse.isWaitingCut ?? pulse.fullest.some(isCut));
+  const isWaitingCut = state.pulses().some(([, pulse]) => pulse.isWaitingCut);
   const atLeast = (text, isLowerBound = isPartial) => [isLowerBound ? span({ class: "bound" }, "at least ") : null, text];
   const short = (value) => (value >= 1e6 ? `${value / 1e6}M` : value >= 1e3 ? `${value / 1e3}k` : `${value}`);
   return div(

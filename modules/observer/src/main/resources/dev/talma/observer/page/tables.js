@@ -11,7 +11,7 @@ const { button, div, p, span } = tag;
  * @typedef {{ path: string, handler: string, rate: number, inMessage: number, computing: number }} Busy
  * @typedef {{ path: string, handler: string, field: string, size: number, growth: number | null, isShared: boolean }} Large
  * @typedef {{ types: OfType[], hasMoreTypes: boolean, busiest: Busy[] | null, largest: Large[] }} Tables
- * @typedef {{ nodes: Record<string, { tables?: Tables | null }> }} State
+ * @typedef {{ nodes: Record<string, { tables?: Tables }> }} State
  * @typedef {[string, Tables][]} Known
  */
 
@@ -26,7 +26,7 @@ const first = new Map();
 let showsAllTypes = false;
 
 /**
- * A node of release 12 has no tables.
+ * A node that has not answered has no tables.
  * @param {State} state
  * @returns {Known}
  */

@@ -3,7 +3,7 @@
 
 import { aged, dimmed, pending } from "./age.js";
 import { bulkButtons, countMatches } from "./bulk.js";
-import { addressOf, fieldsOf, filter, guarded, hasPosition, inWords, isFiltered, mistake, NO_EXCEPTION, NONE, START } from "./filter.js";
+import { addressOf, fieldsOf, filter, hasPosition, inWords, isFiltered, mistake, NO_EXCEPTION, NONE, START } from "./filter.js";
 import { limits } from "./limits.js";
 import { actor, brief, card, clock, duration, list, nothing, number, phaseOf, tag, ZONE } from "./parts.js";
 import { OPEN, size, storeNode, unknownTypes } from "./store.js";
@@ -82,7 +82,7 @@ export const listed = () => (shown.found?.type === "Workflows" ? shown.found.ent
 async function readPage(act, node, fields, place) {
   const ask = (/** @type {Place | undefined} */ from) =>
     act
-      .ask(guarded(fields, { type: "Workflows", filter: filter(fields), ...from, isNewestFirst: fields.order === "" }), node)
+      .ask({ type: "Workflows", filter: filter(fields), ...from, isNewestFirst: fields.order === "" }, node)
       .catch((failure) => ({ type: "Failed", reason: failure.message }));
   let found = await ask(place);
   for (let asked = 1; hasPosition(fields) && found.next && found.entries.length < PAGE && asked < MAX_QUESTIONS && fields === shown.fields; asked++) {

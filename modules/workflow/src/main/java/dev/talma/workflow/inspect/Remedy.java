@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 @KnownAs("dev.talma.observer.stored.Remedy")
 public record Remedy(String action, String step, String suffix) {
   /// The actions, in the order in which tools offer them: the safest way forward first. The list
-  /// lacks `start-over`, because the page adds that action itself, also in the last release.
+  /// lacks `start-over`, because the page adds that action itself.
   static final List<String> ACTIONS = List.of("retry", "fork", "skip-undo", "cancel", "abandon");
 
   /// {@return the actions that a workflow in a phase may take; all if the phase is empty}
@@ -76,7 +76,6 @@ public record Remedy(String action, String step, String suffix) {
     return switch (action) {
       case "retry" -> Intervention.retryNow(workflow, by);
       case "start-over" -> startOver(workflow, false, by);
-      case "restart" -> throw new IllegalArgumentException(Operation.NO_RESTART);
       case "fork" ->
           Intervention.fork(
               workflow, workflow.name() + needed(suffix, "suffix"), needed(step, "step"), by);

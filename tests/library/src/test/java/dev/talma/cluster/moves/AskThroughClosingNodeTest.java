@@ -245,16 +245,6 @@ class AskThroughClosingNodeTest {
 
   @Test
   @Tag("C-70")
-  void shutdownThatANodeOfRelease12ReportsIsALostNode() {
-    String text =
-        "The node %s is closed. It is not known whether the request was handled"
-            .formatted(closing.name());
-    behaviour = (dock, ctx) -> ctx.fail(dock, new SystemClosedException(text));
-    assertThrows(NodeLostException.class, this::ask);
-  }
-
-  @Test
-  @Tag("C-70")
   void closedNodeOfAnotherClusterIsNoLostNodeDespiteItsName() {
     ActorRef<Dock> foreign;
     try (var other = DevelopmentCluster.start(2, depots)) {

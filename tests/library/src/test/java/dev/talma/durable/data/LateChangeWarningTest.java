@@ -36,7 +36,6 @@ class LateChangeWarningTest {
 
   @AfterEach
   void close() {
-    System.clearProperty("talma.rows.change-tracking");
     actor.close();
     log.close();
   }
@@ -99,12 +98,5 @@ class LateChangeWarningTest {
 
     putCart("forgotten");
     assertFirstWarningComesFor(kept.getLast());
-  }
-
-  @Test
-  void systemDoesNotStartWithTheSwitchForChangeTracking() {
-    System.setProperty("talma.rows.change-tracking", "true");
-    var refusal = assertThrows(IllegalStateException.class, () -> ActorSystem.create("shop"));
-    assertTrue(String.valueOf(refusal).contains("Call put"), String.valueOf(refusal));
   }
 }

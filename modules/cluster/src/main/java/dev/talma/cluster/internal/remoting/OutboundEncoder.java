@@ -426,14 +426,13 @@ public final class OutboundEncoder {
     }
   }
 
-  /// As [#fail(RemoteAskId, AskFailure)], but a [ReusedIdException] keeps its first reply, if the
-  /// node of the asker can read that.
+  /// As [#fail(RemoteAskId, AskFailure)], but a [ReusedIdException] keeps its first reply, if that
+  /// can be sent to the node of the asker.
   void fail(RemoteAskId askId, Class<?> request, AskFailure failure) {
     PeerLink link = links.find(askId.asker()).orElse(null);
     if (failure instanceof AskFailure.Failed(ReusedIdException reused)
         && reused.firstReply().isPresent()
-        && link != null
-        && link.channel().version() >= NodeMessage.ReusedId.SINCE_VERSION) {
+        && link != null) {
       String why = String.valueOf(reused.getMessage());
       var message =
           new NodeMessage.ReusedId(askId.correlation(), why, request, reused.firstReply().get());

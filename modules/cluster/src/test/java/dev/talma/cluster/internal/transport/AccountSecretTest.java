@@ -98,7 +98,7 @@ class AccountSecretTest {
   }
 
   @Test
-  void nodeOfTheLastReleaseLearnsTheUpgradeStep() throws IOException {
+  void nodeThatIsTooOldForAChallengeIsRejectedForItsVersion() throws IOException {
     try (var raw = new RawPeer(nodes.start("m").network().address())) {
       raw.sayHello(
           new Hello(
@@ -109,7 +109,7 @@ class AccountSecretTest {
               4096));
       raw.readMagic();
       String refusal = raw.read().sentence();
-      assertTrue(refusal.contains("Give the newer node withInsecure()"), refusal);
+      assertTrue(refusal.contains("old#1 is too old"), refusal);
     }
   }
 

@@ -30,28 +30,18 @@ record ForkDecider(
     return state.extras().lineage();
   }
 
-  /// {@return the fork that a message asks for; empty if it asks for what only release 12 and earlier do}
-  private static Optional<Command.ForkAs> forkIn(Command message) {
-    return switch (message) {
-      case Command.ForkAs fork -> Optional.of(fork);
-      case Command.Rerun it
-          when !it.isPreview() && it.undone().isEmpty() && it.standing().isEmpty() ->
-          it.fork();
-      default -> Optional.empty();
-    };
+  private static Command.ForkAs forkIn(Command message) {
+    return message instanceof Command.Rerun it ? it.fork().orElseThrow() : (Command.ForkAs) message;
   }
 
-  @SuppressWarnings("unchecked") // all three requests have this reply
+  @SuppressWarnings("unchecked") // both requests have this reply
   private void answer(Command message, Optional<String> rejection) {
     state.reply((Request<Command, Command.Answer>) message, new Command.Answer(rejection));
   }
 
   void asked(Command message) {
-    Command.ForkAs fork = forkIn(message).orElse(null);
-    if (fork == null) {
-      String why = "The workflow " + state.rules.name() + " was not changed. ";
-      answer(message, Optional.of(why + Operation.NO_RESTART));
-    } else if (lineage().fork().equals(Optional.of(fork.name()))) {
+    Command.ForkAs fork = forkIn(message);
+    if (lineage().fork().equals(Optional.of(fork.name()))) {
       answer(message, Optional.empty());
     } else {
       boolean isOverride = message instanceof Command.Rerun it && it.isOverride();
@@ -64,7 +54,7 @@ record ForkDecider(
   }
 
   void reserved(MachineEvent.ForkReserved answer) {
-    Command.ForkAs fork = forkIn(answer.request()).orElseThrow();
+    Command.ForkAs fork = forkIn(answer.request());
     if (answer.refusal().isEmpty()) {
       ForkPlan plan = plan();
       handOver(fork.name(), plan, plan.placeOf(fork.step()).orElseThrow());

@@ -22,10 +22,10 @@ public final class PendingInterventionRows {
   private static final String ANSWER = "$answer";
 
   /// Stands for a `DISCARD` with a slash in its name, which is an [Operation] and concerns no
-  /// parked work. The last release writes and reads such rows, too.
+  /// parked work.
   private static final String OTHER = "OTHER";
 
-  /// Stands for the signal of an operator, also in the last release. The signal's contents may be
+  /// Stands for the signal of an operator. The signal's contents may be
   /// too long for the primary key, so `name` has a hash, and `message` has the name of the
   /// intervention as a JSON string.
   private static final String SIGNAL = "SIGNAL";

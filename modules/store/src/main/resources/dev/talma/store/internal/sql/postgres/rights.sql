@@ -12,8 +12,7 @@ where s.label is not null and s.body is not null;
 
 drop function if exists talma_shows(text, text[]);
 
--- The view uses the primary key. A node of release 5 creates this index at its start, unless the
--- function says that the index exists.
+-- The view uses the primary key.
 do $$
 begin
   if to_regclass(format('%I.talma_state_shown', current_schema)) is not null then
@@ -21,8 +20,7 @@ begin
   end if;
 end $$;
 
-create or replace function talma_has_view_index(states regclass)
-returns boolean language sql immutable as $$ select true $$;
+drop function if exists talma_has_view_index(regclass);
 
 -- PL/pgSQL resolves the names of types at a function's first call in a session. So a caller who could
 -- run a helper with its own search_path could plant a temporary type there, whose checks would later
