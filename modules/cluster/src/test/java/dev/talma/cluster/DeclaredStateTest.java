@@ -67,7 +67,7 @@ class DeclaredStateTest {
               "\"tab\"",
               "withState(",
               "withConstantInitialState()",
-              "With this declaration and no state, each deploy empties the actor.")) {
+              "If an actor may lose its variables and fields at each deploy")) {
         assertTrue(message.contains(part), message);
       }
       assertFalse(message.contains("kept"), message);

@@ -3,7 +3,7 @@ package dev.talma.durable;
 import java.time.Instant;
 
 /// The actors of a [Store] that have [marked their end][Journal#markEnded]. The runtime deletes them
-/// after the [retention][Companion#retention()] of their type, and starts none of them for that.
+/// after the retention of their type, and starts none of them for that.
 public interface EndedActors {
   /// Deletes the states and journals of actors that have ended. One call deletes only a limited
   /// number of them.

@@ -53,7 +53,7 @@ public interface Journal {
   void markWork(boolean hasWork);
 
   /// Marks this actor as ended, so that the store deletes its state and its journal after the
-  /// [retention][Companion#retention()] of the type. If a later message changes the label, that
+  /// retention of the type. If a later message changes the label, that
   /// cancels the deletion.
   ///
   /// @param time when the work of this actor has ended

@@ -56,13 +56,6 @@ public interface Storage {
   /// @throws StoreException if the store cannot be reached
   List<String> labelled(ActorType<?> type, String label, String after, int limit);
 
-  /// {@return the companion that this system keeps for a type}
-  ///
-  /// @param type the name of the type
-  /// @throws IllegalStateException if the system knows no such type with a
-  ///   [companion][ActorType#withCompanion]
-  Companion companion(String type);
-
   /// {@return whether an actor runs in this system when it gets a message} Without a cluster, all
   /// actors do. In a cluster, the answer can change at any time.
   ///

@@ -8,12 +8,13 @@
 /// |---|---|
 /// | set how often a failed message or reminder is retried | [Retries], [RetryLanes] |
 /// | list, retry or discard messages that have failed too often | [ParkedWork] |
-/// | retry, cancel or restart stored work from an admin page, and record who did it | [Intervention] |
+/// | retry, cancel or fork stored work from an admin page, and record who did it | [Intervention] |
 /// | find actors by their state | [Index] |
 /// | read the events that an actor has emitted | [Event] |
 /// | keep a large collection in rows, outside of the state | [Rows], [StoredMap] |
 /// | append entries to a log that belongs to one actor | [Journal], [JournalEntry] |
 /// | send a message in a JDBC transaction | [Transactions] |
+/// | run SQL in a step of a workflow | [OwnTransaction.Work] |
 /// | name a generic type, such as `List<Room>` | [ValueType] |
 /// | identify a durable actor | [ActorId] |
 ///
@@ -26,9 +27,12 @@
 ///
 /// | for | types |
 /// |---|---|
-/// | libraries on top of durable actors, such as workflows | [Storage], [Companion], [ValueCodec], [OwnTransaction], [SqlCall] |
+/// | Talma's modules on top of durable actors, such as workflows | [Storage], [ValueCodec], [References] |
 /// | tools for operators | [StoreAdmin], [ActionLog] |
-/// | authors of stores | the methods of [Store], and all other types |
+/// | a store of your own, or a wrapper: its interfaces | [Store], [EventStore], [InboxStore], [IndexStore], [RowStore], [EndedActors], [CrashMarks], [Translator] |
+/// | what a store writes | [Change], [EventChange], [JournalChange], [Attachments], [Remarks] |
+/// | what a store keeps and loads | [Loaded], [JournalHead], [RequestNote], [StoredFailure], [StoredMessage], [StoredReply], [StoredTimer] |
+/// | what a store throws for some actors of a call | [BlockedActorsException] |
 @NullMarked
 package dev.talma.durable;
 

@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
-import dev.talma.durable.Companion;
+import dev.talma.plumbing.Companion;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.jdbc.Pinned;

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Simulates a handoff after the messages of each actor whose type has [trial
-/// moves][dev.talma.ActorType#withTrialMoves()], without another node. So a test finds what a real
+/// moves][dev.talma.plumbing.HiddenOptions#withTrialMoves], without another node. So a test finds what a real
 /// move would lose.
 ///
 /// A trial move ends the run and begins the next one in the same cell. So the mailbox and the

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import java.util.Optional;
@@ -26,10 +27,10 @@ public record NamedActorInitializer(ActorType<?> type, String name, Optional<Obj
       child.gate = lease;
       state.ifPresent(left -> child.resources().begin(left));
     }
-    if (lease != null || type.hasTrialMoves()) {
+    if (lease != null || HiddenOptions.get().hasTrialMoves(type)) {
       ((ActorRuntime<?>) child).moveStage = HandoffUnmovableChecks.STARTING;
     }
-    if (type.hasTrialMoves()) {
+    if (HiddenOptions.get().hasTrialMoves(type)) {
       child.resources().handoff().isOnTrial = true;
     }
     type.idleTimeout()

@@ -1,7 +1,7 @@
 package dev.talma.jdbc;
 
 import dev.talma.durable.OwnTransaction;
-import dev.talma.durable.OwnTransaction.Manager;
+import dev.talma.jdbc.TransactionRunner.Manager;
 import dev.talma.durable.OwnTransaction.Work;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -107,7 +107,8 @@ public enum RecordTable {
     return "create table if not exists %s (%s)".formatted(table, columns);
   }
 
-  /// {@return as [OwnTransaction#runWithTable]}
+  /// Runs code in a transaction. If that fails with an `SQLException`, creates a table, and runs the
+  /// code once more. {@return the result of the code}
   ///
   /// @param manager runs the transactions
   /// @param source gives the connections
@@ -118,15 +119,15 @@ public enum RecordTable {
   public static <T> T createIfMissing(
       Manager manager, DataSource source, Work<Boolean> create, Work<T> work) throws Exception {
     try {
-      return OwnTransaction.run(manager, source, work);
+      return TransactionRunner.run(manager, source, work);
     } catch (SQLException missing) {
       try {
-        boolean _ = OwnTransaction.run(manager, source, create);
+        boolean _ = TransactionRunner.run(manager, source, create);
       } catch (SQLException refused) { // another process may have created the table meanwhile
         missing.addSuppressed(refused);
       }
       try {
-        return OwnTransaction.run(manager, source, work);
+        return TransactionRunner.run(manager, source, work);
       } catch (SQLException again) {
         again.addSuppressed(missing);
         throw again;

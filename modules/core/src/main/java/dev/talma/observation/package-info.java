@@ -8,8 +8,7 @@
 ///
 /// ## For tools
 ///
-/// The observer and the metrics also use [ActorInspection], [LoadRecording], [RecentCrash],
-/// [HandledMessage] and [Gauge]. Most programs do not need them.
+/// The observer and the metrics also use [HandledMessage] and [Gauge]. Most programs do not need them.
 @NullMarked
 package dev.talma.observation;
 

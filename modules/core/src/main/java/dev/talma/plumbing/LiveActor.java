@@ -3,7 +3,6 @@ package dev.talma.plumbing;
 import dev.talma.ActorSystem;
 import dev.talma.Supervision;
 import dev.talma.internal.ActorInspector;
-import dev.talma.observation.ActorInspection;
 import dev.talma.observation.ActorSnapshot;
 import java.time.Duration;
 import java.util.List;

@@ -5,6 +5,9 @@
 ///   generic server.
 /// - [SystemMessage] and [SystemMessages] are for messages to a behaviour, which do not belong to
 ///   the actor's own protocol. A [SystemProtocol] lists those that may go to other nodes.
+/// - [HiddenOptions] has the options of types and settings that only Talma's modules set, such as a
+///   [Companion] or a [SqlCall].
+/// - [ActorInspection], [LoadRecording] and [RecentCrash] are for the observer.
 /// - [SafeToString], [LogThrottle] and [SneakyThrow] are for the logs and exceptions of all
 ///   modules.
 @NullMarked

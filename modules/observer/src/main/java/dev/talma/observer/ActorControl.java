@@ -4,7 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Restart;
 import dev.talma.Supervision;
-import dev.talma.observation.ActorInspection.Handled;
+import dev.talma.plumbing.ActorInspection.Handled;
 import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.observation.ActorSnapshot.Style;
 import dev.talma.plumbing.LiveActor;

@@ -1,8 +1,8 @@
 package dev.talma.observer;
 
 import dev.talma.ActorSystem;
-import dev.talma.observation.ActorInspection;
-import dev.talma.observation.ActorInspection.Handled;
+import dev.talma.plumbing.ActorInspection;
+import dev.talma.plumbing.ActorInspection.Handled;
 import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Ask;
 import dev.talma.observer.Reply.Row;

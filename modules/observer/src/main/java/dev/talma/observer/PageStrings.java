@@ -1,8 +1,8 @@
 package dev.talma.observer;
 
 import dev.talma.ActorRef;
-import dev.talma.observation.ActorInspection;
-import dev.talma.observation.ActorInspection.Handled;
+import dev.talma.plumbing.ActorInspection;
+import dev.talma.plumbing.ActorInspection.Handled;
 import dev.talma.plumbing.SafeToString;
 import java.io.PrintWriter;
 import java.io.StringWriter;

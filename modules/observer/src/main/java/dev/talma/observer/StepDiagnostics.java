@@ -2,7 +2,7 @@ package dev.talma.observer;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
-import dev.talma.observation.ActorInspection;
+import dev.talma.plumbing.ActorInspection;
 import dev.talma.observer.Reply.Trouble;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A workflow as its store has it. A tool can read it without the classes of the program, and
+/// A workflow as its store has it. The page reads it without the classes of the program, and
 /// without starting it.
 ///
 /// @param status the status of the workflow
@@ -18,7 +18,7 @@ import java.util.Optional;
 ///   the last event
 /// @param hasMore whether the journal has further entries after the timeline
 /// @param result the result as JSON; empty unless the workflow is done
-public record StoredWorkflow(
+record StoredWorkflow(
     Status status, List<Event> timeline, boolean hasMore, Optional<String> result) {
 
   /// The status of a workflow.
@@ -27,12 +27,12 @@ public record StoredWorkflow(
   /// @param detail the current wait, or why the workflow is stuck or has failed
   /// @param until when a waiting or stuck workflow continues at the latest
   /// @param isCancelled whether the workflow was asked to cancel
-  public record Status(String phase, String detail, Optional<Instant> until, boolean isCancelled) {
+  record Status(String phase, String detail, Optional<Instant> until, boolean isCancelled) {
 
     /// {@return the status in a stored state; empty if it is not the state of a workflow}
     ///
     /// @param state the state as JSON; its end may be cut off
-    public static Optional<Status> of(String state) {
+    static Optional<Status> of(String state) {
       WorkflowJson json = WorkflowJson.of(state);
       return json.phase()
           .map(
@@ -54,7 +54,7 @@ public record StoredWorkflow(
   /// @param outcome `ok`, `failed`, `timeout` or `cancelled`; for an undo also `skipped` or `stuck`
   /// @param value the result or message as JSON, or the exception of a failure; may be an empty
   ///   string
-  public record Event(long number, String kind, String name, String outcome, String value) {
+  record Event(long number, String kind, String name, String outcome, String value) {
 
     private static Event of(Step step) {
       return new Event(step.number(), step.kind(), step.name(), step.outcome(), step.value());
@@ -67,7 +67,7 @@ public record StoredWorkflow(
   /// @param workflow the type and the name of the workflow
   /// @param limit the greatest number of events; below [Integer#MAX_VALUE]
   /// @throws dev.talma.durable.StoreException if the store cannot be reached
-  public static Optional<StoredWorkflow> read(StoreAdmin store, ActorId workflow, int limit) {
+  static Optional<StoredWorkflow> read(StoreAdmin store, ActorId workflow, int limit) {
     return Inspection.read(store, workflow, read -> read <= limit).map(it -> of(it, limit));
   }
 

@@ -7,8 +7,7 @@
 ///
 /// ## Plumbing
 ///
-/// [StoredWorkflow] is for tools that read a store. Only Java's service loader uses
-/// [ObserverProtocol].
+/// Only Java's service loader uses [ObserverProtocol].
 @NullMarked
 package dev.talma.observer;
 

@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,7 +31,7 @@ import org.springframework.util.function.SingletonSupplier;
 /// them.
 ///
 /// *Threading*: each method concerns the transaction of the calling thread.
-final class ManagedTransactions implements OwnTransaction.Manager {
+final class ManagedTransactions implements TransactionRunner.Manager {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.spring");
   private static final boolean HAS_JPA =
       TypeBeans.isPresent("jakarta.persistence.EntityManager")

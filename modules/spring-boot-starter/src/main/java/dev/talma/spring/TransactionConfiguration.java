@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorSystem;
 import dev.talma.jdbc.StoreFeatures;
 import dev.talma.store.MemoryStore;
@@ -35,9 +36,9 @@ class TransactionConfiguration {
   @Bean
   SystemSettingsCustomizer talmaTransactionCustomizer(BeanFactory beans) {
     return settings ->
-        settings.transactionManager().isPresent()
+        HiddenOptions.get().transactionManager(settings).isPresent()
             ? settings
-            : settings.withTransactionManager(new ManagedTransactions(beans));
+            : HiddenOptions.get().withTransactionManager(settings, new ManagedTransactions(beans));
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import dev.talma.plumbing.HiddenOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.talma.ActorRef;
@@ -43,9 +44,8 @@ class TalmaAutoConfigurationTest {
           assertThat(system.settings())
               .usingRecursiveComparison()
               .isEqualTo(
-                  SystemSettings.defaults()
-                      .withTransactionManager(
-                          system.settings().transactionManager().orElseThrow()));
+                  HiddenOptions.get().withTransactionManager(SystemSettings.defaults(), 
+                          HiddenOptions.get().transactionManager(system.settings()).orElseThrow()));
         });
   }
 
@@ -71,9 +71,8 @@ class TalmaAutoConfigurationTest {
               assertThat(system.settings())
                   .usingRecursiveComparison()
                   .isEqualTo(
-                      SystemSettings.defaults()
-                          .withTransactionManager(
-                              system.settings().transactionManager().orElseThrow())
+                      HiddenOptions.get().withTransactionManager(SystemSettings.defaults(), 
+                              HiddenOptions.get().transactionManager(system.settings()).orElseThrow())
                           .withWarmUp(false)
                           .withAskTimeout(Duration.ofSeconds(1))
                           .withStopTimeout(Duration.ofSeconds(2))

@@ -1,11 +1,12 @@
 package dev.talma.store;
 
+import dev.talma.plumbing.HiddenOptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
-import dev.talma.durable.SqlCall;
+import dev.talma.plumbing.SqlCall;
 import dev.talma.durable.Store;
 import dev.talma.durable.ValueType;
 import dev.talma.jdbc.SqlCatalog;
@@ -182,10 +183,9 @@ class AgedStoreTest {
       var start = new SqlCall(SqlCall.Kind.START, ValueType.of(String.class), Object.class);
       ((SqlCatalog) store.inbox())
           .publish(
-              ActorType.of("flow", String.class, EachCall.TYPE.factory())
+              HiddenOptions.get().withSqlCalls(ActorType.of("flow", String.class, EachCall.TYPE.factory())
                   .withState(Integer.class)
-                  .durable()
-                  .withSqlCalls(List.of(start)));
+                  .durable(), List.of(start)));
       AgedData.add(source, names);
       measure("with plans from empty tables", calls, source, costs);
     }

@@ -1,5 +1,6 @@
 package dev.talma.store;
 
+import dev.talma.plumbing.HiddenOptions;
 import static dev.talma.store.StoreFixture.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -73,11 +74,10 @@ final class EachCall implements References {
 
   /// With a journal and a companion, a type gets the statements of workflows.
   static final ActorType<String> FLOW =
-      ActorType.of("flow", String.class, TYPE.factory())
+      HiddenOptions.get().withCompanion(ActorType.of("flow", String.class, TYPE.factory())
           .withState(Integer.class)
           .durable()
-          .withJournal()
-          .withCompanion(
+          .withJournal(), 
               _ -> {
                 throw new AssertionError("a store makes no companion");
               });

@@ -1,5 +1,6 @@
 package dev.talma.testkit;
 
+import dev.talma.plumbing.Companion;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
@@ -98,7 +99,7 @@ public final class ExportedWork {
     }
     try {
       Object state = storage.translator(type.name()).readState(field("state"));
-      storage.companion(type.name()).rehearse(name(), state, journal());
+      Companion.of(storage, type.name()).rehearse(name(), state, journal());
     } catch (Exception failure) {
       throw failed(failure);
     }

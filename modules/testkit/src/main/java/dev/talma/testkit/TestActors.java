@@ -1,5 +1,6 @@
 package dev.talma.testkit;
 
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
 
 /// Tests on one machine whether actors survive what a cluster and a store do to them.
@@ -30,6 +31,6 @@ public final class TestActors {
   /// @param <M> the type of the messages
   /// @throws IllegalStateException if the type has a state, and the codec is missing
   public static <M> ActorType<M> moving(ActorType<M> type) {
-    return type.withTrialMoves();
+    return HiddenOptions.get().withTrialMoves(type);
   }
 }

@@ -1,7 +1,7 @@
 package dev.talma.testkit;
 
 import dev.talma.ActorType;
-import dev.talma.workflow.StepInterceptor;
+import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus;
@@ -43,7 +43,7 @@ public final class TestWorkflows {
   /// @param <R> the type of the result
   public static <I, R> WorkflowType<I, R> crashing(WorkflowType<I, R> type) {
     var kills = new Kills();
-    WorkflowType<I, R> copy = type.withInterceptor(kills);
+    WorkflowType<I, R> copy = kills.addTo(type);
     kills.type.set(copy);
     return copy;
   }

@@ -1,5 +1,6 @@
 package dev.talma.workflow;
 
+import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.StepRules;
@@ -12,6 +13,11 @@ final class PackageAccess extends ApiAccess {
   @Override
   protected <I, R> WorkflowDefinition<I, R> definition(WorkflowType<I, R> type) {
     return type.definition();
+  }
+
+  @Override
+  public <I, R> WorkflowType<I, R> withInterceptor(WorkflowType<I, R> type, StepInterceptor outer) {
+    return type.withInterceptor(outer);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.talma.actors;
 
+import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -80,7 +81,7 @@ class RunningNamesTest {
   @Tag("N-16")
   void actorStaysListedThroughTrialMoves() {
     try (var system = ActorSystem.create("alone")) {
-      var room = system.actor(ROOM.withTrialMoves(), "a");
+      var room = system.actor(TestActors.moving(ROOM), "a");
       for (int i = 1; i <= 300; i++) {
         assertEquals(i, room.ask(new Visit()));
         assertEquals(List.of("a"), system.runningNames(ROOM, "", 10));

@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -138,7 +139,7 @@ class TypeCopiesTest {
         false,
         type.durable(),
         system -> {
-          system.actor(type.withTrialMoves(), "ada").send(new Add(100));
+          system.actor(TestActors.moving(type), "ada").send(new Add(100));
           Await.until("a trial move", () -> starts.get() > 1);
         });
     run(

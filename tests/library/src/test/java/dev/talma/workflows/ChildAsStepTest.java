@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Promise;
-import dev.talma.workflow.StepInterceptor;
+import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
@@ -127,8 +127,7 @@ class ChildAsStepTest extends WorkflowTestBase {
 
   @Test
   void childOutlivesItsRetentionUntilItsStartIsStored() {
-    type =
-        type.withInterceptor(
+    StepInterceptor waitsAtGate =
             new StepInterceptor() {
               @Override
               public <T> T around(Workflow flow, String step, String key, Callable<T> attempt)
@@ -137,7 +136,8 @@ class ChildAsStepTest extends WorkflowTestBase {
                 gate.pass();
                 return result;
               }
-            });
+            };
+    type = waitsAtGate.addTo(type);
     start((_, flow) -> pay(flow).get());
     await(payment(), Phase.DONE, "");
     crash();

@@ -47,23 +47,16 @@ import java.util.stream.Stream;
 final class ApiListing {
   static final String MUST_IMPLEMENT = ": must implement ";
 
-  /// The beginnings of the lines about types and methods that are public only for Talma's other
-  /// modules. No user page shows them, so they can change in each release.
+  /// The beginnings of the lines about types and methods that are public only for Java's service loader,
+  /// or for Talma's other modules. No user page shows them, so they can change in each release.
   private static final Pattern PLUMBING =
       Pattern.compile(
           """
           dev\\.talma\\.
-          ( durable\\.(Companion | SqlCall | OwnTransaction(?!\\$Work))
-          | observation\\.(ActorInspection | LoadRecording | RecentCrash)
-          | observer\\.(ObserverProtocol | StoredWorkflow)
+          ( observer\\.ObserverProtocol
           | otp\\.ServerProtocol
           | spring\\.SecurityReset
-          | workflow\\.StepInterceptor
-          | ActorType:\\s(withCompanion | companion | withStartCheck | startCheck
-                       | withSqlCalls | sqlCalls | withTrialMoves | hasTrialMoves)
-          | SystemSettings:\\s(withTransactionManager | transactionManager)
-          | durable\\.Storage:\\scompanion
-          | workflow\\.WorkflowType:\\swithInterceptor
+          | ActorType:\\scompanion
           )\\b""",
           Pattern.COMMENTS);
 

@@ -15,7 +15,7 @@ import dev.talma.Restart;
 import dev.talma.Supervision;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.codec.KnownAs;
-import dev.talma.observation.ActorInspection;
+import dev.talma.plumbing.ActorInspection;
 import dev.talma.observation.SystemEvent.DeadLettered;
 import dev.talma.project.JavadocSnippets.News.Counted;
 import dev.talma.project.JavadocSnippets.News.Lost;

@@ -1,7 +1,8 @@
 package dev.talma.internal.durable;
 
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
-import dev.talma.durable.Companion;
+import dev.talma.plumbing.Companion;
 import dev.talma.durable.ValueType;
 import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreWriter;
@@ -79,7 +80,7 @@ public final class SqlCatalogPublisher {
     if (writer.translator(type).handle((_, refusal) -> refusal != null).join()) {
       return; // the search for due actors reports it
     }
-    boolean offersCalls = catalog.hasFunctions() && !type.sqlCalls().isEmpty();
+    boolean offersCalls = catalog.hasFunctions() && !HiddenOptions.get().sqlCalls(type).isEmpty();
     if (!offersCalls && registration.isOwn(type)) {
       register(catalog, type);
     }

@@ -6,7 +6,7 @@ import dev.talma.SystemSettings;
 import dev.talma.TargetStoppedException;
 import dev.talma.admin.Operable;
 import dev.talma.durable.ActorId;
-import dev.talma.durable.Companion;
+import dev.talma.plumbing.Companion;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.References;

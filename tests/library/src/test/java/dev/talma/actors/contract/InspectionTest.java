@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.ReplyTo;
-import dev.talma.observation.ActorInspection;
-import dev.talma.observation.ActorInspection.Ask;
-import dev.talma.observation.ActorInspection.Handled;
-import dev.talma.observation.ActorInspection.PendingTimer;
+import dev.talma.plumbing.ActorInspection;
+import dev.talma.plumbing.ActorInspection.Ask;
+import dev.talma.plumbing.ActorInspection.Handled;
+import dev.talma.plumbing.ActorInspection.PendingTimer;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.time.Duration;

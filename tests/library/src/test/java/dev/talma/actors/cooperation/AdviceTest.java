@@ -1,5 +1,6 @@
 package dev.talma.actors.cooperation;
 
+import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,10 +28,9 @@ class AdviceTest {
           var _ = ctx.saved(state);
           code.handle(call, ctx);
         };
-    return ActorType.of("device", Call.class, () -> Actor.<Call>handler(() -> reading))
+    return TestActors.moving(ActorType.of("device", Call.class, () -> Actor.<Call>handler(() -> reading))
         .withState(state)
-        .durable()
-        .withTrialMoves();
+        .durable());
   }
 
   /// {@return why two calls fail} A failed trial can let the first call get its reply.

@@ -1,5 +1,6 @@
 package dev.talma.actors.cooperation;
 
+import dev.talma.testkit.TestActors;
 import static dev.talma.actors.cooperation.Groups.query;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -43,7 +44,7 @@ class AskAllTest {
   AskAllTest(Variant variant) {
     this.variant = variant;
     // A trial move fails if the open asks or the deferred reply count as lost.
-    ActorType<Group> type = groups.group(variant).withTrialMoves();
+    ActorType<Group> type = TestActors.moving(groups.group(variant));
     system = Variant.systemWith(type, groups.device);
     group = system.actor(type, "hall");
   }

@@ -1,5 +1,6 @@
 package dev.talma.actors.cooperation;
 
+import dev.talma.testkit.TestActors;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -57,7 +58,7 @@ class FollowTest {
     this.variant = variant;
     feeds = new Feeds(variant);
     readers = feeds.reader.withIdleTimeout(ofSeconds(2));
-    moving = variant.type("moving", Reader.class, feeds::follow, feeds::read).withTrialMoves();
+    moving = TestActors.moving(variant.type("moving", Reader.class, feeds::follow, feeds::read));
     ends = distance().open(true, List.of(feeds.source), List.of(readers, moving));
     ends.tolerateCrashes();
     system = ends.readers();

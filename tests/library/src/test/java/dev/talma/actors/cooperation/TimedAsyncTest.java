@@ -1,5 +1,6 @@
 package dev.talma.actors.cooperation;
 
+import dev.talma.testkit.TestActors;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -52,7 +53,7 @@ class TimedAsyncTest {
 
   TimedAsyncTest(Variant variant) {
     // A trial move fails if the worker, its monitor or its timer count as lost.
-    ActorType<Job> type = variant.type("job", Job.class, _ -> {}, this::handle).withTrialMoves();
+    ActorType<Job> type = TestActors.moving(variant.type("job", Job.class, _ -> {}, this::handle));
     system = Variant.systemWith(type);
     actor = system.actor(type, "export");
     seen = system.probe();

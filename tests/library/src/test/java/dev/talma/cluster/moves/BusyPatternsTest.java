@@ -1,5 +1,6 @@
 package dev.talma.cluster.moves;
 
+import dev.talma.testkit.TestActors;
 import static dev.talma.cluster.moves.BusyPatterns.BEGIN;
 import static dev.talma.cluster.moves.BusyPatterns.DAY;
 import static dev.talma.cluster.moves.BusyPatterns.ask;
@@ -112,7 +113,7 @@ class BusyPatternsTest {
   void eachPatternPassesTheTestOfMoves() {
     try (var system = ActorSystem.create("trial")) {
       var actors =
-          patterns.all().stream().map(it -> begin(system, it.withTrialMoves(), "1")).toList();
+          patterns.all().stream().map(it -> begin(system, TestActors.moving(it), "1")).toList();
       patterns.answer.complete("paid");
       actors.forEach(it -> awaitState("done", it));
       assertEquals(List.of(), log.all("crashed"));

@@ -1,5 +1,6 @@
 package dev.talma.cluster.moves;
 
+import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -138,7 +139,7 @@ class MovedTimeoutsTest {
   }
 
   private static ActorRef<Seat> moving(ActorSystem system, ActorType<Seat> type) {
-    return system.actor(type.withTrialMoves(), "1");
+    return system.actor(TestActors.moving(type), "1");
   }
 
   @ParameterizedTest

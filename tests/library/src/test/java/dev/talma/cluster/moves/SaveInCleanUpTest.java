@@ -1,5 +1,6 @@
 package dev.talma.cluster.moves;
 
+import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -104,7 +105,7 @@ class SaveInCleanUpTest {
   @Tag("GS-31")
   void saveCountsAtATrialMove() {
     for (var type : types("")) {
-      ActorRef<Add> meter = system.actor(type.withTrialMoves(), "1");
+      ActorRef<Add> meter = system.actor(TestActors.moving(type), "1");
       assertEquals(List.of(5, 1), List.of(meter.ask(new Add(5)), meter.ask(new Add(1))));
     }
   }
@@ -125,7 +126,7 @@ class SaveInCleanUpTest {
   @Test
   @Tag("GS-31")
   void machineThatSavesOnlyItsDataKeepsItsState() {
-    ActorRef<Add> moving = system.actor(machine("moving", _ -> 0).withTrialMoves(), "1");
+    ActorRef<Add> moving = system.actor(TestActors.moving(machine("moving", _ -> 0)), "1");
     assertEquals(List.of(5, 6), List.of(moving.ask(new Add(5)), moving.ask(new Add(1))));
     ActorRef<Add> stored = system.actor(machine("stored", _ -> 0).durable(), "1");
     assertEquals(5, stored.ask(new Add(5)));

@@ -1,5 +1,6 @@
 package dev.talma.cluster.moves;
 
+import dev.talma.testkit.TestActors;
 import static dev.talma.cluster.moves.BusyPatterns.BEGIN;
 import static dev.talma.cluster.moves.BusyPatterns.atBegin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -46,7 +47,7 @@ class TrialWarningsTest {
 
   private ActorRef<Message> begin(
       Consumer<Context<Message>> start, Consumer<Context<Message>> begin) {
-    var actor = system.actor(patterns.type("trader", start, atBegin(begin)).withTrialMoves(), "1");
+    var actor = system.actor(TestActors.moving(patterns.type("trader", start, atBegin(begin))), "1");
     actor.send(BEGIN);
     return actor;
   }

@@ -1,5 +1,6 @@
 package dev.talma.durable.sql;
 
+import dev.talma.plumbing.HiddenOptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -61,7 +62,7 @@ abstract class OnPostgres {
     awaitRows(
         "select distinct type from talma_examples order by 1",
         Stream.of(types)
-            .filter(type -> !type.sqlCalls().isEmpty())
+            .filter(type -> !HiddenOptions.get().sqlCalls(type).isEmpty())
             .map(ActorType::name)
             .sorted()
             .toArray(String[]::new));

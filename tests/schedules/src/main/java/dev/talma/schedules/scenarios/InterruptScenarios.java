@@ -7,7 +7,7 @@ import static dev.talma.schedules.scenarios.Checks.check;
 import static dev.talma.schedules.scenarios.Checks.log;
 import static dev.talma.schedules.scenarios.Choices.maybe;
 
-import dev.talma.observation.ActorInspection.Handled;
+import dev.talma.plumbing.ActorInspection.Handled;
 import dev.talma.plumbing.LiveActor;
 import dev.talma.schedules.Scenario;
 import dev.talma.schedules.scenarios.Msg.Num;

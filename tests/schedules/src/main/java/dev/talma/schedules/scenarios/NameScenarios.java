@@ -1,5 +1,6 @@
 package dev.talma.schedules.scenarios;
 
+import dev.talma.plumbing.HiddenOptions;
 import static dev.talma.schedules.scenarios.Actors.ECHO;
 import static dev.talma.schedules.scenarios.Actors.RESTART;
 import static dev.talma.schedules.scenarios.Actors.actor;
@@ -322,7 +323,7 @@ public final class NameScenarios {
                 next);
             return state + (1 << (4 * next.sender()));
           };
-      var type = Accounts.typeWith(count).withTrialMoves();
+      var type = HiddenOptions.get().withTrialMoves(Accounts.typeWith(count));
       for (int sender : List.of(0, 1)) {
         race.forkAnywhere(
             () -> {

@@ -19,7 +19,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Mailbox;
 import dev.talma.Selection;
-import dev.talma.observation.ActorInspection;
+import dev.talma.plumbing.ActorInspection;
 import dev.talma.schedules.Scenario;
 import dev.talma.schedules.scenarios.Msg.Do;
 import dev.talma.schedules.scenarios.Msg.Note;

@@ -14,7 +14,7 @@ final class ClusterNameCheck {
   static void require(ClusterSettings settings) {
     if (settings.isInsecure()
         && settings.tls().isEmpty()
-        && !settings.isClusterNameSet()
+        && !ExplicitSettings.of(settings).hasClusterName()
         && !settings.seeds().isEmpty()
         && settings.postgres().isEmpty()
         && !settings.isClient()

@@ -24,8 +24,8 @@ final class DeclaredStateCheck {
           ("The node %s does not start, because these actor types declare no state: %s. Their actors"
                   + " would lose their variables and fields at each deploy. To keep a state, use"
                   + " ActorType.stateful, or withState(State.class) with ctx.saved and ctx.save. If an"
-                  + " actor may begin empty, call withConstantInitialState() on its type. With this"
-                  + " declaration and no state, each deploy empties the actor.")
+                  + " actor may lose its variables and fields at each deploy, declare that with"
+                  + " withConstantInitialState() on its type.")
               .formatted(settings.node(), undeclared));
     }
   }

@@ -1,8 +1,9 @@
 package dev.talma.internal.durable.delivery;
 
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
 import dev.talma.admin.Operable;
-import dev.talma.durable.SqlCall;
+import dev.talma.plumbing.SqlCall;
 import dev.talma.durable.StoredMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,6 @@ final class WorkflowStartPriority {
   static boolean overtakes(@Nullable ActorType<?> type, StoredMessage message) {
     return type != null
         && Operable.of(type).filter(it -> it.isStart(message.message())).isPresent()
-        && type.sqlCalls().stream().anyMatch(call -> call.kind() == SqlCall.Kind.DELIVER);
+        && HiddenOptions.get().sqlCalls(type).stream().anyMatch(call -> call.kind() == SqlCall.Kind.DELIVER);
   }
 }

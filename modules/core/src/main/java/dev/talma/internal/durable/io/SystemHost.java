@@ -45,7 +45,7 @@ public interface SystemHost {
   /// @return false if the actor cannot start
   boolean tellOfInbox(ActorId actor);
 
-  /// Calls [dev.talma.durable.Companion#search], if the type has a companion. May block.
+  /// Calls [dev.talma.plumbing.Companion#search], if the type has a companion. May block.
   void searchWithCompanion(ActorType<?> type, boolean hasNewActors);
 
   /// See [dev.talma.admin.Operable#input]. May block.

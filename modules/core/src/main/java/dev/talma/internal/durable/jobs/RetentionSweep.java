@@ -10,7 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Deletes the actors of one type whose [retention][dev.talma.durable.Companion#retention()] is
+/// Deletes the actors of one type whose [retention][dev.talma.plumbing.Companion#retention()] is
 /// over. Its calls take turns with those of the actors.
 ///
 /// *Threading*: one background thread at a time.

@@ -1,5 +1,6 @@
 package dev.talma.store.internal.projection;
 
+import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.StoreException;
 import dev.talma.jdbc.RecordTable;
@@ -52,7 +53,7 @@ final class ProjectionPositionTableCheck {
     try {
       boolean _ =
           RecordTable.PROJECTION.read(
-              OwnTransaction.Manager.JDBC, source, ProjectionPositionTableCheck::select);
+              TransactionRunner.Manager.JDBC, source, ProjectionPositionTableCheck::select);
       return Optional.empty();
     } catch (SQLException failure) {
       String text =

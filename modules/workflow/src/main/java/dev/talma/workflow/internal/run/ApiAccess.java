@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.Attempt;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
@@ -25,11 +26,13 @@ public abstract class ApiAccess {
   }
 
   /// No function runs without its type, so the object is there.
-  static ApiAccess get() {
+  public static ApiAccess get() {
     return Objects.requireNonNull(installed);
   }
 
   protected abstract <I, R> WorkflowDefinition<I, R> definition(WorkflowType<I, R> type);
+
+  public abstract <I, R> WorkflowType<I, R> withInterceptor(WorkflowType<I, R> type, StepInterceptor outer);
 
   protected abstract <T> StepRules<T> rules(StepOptions<T> options);
 

@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.tx;
 
+import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -90,14 +91,14 @@ public final class OuterTransaction {
 
   /// {@return runs SQL in the active transaction; empty unless it can write to this data source} A
   /// second connection for each step would let a few workflows exhaust the pool.
-  public static Optional<OwnTransaction.Manager> joining(DataSource source) {
+  public static Optional<TransactionRunner.Manager> joining(DataSource source) {
     return SPRING
         .filter(_ -> isActive())
         .flatMap(spring -> spring.connectionTo(source))
         .map(Joined::new);
   }
 
-  private record Joined(Connection connection) implements OwnTransaction.Manager {
+  private record Joined(Connection connection) implements TransactionRunner.Manager {
     @Override
     public <T> T run(DataSource source, OwnTransaction.Work<T> work) throws Exception {
       Savepoint begin = connection.setSavepoint();

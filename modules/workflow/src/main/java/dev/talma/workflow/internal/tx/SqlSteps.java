@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.tx;
 
+import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.ValueCodec;
 import dev.talma.jdbc.RecordTable;
@@ -28,7 +29,7 @@ public final class SqlSteps {
   ///
   /// @param manager runs the transaction of the code
   public static <T> T once(
-      OwnTransaction.Manager manager,
+      TransactionRunner.Manager manager,
       DataSource source,
       String key,
       ValueCodec<T> codec,
@@ -44,7 +45,7 @@ public final class SqlSteps {
   }
 
   private static <T> T once(
-      OwnTransaction.Manager manager,
+      TransactionRunner.Manager manager,
       DataSource source,
       String key,
       ValueCodec<T> codec,
@@ -56,7 +57,7 @@ public final class SqlSteps {
       return codec.read(earlier.result().get());
     }
     OnServer<Written<T>> committed =
-        OwnTransaction.run(
+        TransactionRunner.run(
             manager,
             source,
             connection -> {
@@ -111,14 +112,14 @@ public final class SqlSteps {
   ///
   /// @throws Exception also if the outcome of an attempt is still unknown
   public static <T> Optional<T> find(
-      OwnTransaction.Manager manager, DataSource source, String key, ValueCodec<T> codec)
+      TransactionRunner.Manager manager, DataSource source, String key, ValueCodec<T> codec)
       throws Exception {
     Optional<String> result = read(manager, source, key).result();
     if (result.isPresent()) {
       return result.map(codec::read);
     }
     try {
-      return OwnTransaction.run(
+      return TransactionRunner.run(
           manager,
           source,
           connection -> {
@@ -139,7 +140,7 @@ public final class SqlSteps {
 
   /// The commit of a visible result may have missed the standby. So a result counts only if the
   /// transaction that waits for the standby has read it, too.
-  private static StepTable.Look read(OwnTransaction.Manager manager, DataSource source, String key)
+  private static StepTable.Look read(TransactionRunner.Manager manager, DataSource source, String key)
       throws Exception {
     OnServer<StepTable.Look> found =
         RecordTable.STEP.read(

@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.tx;
 
+import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.jdbc.DatabaseCalls;
 import java.sql.Connection;
@@ -125,7 +126,7 @@ record StepTable(DataSource source, DatabaseCalls calls) {
     }
     requireOpen();
     int[] _ =
-        OwnTransaction.run(
+        TransactionRunner.run(
             source,
             connection -> {
               requireOpen();

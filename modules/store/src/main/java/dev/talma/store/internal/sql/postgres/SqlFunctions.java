@@ -1,8 +1,9 @@
 package dev.talma.store.internal.sql.postgres;
 
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
 import dev.talma.codec.format.json.SqlValidationSchema;
-import dev.talma.durable.SqlCall;
+import dev.talma.plumbing.SqlCall;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.MarkKind;
 import java.io.IOException;
@@ -75,12 +76,12 @@ public final class SqlFunctions {
     } else if (MarkKind.CALLS.read(session, type.name(), "").isPresent()) {
       return;
     }
-    if (!type.sqlCalls().isEmpty()) {
+    if (!HiddenOptions.get().sqlCalls(type).isEmpty()) {
       ExcessFunctionPrivilegeCheck.check(session, type.name());
     }
     int _ = session.write(FORGET, type.name());
     Map<String, SqlCall> published = new HashMap<>();
-    for (SqlCall call : type.sqlCalls()) {
+    for (SqlCall call : HiddenOptions.get().sqlCalls(type)) {
       String kind = call.kind().name().toLowerCase(Locale.ROOT);
       for (SqlValidationSchema.Message message : messages(call)) {
         SqlCall other = published.putIfAbsent(kind + " " + message.name(), call);

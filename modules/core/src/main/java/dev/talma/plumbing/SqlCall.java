@@ -1,5 +1,6 @@
-package dev.talma.durable;
+package dev.talma.plumbing;
 
+import dev.talma.durable.ValueType;
 import java.util.Objects;
 
 /// Says which values an SQL function accepts for a type. This record is for libraries: programs call

@@ -1,4 +1,4 @@
-package dev.talma.observation;
+package dev.talma.plumbing;
 
 import dev.talma.ActorSystem;
 import dev.talma.internal.observe.DiagnosticsRecorder;

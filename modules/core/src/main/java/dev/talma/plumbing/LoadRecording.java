@@ -1,5 +1,6 @@
-package dev.talma.observation;
+package dev.talma.plumbing;
 
+import dev.talma.observation.Counters;
 import dev.talma.ActorSystem;
 import dev.talma.internal.observe.DiagnosticsRecorder;
 import java.time.Duration;

@@ -1,5 +1,6 @@
-package dev.talma.observation;
+package dev.talma.plumbing;
 
+import dev.talma.observation.Counters;
 import dev.talma.ActorRef;
 import dev.talma.internal.ActorInspector;
 import java.time.Duration;

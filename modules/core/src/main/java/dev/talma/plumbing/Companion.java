@@ -1,5 +1,10 @@
-package dev.talma.durable;
+package dev.talma.plumbing;
 
+import dev.talma.internal.stored.SystemStorage;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.Storage;
+import dev.talma.durable.Journal;
+import dev.talma.durable.ValueType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -7,12 +12,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// The one object that a system keeps for a [type][dev.talma.ActorType#withCompanion] of durable
+/// The one object that a system keeps for a [type][HiddenOptions#withCompanion] of durable
 /// actors. A library uses it for work that belongs to no single actor. Workflows keep their queue
 /// and their running steps in it.
 ///
 /// *Threading*: the system calls the methods on background threads.
 public interface Companion {
+  /// {@return the companion that a system keeps for a type}
+  ///
+  /// @param storage the storage of the system
+  /// @param type the name of the type
+  /// @throws IllegalStateException if the system knows no such type with a companion
+  static Companion of(Storage storage, String type) {
+    return ((SystemStorage) storage).companion(type);
+  }
+
 
   /// Looks for work in the store. Called at the start, after the members of a cluster have changed,
   /// and every 5 s. The call may block.
