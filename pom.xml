@@ -455,7 +455,7 @@
               <legacyMode>true</legacyMode>
               <skippedModules>talma-tests-support</skippedModules>
               <!-- what the modules do not export -->
-              <excludePackageNames>*.internal:*.internal.*:dev.talma.admin:dev.talma.admission:dev.talma.workflow.inspect:dev.talma.jdbc:dev.talma.observer.stored:dev.talma.plumbing:dev.talma.remote:dev.talma.codec.format.*:io.scalecube.*</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:dev.talma.admin:dev.talma.admission:dev.talma.workflow.inspect:dev.talma.jdbc:dev.talma.observer.stored:dev.talma.observer.tables:dev.talma.plumbing:dev.talma.remote:dev.talma.codec.format.*:io.scalecube.*</excludePackageNames>
               <additionalOptions>
                 <!-- The source path of the plugin has module-info.java files. This folder has no sources. -->
                 <additionalOption>-sourcepath</additionalOption>

@@ -28,6 +28,10 @@
       <groupId>dev.talma</groupId>
       <artifactId>talma-codec</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
     <!-- The driver of PostgreSQL comes with the program's own DataSource. -->
     <dependency>
       <groupId>org.xerial</groupId>

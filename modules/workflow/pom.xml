@@ -26,7 +26,7 @@
       <artifactId>talma-codec</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- For tools, which read states that are cut off. The codec brings this library. -->
+    <!-- For tools, which read states that are cut off, and write the bounds of limits. The codec brings this library. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>

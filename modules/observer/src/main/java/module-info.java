@@ -12,6 +12,8 @@ module dev.talma.observer {
 
   opens dev.talma.observer to
       dev.talma.codec; // which converts the questions and replies
+  opens dev.talma.observer.tables to
+      dev.talma.codec;
 
   provides dev.talma.plumbing.SystemProtocol with
       dev.talma.observer.ObserverProtocol;

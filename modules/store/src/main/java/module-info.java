@@ -5,6 +5,7 @@ module dev.talma.store {
   requires transitive java.sql;
   requires org.slf4j;
   requires org.xerial.sqlitejdbc;
+  requires tools.jackson.core;
   requires static org.jspecify;
 
   exports dev.talma.store;

@@ -12,7 +12,8 @@ import java.util.function.Function;
 final class PackageOptions extends HiddenOptions {
 
   @Override
-  public <M> ActorType<M> withCompanion(ActorType<M> type, Function<ActorSystem, Companion> factory) {
+  public <M> ActorType<M> withCompanion(
+      ActorType<M> type, Function<ActorSystem, Companion> factory) {
     return type.withCompanion(factory);
   }
 
@@ -47,7 +48,8 @@ final class PackageOptions extends HiddenOptions {
   }
 
   @Override
-  public SystemSettings withTransactionManager(SystemSettings settings, TransactionRunner.Manager manager) {
+  public SystemSettings withTransactionManager(
+      SystemSettings settings, TransactionRunner.Manager manager) {
     return settings.withTransactionManager(manager);
   }
 

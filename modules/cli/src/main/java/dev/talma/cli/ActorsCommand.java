@@ -2,6 +2,11 @@ package dev.talma.cli;
 
 import dev.talma.cluster.Cluster;
 import dev.talma.observer.ObserverPage;
+import dev.talma.observer.tables.ActorTables;
+import dev.talma.observer.tables.ActorTables.Busy;
+import dev.talma.observer.tables.ActorTables.Large;
+import dev.talma.observer.tables.ActorTables.OfType;
+import dev.talma.observer.tables.NodeTables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +51,7 @@ final class ActorsCommand implements Callable<Integer> {
 
   @Mixin private ResultPrinter output = new ResultPrinter();
 
-  private record Row(String node, JsonInput fields) {}
+  private record Row<T>(String node, T fields) {}
 
   @Override
   public Integer call() throws InterruptedException {
@@ -53,131 +60,118 @@ final class ActorsCommand implements Callable<Integer> {
     }
     try (Cluster cluster = client.join()) {
       ObserverPage page = ObserverPage.of(cluster);
-      Map<String, JsonInput> first = look(page);
-      Map<String, JsonInput> last = first;
+      Map<String, NodeTables> first = NodeTables.of(page);
+      Map<String, NodeTables> last = first;
       for (int i = 0; i < seconds || (isMeasuring(last) && i < seconds + MAX_FURTHER_LOOKS); i++) {
         Thread.sleep(Duration.ofSeconds(1));
-        last = look(page);
+        last = NodeTables.of(page);
       }
       output.details(tables(first, last));
       output.remark(
           "The sizes are those of stashes, and of the JDK's plain collections in states and handlers. A loop's local variables, wrappers and other objects are unknown.");
-      return last.values().stream().allMatch(it -> it.get("tables").isMissing()) ? 1 : 0;
+      return last.values().stream().allMatch(it -> it.tables().isEmpty()) ? 1 : 0;
     }
   }
 
-  private static Map<String, JsonInput> look(ObserverPage page) {
-    var call = new ObserverPage.Call("POST", "ask", _ -> Optional.empty(), "{\"type\":\"Pulse\"}");
-    var visitor = new ObserverPage.Visitor("", "the command line", false, Map.of());
-    return JsonInput.parse(page.serve(call, visitor).body()).get("nodes").fields();
-  }
-
-  private static boolean isMeasuring(Map<String, JsonInput> nodes) {
+  private static boolean isMeasuring(Map<String, NodeTables> nodes) {
     return nodes.values().stream()
-        .map(it -> it.get("tables"))
-        .anyMatch(it -> !it.isMissing() && it.get("busiest").isMissing());
+        .flatMap(it -> it.tables().stream())
+        .anyMatch(it -> it.busiest().isEmpty());
   }
 
   /// @param first the first reply of each node
   /// @param last the last reply of each node
-  static ResultFields tables(Map<String, JsonInput> first, Map<String, JsonInput> last) {
+  static ResultFields tables(Map<String, NodeTables> first, Map<String, NodeTables> last) {
     List<ResultFields> missing = new ArrayList<>();
     last.forEach(
         (node, reply) -> {
-          if (reply.get("tables").isMissing()) {
-            String reason = reply.text("reason");
+          if (reply.tables().isEmpty()) {
             missing.add(
-                new ResultFields()
-                    .and("node", node)
-                    .and(
-                        "reason",
-                        "no data: " + (reason.isEmpty() ? "This node runs release 12" : reason)));
+                new ResultFields().and("node", node).and("reason", "no data: " + reply.reason()));
           }
         });
     return new ResultFields()
         .and(
             "types",
-            rows(last, "types", it -> it.number("actors")).map(it -> type(it, first)).toList())
+            rows(last, ActorTables::types, OfType::actors).map(it -> type(it, first)).toList())
         .and(
             "busiest",
-            rows(last, "busiest", ActorsCommand::weight)
+            rows(last, it -> it.busiest().orElse(List.of()), ActorsCommand::weight)
                 .limit(MAX_ROWS)
                 .map(ActorsCommand::busy)
                 .toList())
         .and(
             "largest",
-            rows(last, "largest", it -> it.number("size"))
+            rows(last, ActorTables::largest, Large::size)
                 .limit(MAX_ROWS)
                 .map(ActorsCommand::large)
                 .toList())
         .and("unknown", missing);
   }
 
-  private static Stream<Row> rows(
-      Map<String, JsonInput> nodes, String table, ToDoubleFunction<JsonInput> weight) {
+  private static <T> Stream<Row<T>> rows(
+      Map<String, NodeTables> nodes,
+      Function<ActorTables, List<T>> table,
+      ToDoubleFunction<T> weight) {
     return nodes.entrySet().stream()
         .flatMap(
             node ->
-                node.getValue().get("tables").get(table).elements().stream()
-                    .map(it -> new Row(node.getKey(), it)))
-        .sorted(Comparator.comparingDouble((Row it) -> weight.applyAsDouble(it.fields)).reversed());
+                node.getValue().tables().map(table).orElse(List.of()).stream()
+                    .map(it -> new Row<>(node.getKey(), it)))
+        .sorted(
+            Comparator.comparingDouble((Row<T> it) -> weight.applyAsDouble(it.fields)).reversed());
   }
 
-  private static double weight(JsonInput row) {
-    return row.number("inMessage") + row.number("computing") + row.number("rate") * WEIGHT_OF_RATE;
+  private static double weight(Busy row) {
+    return row.inMessage() + row.computing() + row.rate() * WEIGHT_OF_RATE;
   }
 
-  private static ResultFields type(Row row, Map<String, JsonInput> first) {
-    String type = row.fields.text("actorType");
-    double actors = row.fields.number("actors");
+  private static ResultFields type(Row<OfType> row, Map<String, NodeTables> first) {
+    OfType type = row.fields;
     Optional<Double> growth =
         Optional.ofNullable(first.get(row.node))
-            .map(it -> it.get("tables"))
-            .filter(it -> !it.isMissing())
+            .flatMap(NodeTables::tables)
             .map(
                 tables ->
-                    actors
-                        - tables.get("types").elements().stream()
-                            .filter(it -> it.text("actorType").equals(type))
-                            .mapToDouble(it -> it.number("actors"))
+                    type.actors()
+                        - tables.types().stream()
+                            .filter(it -> it.actorType().equals(type.actorType()))
+                            .mapToDouble(OfType::actors)
                             .sum());
-    JsonInput handlers = row.fields.get("handlers");
     var counts = new ResultFields();
-    handlers.fields().keySet().stream()
-        .sorted()
-        .forEach(it -> counts.and(it, Math.round(handlers.number(it))));
+    new TreeMap<>(type.handlers()).forEach(counts::and);
     String names =
         counts.values().entrySet().stream()
             .map(it -> it.getKey() + (counts.values().size() > 1 ? " (" + it.getValue() + ")" : ""))
             .collect(Collectors.joining(", "));
     return new ResultFields()
-        .and("type", type)
+        .and("type", type.actorType())
         .and("node", row.node)
-        .and("actors", Math.round(actors))
+        .and("actors", type.actors())
         .and("growth", shown(growth, "%+.0f"))
-        .and("rate", shown(row.fields.numberIfAny("rate"), "%.1f/s"))
+        .and("rate", shown(type.rate(), "%.1f/s"))
         .and("handlers", new ResultFields.Shown(counts, names));
   }
 
-  private static ResultFields busy(Row row) {
+  private static ResultFields busy(Row<Busy> row) {
     return new ResultFields()
-        .and("actor", row.fields.text("path"))
+        .and("actor", row.fields.path())
         .and("node", row.node)
-        .and("busy", row.fields.number("inMessage"))
-        .and("computing", row.fields.number("computing"))
-        .and("rate", shown(row.fields.numberIfAny("rate"), "%.1f/s"))
-        .and("handler", row.fields.text("handler"));
+        .and("busy", row.fields.inMessage())
+        .and("computing", row.fields.computing())
+        .and("rate", shown(Optional.of(row.fields.rate()), "%.1f/s"))
+        .and("handler", row.fields.handler());
   }
 
-  private static ResultFields large(Row row) {
+  private static ResultFields large(Row<Large> row) {
     return new ResultFields()
-        .and("actor", row.fields.text("path"))
+        .and("actor", row.fields.path())
         .and("node", row.node)
-        .and("field", row.fields.text("field"))
-        .and("elements", Math.round(row.fields.number("size")))
-        .and("growth", shown(row.fields.numberIfAny("growth"), "%+.0f/s"))
-        .and("shared", Boolean.parseBoolean(row.fields.text("isShared")))
-        .and("handler", row.fields.text("handler"));
+        .and("field", row.fields.field())
+        .and("elements", row.fields.size())
+        .and("growth", shown(row.fields.growth(), "%+.0f/s"))
+        .and("shared", row.fields.isShared())
+        .and("handler", row.fields.handler());
   }
 
   private static ResultFields.Shown shown(Optional<Double> number, String format) {

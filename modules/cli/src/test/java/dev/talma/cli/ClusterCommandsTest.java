@@ -7,10 +7,14 @@ import dev.talma.Actor;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.Tls;
+import dev.talma.observer.tables.ActorTables;
+import dev.talma.observer.tables.NodeTables;
 import dev.talma.support.TestPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,24 +77,25 @@ class ClusterCommandsTest {
 
   @Test
   void tablesOfActorsHaveTheGrowthAndSayWhichNodeHasNoData() {
-    String replies =
-        """
-        {"new": {"tables": {
-           "types": [{"actorType": "room", "actors": %d, "handlers": {"Room": 1}, "rate": 2.5}],
-           "busiest": [{"path": "/room:a", "handler": "Room", "rate": 2.5, "inMessage": 0.9, "computing": 0.5}],
-           "largest": []}},
-         "old": {"type": "Pulse", "tables": null}}
-        """;
-    ResultFields tables =
-        ActorsCommand.tables(
-            JsonInput.parse(replies.formatted(10)).fields(),
-            JsonInput.parse(replies.formatted(25)).fields());
+    ResultFields tables = ActorsCommand.tables(nodesWithRooms(10), nodesWithRooms(25));
     assertEquals(
         """
         {"types":[{"type":"room","node":"new","actors":25,"growth":15.0,"rate":2.5,"handlers":{"Room":1}}],\
         "busiest":[{"actor":"/room:a","node":"new","busy":0.9,"computing":0.5,"rate":2.5,"handler":"Room"}],\
-        "largest":[],"unknown":[{"node":"old","reason":"no data: This node runs release 12"}]}""",
+        "largest":[],"unknown":[{"node":"silent","reason":"no data: No answer"}]}""",
         JsonOutput.of(tables));
+  }
+
+  private static Map<String, NodeTables> nodesWithRooms(int rooms) {
+    var tables =
+        new ActorTables(
+            List.of(new ActorTables.OfType("room", rooms, Map.of("Room", 1), Optional.of(2.5))),
+            false,
+            Optional.of(List.of(new ActorTables.Busy("/room:a", "Room", 2.5, 0.9, 0.5))),
+            List.of());
+    return Map.of(
+        "new", new NodeTables(Optional.of(tables), ""),
+        "silent", new NodeTables(Optional.empty(), "No answer"));
   }
 
   @Test

@@ -2,10 +2,10 @@ package dev.talma.internal;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
-import dev.talma.plumbing.Companion;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.jdbc.Pinned;
+import dev.talma.plumbing.Companion;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.talma.internal;
 
-import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.plumbing.HiddenOptions;
 import java.util.Optional;
 import java.util.function.Consumer;
 

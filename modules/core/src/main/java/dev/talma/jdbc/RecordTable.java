@@ -1,8 +1,7 @@
 package dev.talma.jdbc;
 
-import dev.talma.durable.OwnTransaction;
-import dev.talma.jdbc.TransactionRunner.Manager;
 import dev.talma.durable.OwnTransaction.Work;
+import dev.talma.jdbc.TransactionRunner.Manager;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,8 +1,8 @@
 package dev.talma.plumbing;
 
-import dev.talma.observation.Counters;
 import dev.talma.ActorRef;
 import dev.talma.internal.ActorInspector;
+import dev.talma.observation.Counters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

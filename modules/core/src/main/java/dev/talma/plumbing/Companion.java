@@ -1,10 +1,10 @@
 package dev.talma.plumbing;
 
-import dev.talma.internal.stored.SystemStorage;
+import dev.talma.durable.Journal;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Storage;
-import dev.talma.durable.Journal;
 import dev.talma.durable.ValueType;
+import dev.talma.internal.stored.SystemStorage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,6 @@ public interface Companion {
   static Companion of(Storage storage, String type) {
     return ((SystemStorage) storage).companion(type);
   }
-
 
   /// Looks for work in the store. Called at the start, after the members of a cluster have changed,
   /// and every 5 s. The call may block.

@@ -6,9 +6,9 @@ import dev.talma.SystemSettings;
 import dev.talma.jdbc.TransactionRunner;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The options of types and of settings that only Talma's own modules use. Java has no visibility between
 /// "package" and "public", so the package `dev.talma` installs an object that calls these options.
@@ -33,7 +33,8 @@ public abstract class HiddenOptions {
   /// {@return a copy of a durable type for which each system keeps a [Companion]}
   ///
   /// @param factory makes the companion when a system gets to know the type; it must not wait
-  public abstract <M> ActorType<M> withCompanion(ActorType<M> type, Function<ActorSystem, Companion> factory);
+  public abstract <M> ActorType<M> withCompanion(
+      ActorType<M> type, Function<ActorSystem, Companion> factory);
 
   /// {@return a copy of a type with code that can prevent the start of a system} The code runs before
   /// the first actor, if the settings name the type.
@@ -62,7 +63,8 @@ public abstract class HiddenOptions {
 
   /// {@return settings with a framework that runs the transactions of projections and of
   /// `flow.transaction`} The starter for Spring Boot sets this value.
-  public abstract SystemSettings withTransactionManager(SystemSettings settings, TransactionRunner.Manager manager);
+  public abstract SystemSettings withTransactionManager(
+      SystemSettings settings, TransactionRunner.Manager manager);
 
   /// {@return the value of [#withTransactionManager]; empty for plain JDBC}
   public abstract Optional<TransactionRunner.Manager> transactionManager(SystemSettings settings);

@@ -1,11 +1,11 @@
 package dev.talma.observer;
 
 import dev.talma.ActorSystem;
-import dev.talma.plumbing.ActorInspection;
-import dev.talma.plumbing.ActorInspection.Handled;
 import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Ask;
 import dev.talma.observer.Reply.Row;
+import dev.talma.plumbing.ActorInspection;
+import dev.talma.plumbing.ActorInspection.Handled;
 import dev.talma.plumbing.LiveActor;
 import java.time.Duration;
 import java.util.HashMap;

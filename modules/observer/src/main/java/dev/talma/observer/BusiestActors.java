@@ -2,6 +2,7 @@ package dev.talma.observer;
 
 import dev.talma.ActorSystem;
 import dev.talma.observation.ActorSnapshot.State;
+import dev.talma.observer.tables.ActorTables;
 import dev.talma.plumbing.LiveActor;
 import dev.talma.plumbing.MessageCounts;
 import java.time.Duration;

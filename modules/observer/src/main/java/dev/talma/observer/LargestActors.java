@@ -1,5 +1,6 @@
 package dev.talma.observer;
 
+import dev.talma.observer.tables.ActorTables;
 import dev.talma.plumbing.LiveActor;
 import java.util.ArrayList;
 import java.util.HashMap;

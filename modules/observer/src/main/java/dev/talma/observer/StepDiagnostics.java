@@ -2,8 +2,8 @@ package dev.talma.observer;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
-import dev.talma.plumbing.ActorInspection;
 import dev.talma.observer.Reply.Trouble;
+import dev.talma.plumbing.ActorInspection;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.inspect.LiveStep;

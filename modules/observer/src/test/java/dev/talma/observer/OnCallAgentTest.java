@@ -14,6 +14,7 @@ import dev.talma.Restart;
 import dev.talma.Selection;
 import dev.talma.Stash;
 import dev.talma.Supervision;
+import dev.talma.observer.tables.ActorTables;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;

@@ -1,7 +1,7 @@
 package dev.talma.spring;
 
-import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
+import dev.talma.jdbc.TransactionRunner;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;

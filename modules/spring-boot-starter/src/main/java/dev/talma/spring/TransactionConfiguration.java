@@ -1,8 +1,8 @@
 package dev.talma.spring;
 
-import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorSystem;
 import dev.talma.jdbc.StoreFeatures;
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.store.MemoryStore;
 import java.sql.Connection;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.talma.spring;
 
-import dev.talma.plumbing.HiddenOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.talma.ActorRef;
@@ -10,6 +9,7 @@ import dev.talma.SystemSettings;
 import dev.talma.cluster.Cluster;
 import dev.talma.micrometer.TalmaMetrics;
 import dev.talma.opentelemetry.TalmaTracing;
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.spi.TimeSource;
 import dev.talma.testkit.VirtualTime;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -44,7 +44,9 @@ class TalmaAutoConfigurationTest {
           assertThat(system.settings())
               .usingRecursiveComparison()
               .isEqualTo(
-                  HiddenOptions.get().withTransactionManager(SystemSettings.defaults(), 
+                  HiddenOptions.get()
+                      .withTransactionManager(
+                          SystemSettings.defaults(),
                           HiddenOptions.get().transactionManager(system.settings()).orElseThrow()));
         });
   }
@@ -71,8 +73,12 @@ class TalmaAutoConfigurationTest {
               assertThat(system.settings())
                   .usingRecursiveComparison()
                   .isEqualTo(
-                      HiddenOptions.get().withTransactionManager(SystemSettings.defaults(), 
-                              HiddenOptions.get().transactionManager(system.settings()).orElseThrow())
+                      HiddenOptions.get()
+                          .withTransactionManager(
+                              SystemSettings.defaults(),
+                              HiddenOptions.get()
+                                  .transactionManager(system.settings())
+                                  .orElseThrow())
                           .withWarmUp(false)
                           .withAskTimeout(Duration.ofSeconds(1))
                           .withStopTimeout(Duration.ofSeconds(2))

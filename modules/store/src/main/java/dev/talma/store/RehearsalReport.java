@@ -1,6 +1,7 @@
 package dev.talma.store;
 
 import dev.talma.spi.PlainText;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -9,10 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /// The result of a [Rehearsal]. [#toString()] is the report for people, and [#json()] for programs.
 /// Both can contain names and parts of stored values.
 public final class RehearsalReport {
+  private static final JsonFactory JSON =
+      JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
   private final Map<String, Long> checked;
   private final List<Finding> findings;
   private final double sample;
@@ -62,36 +70,36 @@ public final class RehearsalReport {
   /// {@return one JSON object with `exitCode`, `sample`, `checked` and `findings`} A finding has
   /// the components of [Finding] as its fields.
   public String json() {
-    return "{\"exitCode\":%s,\"sample\":%s,\"checked\":{%s},\"findings\":[%s]}"
-        .formatted(
-            exitCode(),
-            sample,
-            joined(checked.entrySet(), it -> quoted(it.getKey()) + ":" + it.getValue()),
-            joined(findings, RehearsalReport::jsonOf));
+    var text = new StringWriter();
+    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+      out.writeStartObject()
+          .writeNumberProperty("exitCode", exitCode())
+          .writeNumberProperty("sample", sample)
+          .writeObjectPropertyStart("checked");
+      checked.forEach(out::writeNumberProperty);
+      out.writeEndObject().writeArrayPropertyStart("findings");
+      findings.forEach(it -> write(it, out));
+      out.writeEndArray().writeEndObject();
+    }
+    return text.toString();
   }
 
-  private static String jsonOf(Finding it) {
-    return "{\"isBreak\":%s,\"type\":%s,\"kind\":%s,\"count\":%s,\"examples\":[%s],\"cause\":%s,\"remedy\":%s}"
-        .formatted(
-            it.isBreak,
-            quoted(it.type),
-            quoted(it.kind),
-            it.count,
-            joined(it.examples, RehearsalReport::quoted),
-            quoted(it.cause),
-            quoted(it.remedy));
+  private static void write(Finding it, JsonGenerator out) {
+    out.writeStartObject()
+        .writeBooleanProperty("isBreak", it.isBreak)
+        .writeStringProperty("type", it.type)
+        .writeStringProperty("kind", it.kind)
+        .writeNumberProperty("count", it.count)
+        .writeArrayPropertyStart("examples");
+    it.examples.forEach(out::writeString);
+    out.writeEndArray()
+        .writeStringProperty("cause", it.cause)
+        .writeStringProperty("remedy", it.remedy)
+        .writeEndObject();
   }
 
   private static <T> String joined(Collection<T> all, Function<T, String> text) {
     return all.stream().map(text).collect(Collectors.joining(", "));
-  }
-
-  private static String quoted(String text) {
-    return text.replace("\\", "\\\\")
-        .replace("\"", "\\\"")
-        .chars()
-        .mapToObj(c -> c < ' ' || c > '~' ? "\\u%04x".formatted(c) : Character.toString(c))
-        .collect(Collectors.joining("", "\"", "\""));
   }
 
   /// {@return the counts in one line}

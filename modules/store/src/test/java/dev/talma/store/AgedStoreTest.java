@@ -1,15 +1,15 @@
 package dev.talma.store;
 
-import dev.talma.plumbing.HiddenOptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
-import dev.talma.plumbing.SqlCall;
 import dev.talma.durable.Store;
 import dev.talma.durable.ValueType;
 import dev.talma.jdbc.SqlCatalog;
+import dev.talma.plumbing.HiddenOptions;
+import dev.talma.plumbing.SqlCall;
 import dev.talma.postgres.PostgresServer;
 import dev.talma.support.TestPostgres;
 import java.sql.SQLException;
@@ -183,9 +183,12 @@ class AgedStoreTest {
       var start = new SqlCall(SqlCall.Kind.START, ValueType.of(String.class), Object.class);
       ((SqlCatalog) store.inbox())
           .publish(
-              HiddenOptions.get().withSqlCalls(ActorType.of("flow", String.class, EachCall.TYPE.factory())
-                  .withState(Integer.class)
-                  .durable(), List.of(start)));
+              HiddenOptions.get()
+                  .withSqlCalls(
+                      ActorType.of("flow", String.class, EachCall.TYPE.factory())
+                          .withState(Integer.class)
+                          .durable(),
+                      List.of(start)));
       AgedData.add(source, names);
       measure("with plans from empty tables", calls, source, costs);
     }

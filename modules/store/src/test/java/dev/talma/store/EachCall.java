@@ -1,6 +1,5 @@
 package dev.talma.store;
 
-import dev.talma.plumbing.HiddenOptions;
 import static dev.talma.store.StoreFixture.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -34,6 +33,7 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.ValueType;
 import dev.talma.jdbc.DirectReads;
+import dev.talma.plumbing.HiddenOptions;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -74,10 +74,12 @@ final class EachCall implements References {
 
   /// With a journal and a companion, a type gets the statements of workflows.
   static final ActorType<String> FLOW =
-      HiddenOptions.get().withCompanion(ActorType.of("flow", String.class, TYPE.factory())
-          .withState(Integer.class)
-          .durable()
-          .withJournal(), 
+      HiddenOptions.get()
+          .withCompanion(
+              ActorType.of("flow", String.class, TYPE.factory())
+                  .withState(Integer.class)
+                  .durable()
+                  .withJournal(),
               _ -> {
                 throw new AssertionError("a store makes no companion");
               });

@@ -1,6 +1,5 @@
 package dev.talma.testkit;
 
-import dev.talma.plumbing.Companion;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
@@ -15,6 +14,7 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
+import dev.talma.plumbing.Companion;
 import dev.talma.plumbing.ConfiguredPath;
 import dev.talma.spi.PlainText;
 import java.io.IOException;

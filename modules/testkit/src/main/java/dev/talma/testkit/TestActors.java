@@ -1,7 +1,7 @@
 package dev.talma.testkit;
 
-import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
+import dev.talma.plumbing.HiddenOptions;
 
 /// Tests on one machine whether actors survive what a cluster and a store do to them.
 public final class TestActors {

@@ -1,12 +1,12 @@
 package dev.talma.testkit;
 
 import dev.talma.ActorType;
-import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.inspect.StoredWork;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.talma.durable;
 
-import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.TestActors;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

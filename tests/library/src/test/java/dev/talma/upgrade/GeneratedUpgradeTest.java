@@ -81,7 +81,8 @@ class GeneratedUpgradeTest {
     String classPath =
         version == Version.THIS_RELEASE
             ? System.getProperty("java.class.path")
-            : ReleasedCode.classPath(ReleasedCode.RELEASE_12, Files.createTempDirectory(folder, "sources"));
+            : ReleasedCode.classPath(
+                ReleasedCode.RELEASE_12, Files.createTempDirectory(folder, "sources"));
     Path log = folder.resolve("stage-" + stage + ".log");
     Process process =
         new ProcessBuilder(

@@ -13,8 +13,8 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.durable.Index;
 import dev.talma.durable.Store;
-import dev.talma.jdbc.StoreFeatures;
 import dev.talma.jdbc.StoreDatabase;
+import dev.talma.jdbc.StoreFeatures;
 import dev.talma.otp.Event;
 import dev.talma.otp.GenStateMachine;
 import dev.talma.otp.MachineInit;
@@ -151,7 +151,8 @@ final class Kiosks {
           PATIENCE,
           () ->
               assertThrows(
-                  IllegalStateException.class, () -> system.find(indexed, THIRD_ITEM, "tea", "", 9)));
+                  IllegalStateException.class,
+                  () -> system.find(indexed, THIRD_ITEM, "tea", "", 9)));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.talma.upgrade;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -85,13 +86,19 @@ class ReleasedFormat7Test extends ReleasedDatabase {
     advanceUntil(() -> assertEquals(List.of(firstMissed), rentals.inspections));
   }
 
-  /// The hash in these databases covers timestamps, so a comparison could reject a correct retry.
+  /// The hash of formats 7 and 8 covers timestamps, so a comparison could reject a correct retry.
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
-  void requestWithAnOlderHashGetsItsStoredReply(int rides) {
+  void retriedRequestIsComparedOnlyWithAHashOfFormat9(int rides) throws IOException {
     rentals.rides = rides;
     startAfter(MINUTE, rentals.types());
-    advanceUntil(() -> assertTrue(rentals.totals.contains(3), rentals.totals::toString));
+    if (rides != 3 && since(9).contains(released)) {
+      String rejected = "name from talma_failure where error like '%has handled another request%'";
+      advanceUntil(
+          () -> assertEquals(List.of("north"), assertDoesNotThrow(() -> Shelves.select(source, rejected))));
+    } else {
+      advanceUntil(() -> assertTrue(rentals.totals.contains(3), rentals.totals::toString));
+    }
     assertEquals(3, system.actor(rentals.station, "city").ask(new Rentals.Add(0)));
   }
 

@@ -64,9 +64,11 @@ class ReleasedFormat8Test extends ReleasedDatabase {
   }
 
   @Test
-  void endedWorkflowsKeepTheirUncompensatedSideEffects() {
+  void endedWorkflowsKeepTheirUncompensatedSideEffects() throws IOException {
     startAfter(MINUTE, bookings.booking.actors());
-    assertEquals("the steps before the pivot were not undone: \"charge\"", uncompensated("paid"));
+    if (!since(9).contains(released)) { // later, a workflow fails after its pivot only on purpose
+      assertEquals("the steps before the pivot were not undone: \"charge\"", uncompensated("paid"));
+    }
     String note = uncompensated("unreleased");
     assertTrue(note.contains("undoneBy names has not run: the step \"seat\""), note);
     String failure = bookings.booking.on(system, "unreleased").status().detail();

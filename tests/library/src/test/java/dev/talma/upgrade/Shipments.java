@@ -200,7 +200,8 @@ final class Shipments {
     // The journal of a type from `WorkflowType.of` of release 12 lacks the mark of the five rules.
     try (Connection connection = source.getConnection();
         Statement sql = connection.createStatement()) {
-      assertEquals(1, sql.executeUpdate("delete from talma_entry where name = 'legacy' and number = 2"));
+      assertEquals(
+          1, sql.executeUpdate("delete from talma_entry where name = 'legacy' and number = 2"));
     }
     try (ActorSystem system = Wallet.system(stores.get(), new VirtualTime(), types())) {
       shipment.on(system, "legacy").deliver("1", new Go());
@@ -243,6 +244,8 @@ final class Shipments {
   private static void await(WorkflowHandle<?, ?> workflow, Phase phase) {
     Await.untilPasses(
         PATIENCE,
-        () -> assertEquals(phase, workflow.status().phase(), () -> workflow + " " + workflow.status()));
+        () ->
+            assertEquals(
+                phase, workflow.status().phase(), () -> workflow + " " + workflow.status()));
   }
 }

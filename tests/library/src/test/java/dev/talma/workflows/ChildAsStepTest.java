@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Promise;
-import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.inspect.StepInterceptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -128,15 +128,15 @@ class ChildAsStepTest extends WorkflowTestBase {
   @Test
   void childOutlivesItsRetentionUntilItsStartIsStored() {
     StepInterceptor waitsAtGate =
-            new StepInterceptor() {
-              @Override
-              public <T> T around(Workflow flow, String step, String key, Callable<T> attempt)
-                  throws Exception {
-                T result = attempt.call();
-                gate.pass();
-                return result;
-              }
-            };
+        new StepInterceptor() {
+          @Override
+          public <T> T around(Workflow flow, String step, String key, Callable<T> attempt)
+              throws Exception {
+            T result = attempt.call();
+            gate.pass();
+            return result;
+          }
+        };
     type = waitsAtGate.addTo(type);
     start((_, flow) -> pay(flow).get());
     await(payment(), Phase.DONE, "");

@@ -1,14 +1,14 @@
 package dev.talma.internal.durable;
 
-import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
-import dev.talma.plumbing.Companion;
 import dev.talma.durable.ValueType;
 import dev.talma.internal.durable.io.DurabilityLogging;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.jdbc.SqlCatalog;
 import dev.talma.jdbc.SqlCatalog.OpenFunctionsException;
+import dev.talma.plumbing.Companion;
+import dev.talma.plumbing.HiddenOptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;

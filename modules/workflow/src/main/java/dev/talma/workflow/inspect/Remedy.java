@@ -1,6 +1,5 @@
 package dev.talma.workflow.inspect;
 
-import dev.talma.admin.Operation;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;

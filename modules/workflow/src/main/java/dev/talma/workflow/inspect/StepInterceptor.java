@@ -1,8 +1,8 @@
 package dev.talma.workflow.inspect;
 
-import dev.talma.workflow.internal.run.ApiAccess;
-import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.internal.run.ApiAccess;
 import java.util.concurrent.Callable;
 
 /// Code around each attempt of a step, an ask, a start or an undo. The testkit uses it to crash workflows. It runs on the thread of the step.

@@ -7,15 +7,18 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.internal.limit.LimitActor;
 import dev.talma.workflow.internal.model.LimitRules;
+import java.io.StringWriter;
 import java.time.DateTimeException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// A limit of workflows, as its store has it.
 ///
@@ -77,25 +80,34 @@ public record StoredLimit(
   ///
   /// @throws IllegalArgumentException if a bound is not legal
   public Intervention change(Map<String, String> changed, String by) {
-    List<String> rules = new ArrayList<>();
-    for (String bound : BOUNDS) {
-      String text = changed.getOrDefault(bound, bounds.getOrDefault(bound, NONE)).strip();
-      if (!text.equals(NONE)) {
-        rules.add("\"" + bound + "\":" + (bound.startsWith("rate") ? rate(text) : count(text)));
+    var rules = new StringWriter();
+    try (JsonGenerator out = new JsonFactory().createGenerator(ObjectWriteContext.empty(), rules)) {
+      out.writeStartObject();
+      for (String bound : BOUNDS) {
+        String text = changed.getOrDefault(bound, bounds.getOrDefault(bound, NONE)).strip();
+        if (text.equals(NONE)) {
+          continue;
+        }
+        if (bound.startsWith("rate")) {
+          writeRate(text, out.writeName(bound));
+        } else {
+          out.writeNumberProperty(bound, count(text));
+        }
       }
+      out.writeEndObject();
     }
-    return Intervention.changeLimit(name, "{" + String.join(",", rules) + "}", by);
+    return Intervention.changeLimit(name, rules.toString(), by);
   }
 
-  private static String count(String text) {
+  private static int count(String text) {
     if (!text.matches("\\d{1,10}") || Long.parseLong(text) > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(
           "How many run at once is a number from 0, or none, and not \"" + text + "\"");
     }
-    return Integer.valueOf(text).toString();
+    return Integer.parseInt(text);
   }
 
-  private static String rate(String text) {
+  private static void writeRate(String text, JsonGenerator out) {
     String[] parts = text.split("/", 2);
     Duration time =
         Optional.of(parts)
@@ -105,7 +117,10 @@ public record StoredLimit(
                 () ->
                     new IllegalArgumentException(
                         "A rate is like 100/1s, 20/5m or none, and not \"" + text + "\""));
-    return "{\"count\":%s,\"time\":\"%s\"}".formatted(parts[0], time);
+    out.writeStartObject()
+        .writeNumberProperty("count", Integer.parseInt(parts[0]))
+        .writeStringProperty("time", time.toString())
+        .writeEndObject();
   }
 
   /// {@return a positive time such as `s`, `0.5s`, `1h30m` or `7d`; empty for any other text}

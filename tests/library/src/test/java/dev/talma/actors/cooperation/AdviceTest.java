@@ -1,6 +1,5 @@
 package dev.talma.actors.cooperation;
 
-import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.Handler;
 import dev.talma.Request;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -28,9 +28,10 @@ class AdviceTest {
           var _ = ctx.saved(state);
           code.handle(call, ctx);
         };
-    return TestActors.moving(ActorType.of("device", Call.class, () -> Actor.<Call>handler(() -> reading))
-        .withState(state)
-        .durable());
+    return TestActors.moving(
+        ActorType.of("device", Call.class, () -> Actor.<Call>handler(() -> reading))
+            .withState(state)
+            .durable());
   }
 
   /// {@return why two calls fail} A failed trial can let the first call get its reply.

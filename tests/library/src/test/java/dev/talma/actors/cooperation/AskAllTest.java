@@ -1,6 +1,5 @@
 package dev.talma.actors.cooperation;
 
-import dev.talma.testkit.TestActors;
 import static dev.talma.actors.cooperation.Groups.query;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -18,6 +17,7 @@ import dev.talma.actors.cooperation.Groups.Crash;
 import dev.talma.actors.cooperation.Groups.Group;
 import dev.talma.actors.cooperation.Groups.Read;
 import dev.talma.testkit.Probe;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.Arrays;

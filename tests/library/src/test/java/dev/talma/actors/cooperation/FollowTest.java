@@ -1,6 +1,5 @@
 package dev.talma.actors.cooperation;
 
-import dev.talma.testkit.TestActors;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,6 +27,7 @@ import dev.talma.actors.streams.Ends;
 import dev.talma.streams.ActorStream;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
+import dev.talma.testkit.TestActors;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

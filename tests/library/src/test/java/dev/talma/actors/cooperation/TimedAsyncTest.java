@@ -1,6 +1,5 @@
 package dev.talma.actors.cooperation;
 
-import dev.talma.testkit.TestActors;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +14,7 @@ import dev.talma.ExitReason;
 import dev.talma.TaskResult;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.Probe;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.talma.cluster.moves;
 
-import dev.talma.testkit.TestActors;
 import static dev.talma.cluster.moves.BusyPatterns.BEGIN;
 import static dev.talma.cluster.moves.BusyPatterns.DAY;
 import static dev.talma.cluster.moves.BusyPatterns.ask;
@@ -24,6 +23,7 @@ import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
+import dev.talma.testkit.TestActors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.talma.cluster.moves;
 
-import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +23,7 @@ import dev.talma.otp.Transition;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.List;

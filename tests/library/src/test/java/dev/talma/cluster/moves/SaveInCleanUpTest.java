@@ -1,6 +1,5 @@
 package dev.talma.cluster.moves;
 
-import dev.talma.testkit.TestActors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -21,6 +20,7 @@ import dev.talma.otp.StateAndData;
 import dev.talma.otp.Transition;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.TestActors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

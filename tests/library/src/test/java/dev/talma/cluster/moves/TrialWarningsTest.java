@@ -1,6 +1,5 @@
 package dev.talma.cluster.moves;
 
-import dev.talma.testkit.TestActors;
 import static dev.talma.cluster.moves.BusyPatterns.BEGIN;
 import static dev.talma.cluster.moves.BusyPatterns.atBegin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,6 +18,7 @@ import dev.talma.cluster.moves.BusyPatterns.Read;
 import dev.talma.cluster.moves.BusyPatterns.Watch;
 import dev.talma.streams.TopicType;
 import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,8 @@ class TrialWarningsTest {
 
   private ActorRef<Message> begin(
       Consumer<Context<Message>> start, Consumer<Context<Message>> begin) {
-    var actor = system.actor(TestActors.moving(patterns.type("trader", start, atBegin(begin))), "1");
+    var actor =
+        system.actor(TestActors.moving(patterns.type("trader", start, atBegin(begin))), "1");
     actor.send(BEGIN);
     return actor;
   }

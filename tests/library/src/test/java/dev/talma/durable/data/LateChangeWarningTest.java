@@ -1,11 +1,9 @@
 package dev.talma.durable.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
-import dev.talma.ActorSystem;
 import dev.talma.durable.Rows;
 import dev.talma.durable.ValueType;
 import dev.talma.support.LoggedErrors;

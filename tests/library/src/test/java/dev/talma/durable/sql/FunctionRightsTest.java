@@ -57,7 +57,8 @@ class FunctionRightsTest extends OnPostgres {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"version-4", "version-5", "version-6", "version-7", "version-8", "version-9"})
+  @ValueSource(
+      strings = {"version-4", "version-5", "version-6", "version-7", "version-8", "version-9"})
   void upgradeSecuresAReleasedDatabase(String version) throws IOException, SQLException {
     source =
         TestPostgres.newDatabase(

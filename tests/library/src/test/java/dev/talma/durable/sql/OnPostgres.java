@@ -1,6 +1,5 @@
 package dev.talma.durable.sql;
 
-import dev.talma.plumbing.HiddenOptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.Store;
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;

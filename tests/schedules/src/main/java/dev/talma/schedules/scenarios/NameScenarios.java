@@ -1,6 +1,5 @@
 package dev.talma.schedules.scenarios;
 
-import dev.talma.plumbing.HiddenOptions;
 import static dev.talma.schedules.scenarios.Actors.ECHO;
 import static dev.talma.schedules.scenarios.Actors.RESTART;
 import static dev.talma.schedules.scenarios.Actors.actor;
@@ -34,6 +33,7 @@ import dev.talma.Backoff;
 import dev.talma.NameTakenException;
 import dev.talma.Overflow;
 import dev.talma.Restart;
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.schedules.Scenario;
 import dev.talma.schedules.control.Schedule;
 import dev.talma.schedules.scenarios.Actors.Body;

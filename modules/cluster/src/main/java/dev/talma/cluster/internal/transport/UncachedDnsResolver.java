@@ -1,10 +1,7 @@
 package dev.talma.cluster.internal.transport;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -31,35 +28,15 @@ public final class UncachedDnsResolver {
   /// @throws UnknownHostException if the host has no IP address
   public static List<InetAddress> resolve(String host) throws UnknownHostException {
     if (isName(host) && !host.equals("localhost")) {
-      String file = System.getProperty("jdk.net.hosts.file");
-      List<InetAddress> listed = file == null ? List.of() : listed(Path.of(file), host);
-      if (!listed.isEmpty()) {
-        return listed;
-      }
       int number = Math.floorMod(System.nanoTime() / FRESH, SPELLINGS);
       try {
         return List.of(InetAddress.getAllByName(spelling(host, number)));
       } catch (UnknownHostException e) {
-        // some resolvers compare the case, so the given spelling is tried, too
+        // some resolvers compare the case, as that of the JVM's own hosts file does,
+        // so the given spelling is tried, too
       }
     }
     return List.of(InetAddress.getAllByName(host));
-  }
-
-  /// {@return the IP addresses of a name in the hosts file of the JVM} If the JVM has such a file,
-  /// it asks no DNS, and finds only the exact spelling.
-  private static List<InetAddress> listed(Path file, String host) {
-    try {
-      return Files.readAllLines(file).stream()
-          .map(line -> List.of(line.replaceFirst("#.*", "").strip().split("\\s+")))
-          .filter(words -> words.stream().skip(1).anyMatch(host::equalsIgnoreCase))
-          .map(List::getFirst)
-          .filter(ip -> !isName(ip))
-          .map(InetAddress::ofLiteral)
-          .toList();
-    } catch (IOException e) {
-      return List.of(); // the look-up of the JVM says what is wrong with the file
-    }
   }
 
   /// Returns whether a host is a name, and not an IP address.

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("gate")
 class UncachedDnsResolverTest {
@@ -38,22 +36,17 @@ class UncachedDnsResolverTest {
   }
 
   /// The other JVM keeps each answer in its cache for ever. It gets its answers from a resolver
-  /// that ignores the case, as DNS does, or from the JVM's own hosts file.
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void changedEntryIsSeenAlthoughJvmHasCachedIt(boolean hasResolver, @TempDir Path folder)
-      throws Exception {
+  /// that ignores the case, as DNS does.
+  @Test
+  void changedEntryIsSeenAlthoughJvmHasCachedIt(@TempDir Path folder) throws Exception {
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 shop-0.test # a pod\n");
-    if (hasResolver) {
-      Path services = Files.createDirectories(folder.resolve("META-INF/services"));
-      Files.writeString(
-          services.resolve(InetAddressResolverProvider.class.getName()), Dns.class.getName());
-    }
+    Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+    Files.writeString(
+        services.resolve(InetAddressResolverProvider.class.getName()), Dns.class.getName());
     Process other =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Dhosts=" + hosts,
-                (hasResolver ? "-Dhosts=" : "-Djdk.net.hosts.file=") + hosts,
                 "-Dsun.net.inetaddr.ttl=-1",
                 "-cp",
                 String.join(

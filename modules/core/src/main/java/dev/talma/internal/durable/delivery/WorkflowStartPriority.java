@@ -1,10 +1,10 @@
 package dev.talma.internal.durable.delivery;
 
-import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
 import dev.talma.admin.Operable;
-import dev.talma.plumbing.SqlCall;
 import dev.talma.durable.StoredMessage;
+import dev.talma.plumbing.HiddenOptions;
+import dev.talma.plumbing.SqlCall;
 import org.jspecify.annotations.Nullable;
 
 /// Lets the start of a workflow overtake the messages that SQL has delivered before it. Such a
@@ -18,6 +18,7 @@ final class WorkflowStartPriority {
   static boolean overtakes(@Nullable ActorType<?> type, StoredMessage message) {
     return type != null
         && Operable.of(type).filter(it -> it.isStart(message.message())).isPresent()
-        && HiddenOptions.get().sqlCalls(type).stream().anyMatch(call -> call.kind() == SqlCall.Kind.DELIVER);
+        && HiddenOptions.get().sqlCalls(type).stream()
+            .anyMatch(call -> call.kind() == SqlCall.Kind.DELIVER);
   }
 }

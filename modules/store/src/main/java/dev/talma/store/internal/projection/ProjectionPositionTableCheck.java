@@ -1,9 +1,8 @@
 package dev.talma.store.internal.projection;
 
-import dev.talma.jdbc.TransactionRunner;
-import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.StoreException;
 import dev.talma.jdbc.RecordTable;
+import dev.talma.jdbc.TransactionRunner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

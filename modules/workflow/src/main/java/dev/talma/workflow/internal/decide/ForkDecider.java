@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.Request;
-import dev.talma.admin.Operation;
 import dev.talma.durable.ActorId;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus.Phase;

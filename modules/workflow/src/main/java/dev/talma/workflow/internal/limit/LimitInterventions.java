@@ -3,12 +3,17 @@ package dev.talma.workflow.internal.limit;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.admin.Operable;
 import dev.talma.admin.Operation;
+import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
 import dev.talma.workflow.internal.model.LimitCommand;
+import dev.talma.workflow.internal.model.LimitRules;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -31,20 +36,21 @@ record LimitInterventions(ActorId limit, Actor<LimitCommand> code)
         new Before("", actor(system).ask(new LimitCommand.ShowLimit()).bounds(), ""));
   }
 
-  /// The operator gives the bounds as JSON, so the type's translator reads them.
+  /// The operator gives the bounds as JSON.
   @Override
   public Optional<String> perform(ActorSystem system, Operation operation) {
-    Object change;
+    ActorType<LimitCommand> owner = ActorType.of(limit.type(), LimitCommand.class, this);
+    ValueCodec<LimitRules> codec =
+        JsonTranslator.ofValues(
+                owner, ValueType.of(LimitRules.class), Storage.of(system).references())
+            .values();
+    LimitRules rules;
     try {
-      change =
-          Storage.of(system)
-              .translator(limit.type())
-              .readMessage(
-                  "{\"type\":\"ChangeLimit\",\"rules\":" + operation.arguments().get(1) + "}");
+      rules = codec.read(operation.arguments().get(1));
     } catch (UnreadableStateException wrong) {
       throw new IllegalArgumentException(operation.notFor(limit.type()).getMessage(), wrong);
     }
-    return actor(system).ask((LimitCommand.ChangeLimit) change).refusal();
+    return actor(system).ask(new LimitCommand.ChangeLimit(rules)).refusal();
   }
 
   @SuppressWarnings("unchecked") // this is the factory of that type

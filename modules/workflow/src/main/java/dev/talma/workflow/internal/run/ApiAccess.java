@@ -1,12 +1,12 @@
 package dev.talma.workflow.internal.run;
 
-import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.Attempt;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowStuckException;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.StepRules;
@@ -32,7 +32,8 @@ public abstract class ApiAccess {
 
   protected abstract <I, R> WorkflowDefinition<I, R> definition(WorkflowType<I, R> type);
 
-  public abstract <I, R> WorkflowType<I, R> withInterceptor(WorkflowType<I, R> type, StepInterceptor outer);
+  public abstract <I, R> WorkflowType<I, R> withInterceptor(
+      WorkflowType<I, R> type, StepInterceptor outer);
 
   protected abstract <T> StepRules<T> rules(StepOptions<T> options);
 

@@ -1,7 +1,7 @@
 package dev.talma.workflow.internal.tx;
 
-import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
+import dev.talma.jdbc.TransactionRunner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;

@@ -1,10 +1,10 @@
 package dev.talma.workflow.internal.tx;
 
-import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.ValueCodec;
 import dev.talma.jdbc.RecordTable;
 import dev.talma.jdbc.Standby;
+import dev.talma.jdbc.TransactionRunner;
 import dev.talma.workflow.internal.model.Misuse;
 import dev.talma.workflow.internal.type.WorkflowCodecs;
 import java.sql.Connection;
@@ -140,8 +140,8 @@ public final class SqlSteps {
 
   /// The commit of a visible result may have missed the standby. So a result counts only if the
   /// transaction that waits for the standby has read it, too.
-  private static StepTable.Look read(TransactionRunner.Manager manager, DataSource source, String key)
-      throws Exception {
+  private static StepTable.Look read(
+      TransactionRunner.Manager manager, DataSource source, String key) throws Exception {
     OnServer<StepTable.Look> found =
         RecordTable.STEP.read(
             manager,

@@ -1,8 +1,8 @@
 package dev.talma.workflow.internal.tx;
 
-import dev.talma.jdbc.TransactionRunner;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.jdbc.DatabaseCalls;
+import dev.talma.jdbc.TransactionRunner;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,8 +1,8 @@
 package dev.talma.store.internal.sql.postgres;
 
-import dev.talma.plumbing.HiddenOptions;
 import dev.talma.ActorType;
 import dev.talma.codec.format.json.SqlValidationSchema;
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.plumbing.SqlCall;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.MarkKind;

@@ -1,5 +1,6 @@
-package dev.talma.observer;
+package dev.talma.observer.tables;
 
+import dev.talma.codec.KnownAs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,14 +11,15 @@ import java.util.Optional;
 /// @param hasMoreTypes whether the node has further types, whose actors are in no row
 /// @param busiest the busiest first; empty until a whole period was measured
 /// @param largest the largest first
-record ActorTables(
+@KnownAs("dev.talma.observer.ActorTables")
+public record ActorTables(
     List<OfType> types, boolean hasMoreTypes, Optional<List<Busy>> busiest, List<Large> largest) {
 
   /// The actors of one type.
   ///
   /// @param handlers the number of actors for each of the first classes of handlers
   /// @param rate the messages per second; empty at the first look
-  record OfType(
+  public record OfType(
       String actorType, int actors, Map<String, Integer> handlers, Optional<Double> rate) {}
 
   /// An actor with much work.
@@ -25,14 +27,15 @@ record ActorTables(
   /// @param rate its messages per second
   /// @param inMessage the share of the samples in which it was in a message, from 0 to 1
   /// @param computing the share in which it was also neither waiting nor blocked
-  record Busy(String path, String handler, double rate, double inMessage, double computing) {}
+  public record Busy(
+      String path, String handler, double rate, double inMessage, double computing) {}
 
   /// A collection of an actor.
   ///
   /// @param field such as `stash`, `history` or `state.items`
   /// @param growth the further elements per second; empty if the previous look has not listed it
   /// @param isShared whether another actor has the same collection
-  record Large(
+  public record Large(
       String path,
       String handler,
       String field,
