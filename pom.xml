@@ -42,7 +42,7 @@
 
   <properties>
     <!-- The number of the release that this code is, or will become. -->
-    <talma.release>13</talma.release>
+    <talma.release>14</talma.release>
 
     <!-- How many JVMs run the test classes of a module side by side. A module whose tests mostly wait
          sets more. -->
@@ -452,7 +452,7 @@
               <legacyMode>true</legacyMode>
               <skippedModules>talma-tests-support</skippedModules>
               <!-- what the modules do not export -->
-              <excludePackageNames>*.internal:*.internal.*:dev.talma.admin:dev.talma.admission:dev.talma.workflow.inspect:dev.talma.jdbc:dev.talma.observer.stored:dev.talma.plumbing:dev.talma.remote:dev.talma.codec.format.*:io.scalecube.*</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:dev.talma.admin:dev.talma.admission:dev.talma.workflow.inspect:dev.talma.jdbc:dev.talma.observer.stored:dev.talma.observer.tables:dev.talma.plumbing:dev.talma.remote:dev.talma.codec.format.*:io.scalecube.*</excludePackageNames>
               <additionalOptions>
                 <!-- The source path of the plugin has module-info.java files. This folder has no sources. -->
                 <additionalOption>-sourcepath</additionalOption>

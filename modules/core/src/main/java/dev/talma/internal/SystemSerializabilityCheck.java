@@ -29,7 +29,7 @@ public final class SystemSerializabilityCheck {
 
   /// Checks the registered types.
   ///
-  /// @param registration registers the types. Their libraries [report][#report] further classes
+  /// @param registration registers the types, and lets their libraries [report][#report] further classes
   /// @throws IllegalArgumentException if the state of a durable type cannot be stored, or if it is
   ///   unclear whether a field is to be stored
   public static void run(LocalSystem system, Runnable registration) {

@@ -9,6 +9,7 @@ import dev.talma.SystemSettings;
 import dev.talma.cluster.Cluster;
 import dev.talma.micrometer.TalmaMetrics;
 import dev.talma.opentelemetry.TalmaTracing;
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.spi.TimeSource;
 import dev.talma.testkit.VirtualTime;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -43,9 +44,10 @@ class TalmaAutoConfigurationTest {
           assertThat(system.settings())
               .usingRecursiveComparison()
               .isEqualTo(
-                  SystemSettings.defaults()
+                  HiddenOptions.get()
                       .withTransactionManager(
-                          system.settings().transactionManager().orElseThrow()));
+                          SystemSettings.defaults(),
+                          HiddenOptions.get().transactionManager(system.settings()).orElseThrow()));
         });
   }
 
@@ -71,9 +73,12 @@ class TalmaAutoConfigurationTest {
               assertThat(system.settings())
                   .usingRecursiveComparison()
                   .isEqualTo(
-                      SystemSettings.defaults()
+                      HiddenOptions.get()
                           .withTransactionManager(
-                              system.settings().transactionManager().orElseThrow())
+                              SystemSettings.defaults(),
+                              HiddenOptions.get()
+                                  .transactionManager(system.settings())
+                                  .orElseThrow())
                           .withWarmUp(false)
                           .withAskTimeout(Duration.ofSeconds(1))
                           .withStopTimeout(Duration.ofSeconds(2))

@@ -14,6 +14,7 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
+import dev.talma.plumbing.Companion;
 import dev.talma.plumbing.ConfiguredPath;
 import dev.talma.spi.PlainText;
 import java.io.IOException;
@@ -98,7 +99,7 @@ public final class ExportedWork {
     }
     try {
       Object state = storage.translator(type.name()).readState(field("state"));
-      storage.companion(type.name()).rehearse(name(), state, journal());
+      Companion.of(storage, type.name()).rehearse(name(), state, journal());
     } catch (Exception failure) {
       throw failed(failure);
     }

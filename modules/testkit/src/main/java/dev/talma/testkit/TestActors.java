@@ -1,6 +1,7 @@
 package dev.talma.testkit;
 
 import dev.talma.ActorType;
+import dev.talma.plumbing.HiddenOptions;
 
 /// Tests on one machine whether actors survive what a cluster and a store do to them.
 public final class TestActors {
@@ -30,6 +31,6 @@ public final class TestActors {
   /// @param <M> the type of the messages
   /// @throws IllegalStateException if the type has a state, and the codec is missing
   public static <M> ActorType<M> moving(ActorType<M> type) {
-    return type.withTrialMoves();
+    return HiddenOptions.get().withTrialMoves(type);
   }
 }

@@ -14,6 +14,7 @@ import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.TestActors;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -80,7 +81,7 @@ class RunningNamesTest {
   @Tag("N-16")
   void actorStaysListedThroughTrialMoves() {
     try (var system = ActorSystem.create("alone")) {
-      var room = system.actor(ROOM.withTrialMoves(), "a");
+      var room = system.actor(TestActors.moving(ROOM), "a");
       for (int i = 1; i <= 300; i++) {
         assertEquals(i, room.ask(new Visit()));
         assertEquals(List.of("a"), system.runningNames(ROOM, "", 10));

@@ -295,7 +295,7 @@ class DurableLoopResumeTest {
       case "ask" -> assertThrows(TargetStoppedException.class, () -> actor.ask(BAD));
       case "send" -> actor.send(BAD);
       default ->
-          durable("to-" + actor.hashCode(), Actor.handler(() -> (add, _) -> actor.send(add)))
+          durable("to-" + (actor == loop ? "loop" : "handler"), Actor.handler(() -> (add, _) -> actor.send(add)))
               .send(BAD);
     }
     system.await("the second restart", () -> delaysOf(actor).size() >= 2);

@@ -14,6 +14,7 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.TestActors;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -138,7 +139,7 @@ class TypeCopiesTest {
         false,
         type.durable(),
         system -> {
-          system.actor(type.withTrialMoves(), "ada").send(new Add(100));
+          system.actor(TestActors.moving(type), "ada").send(new Add(100));
           Await.until("a trial move", () -> starts.get() > 1);
         });
     run(

@@ -17,6 +17,7 @@ import dev.talma.actors.cooperation.Groups.Crash;
 import dev.talma.actors.cooperation.Groups.Group;
 import dev.talma.actors.cooperation.Groups.Read;
 import dev.talma.testkit.Probe;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.Arrays;
@@ -43,7 +44,7 @@ class AskAllTest {
   AskAllTest(Variant variant) {
     this.variant = variant;
     // A trial move fails if the open asks or the deferred reply count as lost.
-    ActorType<Group> type = groups.group(variant).withTrialMoves();
+    ActorType<Group> type = TestActors.moving(groups.group(variant));
     system = Variant.systemWith(type, groups.device);
     group = system.actor(type, "hall");
   }

@@ -27,6 +27,7 @@ import dev.talma.actors.streams.Ends;
 import dev.talma.streams.ActorStream;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
+import dev.talma.testkit.TestActors;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,7 +58,7 @@ class FollowTest {
     this.variant = variant;
     feeds = new Feeds(variant);
     readers = feeds.reader.withIdleTimeout(ofSeconds(2));
-    moving = variant.type("moving", Reader.class, feeds::follow, feeds::read).withTrialMoves();
+    moving = TestActors.moving(variant.type("moving", Reader.class, feeds::follow, feeds::read));
     ends = distance().open(true, List.of(feeds.source), List.of(readers, moving));
     ends.tolerateCrashes();
     system = ends.readers();

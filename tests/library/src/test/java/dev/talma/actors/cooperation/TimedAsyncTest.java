@@ -14,6 +14,7 @@ import dev.talma.ExitReason;
 import dev.talma.TaskResult;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.Probe;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,7 +53,7 @@ class TimedAsyncTest {
 
   TimedAsyncTest(Variant variant) {
     // A trial move fails if the worker, its monitor or its timer count as lost.
-    ActorType<Job> type = variant.type("job", Job.class, _ -> {}, this::handle).withTrialMoves();
+    ActorType<Job> type = TestActors.moving(variant.type("job", Job.class, _ -> {}, this::handle));
     system = Variant.systemWith(type);
     actor = system.actor(type, "export");
     seen = system.probe();

@@ -23,6 +23,7 @@ import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
+import dev.talma.testkit.TestActors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +113,7 @@ class BusyPatternsTest {
   void eachPatternPassesTheTestOfMoves() {
     try (var system = ActorSystem.create("trial")) {
       var actors =
-          patterns.all().stream().map(it -> begin(system, it.withTrialMoves(), "1")).toList();
+          patterns.all().stream().map(it -> begin(system, TestActors.moving(it), "1")).toList();
       patterns.answer.complete("paid");
       actors.forEach(it -> awaitState("done", it));
       assertEquals(List.of(), log.all("crashed"));

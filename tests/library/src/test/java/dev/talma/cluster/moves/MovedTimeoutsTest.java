@@ -23,6 +23,7 @@ import dev.talma.otp.Transition;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.List;
@@ -138,7 +139,7 @@ class MovedTimeoutsTest {
   }
 
   private static ActorRef<Seat> moving(ActorSystem system, ActorType<Seat> type) {
-    return system.actor(type.withTrialMoves(), "1");
+    return system.actor(TestActors.moving(type), "1");
   }
 
   @ParameterizedTest

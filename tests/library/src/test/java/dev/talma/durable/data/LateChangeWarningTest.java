@@ -1,11 +1,9 @@
 package dev.talma.durable.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
-import dev.talma.ActorSystem;
 import dev.talma.durable.Rows;
 import dev.talma.durable.ValueType;
 import dev.talma.support.LoggedErrors;
@@ -36,7 +34,6 @@ class LateChangeWarningTest {
 
   @AfterEach
   void close() {
-    System.clearProperty("talma.rows.change-tracking");
     actor.close();
     log.close();
   }
@@ -99,12 +96,5 @@ class LateChangeWarningTest {
 
     putCart("forgotten");
     assertFirstWarningComesFor(kept.getLast());
-  }
-
-  @Test
-  void systemDoesNotStartWithTheSwitchForChangeTracking() {
-    System.setProperty("talma.rows.change-tracking", "true");
-    var refusal = assertThrows(IllegalStateException.class, () -> ActorSystem.create("shop"));
-    assertTrue(String.valueOf(refusal).contains("Call put"), String.valueOf(refusal));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.Store;
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -61,7 +62,7 @@ abstract class OnPostgres {
     awaitRows(
         "select distinct type from talma_examples order by 1",
         Stream.of(types)
-            .filter(type -> !type.sqlCalls().isEmpty())
+            .filter(type -> !HiddenOptions.get().sqlCalls(type).isEmpty())
             .map(ActorType::name)
             .sorted()
             .toArray(String[]::new));

@@ -33,6 +33,7 @@ import dev.talma.Backoff;
 import dev.talma.NameTakenException;
 import dev.talma.Overflow;
 import dev.talma.Restart;
+import dev.talma.plumbing.HiddenOptions;
 import dev.talma.schedules.Scenario;
 import dev.talma.schedules.control.Schedule;
 import dev.talma.schedules.scenarios.Actors.Body;
@@ -322,7 +323,7 @@ public final class NameScenarios {
                 next);
             return state + (1 << (4 * next.sender()));
           };
-      var type = Accounts.typeWith(count).withTrialMoves();
+      var type = HiddenOptions.get().withTrialMoves(Accounts.typeWith(count));
       for (int sender : List.of(0, 1)) {
         race.forkAnywhere(
             () -> {

@@ -1,8 +1,8 @@
 package dev.talma.store.internal.projection;
 
-import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.StoreException;
 import dev.talma.jdbc.RecordTable;
+import dev.talma.jdbc.TransactionRunner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -52,7 +52,7 @@ final class ProjectionPositionTableCheck {
     try {
       boolean _ =
           RecordTable.PROJECTION.read(
-              OwnTransaction.Manager.JDBC, source, ProjectionPositionTableCheck::select);
+              TransactionRunner.Manager.JDBC, source, ProjectionPositionTableCheck::select);
       return Optional.empty();
     } catch (SQLException failure) {
       String text =

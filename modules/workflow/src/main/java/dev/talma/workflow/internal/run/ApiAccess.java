@@ -6,6 +6,7 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowStuckException;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.inspect.StepInterceptor;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.StepRules;
@@ -25,11 +26,14 @@ public abstract class ApiAccess {
   }
 
   /// No function runs without its type, so the object is there.
-  static ApiAccess get() {
+  public static ApiAccess get() {
     return Objects.requireNonNull(installed);
   }
 
   protected abstract <I, R> WorkflowDefinition<I, R> definition(WorkflowType<I, R> type);
+
+  public abstract <I, R> WorkflowType<I, R> withInterceptor(
+      WorkflowType<I, R> type, StepInterceptor outer);
 
   protected abstract <T> StepRules<T> rules(StepOptions<T> options);
 

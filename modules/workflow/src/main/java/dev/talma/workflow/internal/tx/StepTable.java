@@ -2,6 +2,7 @@ package dev.talma.workflow.internal.tx;
 
 import dev.talma.durable.OwnTransaction;
 import dev.talma.jdbc.DatabaseCalls;
+import dev.talma.jdbc.TransactionRunner;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -125,7 +126,7 @@ record StepTable(DataSource source, DatabaseCalls calls) {
     }
     requireOpen();
     int[] _ =
-        OwnTransaction.run(
+        TransactionRunner.run(
             source,
             connection -> {
               requireOpen();
