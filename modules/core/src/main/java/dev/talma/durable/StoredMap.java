@@ -13,10 +13,9 @@ import java.util.SequencedMap;
 /// *Keys* have 1 to 255 characters, without NUL and without half a surrogate pair. They are sorted
 /// by their code points, so `"10"` comes before `"9"`.
 ///
-/// *Values* follow the rules for states, and have up to 1 Mi characters of JSON. A value that the
-/// actor has read or put belongs to its row until the current message ends, so a change in place is
-/// stored with that message. After that, only [#put] changes the row: a later message that changes a
-/// list, set or map of a read value has to put the value, or it fails with a [StateNotStoredException].
+/// *Values* follow the rules for states, and have up to 1 Mi characters of JSON. Only [#put] changes
+/// a row, and it stores the value as it is at that call. A message that changes a value in place, after
+/// it has read or put that value, has to put it again, or it fails with a [StateNotStoredException].
 ///
 /// *Threading*: only the actor.
 ///

@@ -78,6 +78,11 @@ public final class Adapter<T> extends HandlerCell<T> {
     return actor.offer(adapted(envelope));
   }
 
+  @Override
+  boolean leadsToDurable() {
+    return actor.leadsToDurable();
+  }
+
   private static boolean isForOwner(Envelope envelope) {
     return !envelope.isSystem()
         && (envelope.isCounted() || envelope instanceof MessageFromRuntime.OfEvent);

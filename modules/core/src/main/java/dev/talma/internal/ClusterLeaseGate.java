@@ -44,12 +44,12 @@ public final class ClusterLeaseGate implements EffectGate {
       Object message,
       boolean isSystem) {
     await(self);
-    target.deliver(Envelope.sent(target.system, message, sender, self, isSystem));
+    target.deliver(Envelope.sent(target, message, sender, self, isSystem));
   }
 
   @Override
   public boolean trySend(ActorCell<?> self, AbstractActorRef<?> target, Object message) {
-    return isOpen(self) && target.offer(Envelope.sent(target.system, message, self, self, false));
+    return isOpen(self) && target.offer(Envelope.sent(target, message, self, self, false));
   }
 
   @Override

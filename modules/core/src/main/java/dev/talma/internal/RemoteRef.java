@@ -29,6 +29,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   private final String path;
   private final Route route;
   private final @Nullable ActorId id;
+  private final boolean isDurable;
 
   /// The exit reason, if the actor has ended and will not run again; otherwise null.
   private volatile @Nullable ExitReason ended;
@@ -47,11 +48,21 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
     this.path = Objects.requireNonNull(path, "path");
     this.route = Objects.requireNonNull(route, "route");
     this.id = ActorNames.idIn(path.substring(1));
+    String typeName = id == null ? null : id.type();
+    this.isDurable =
+        id != null
+            && system.settings().types().stream()
+                .anyMatch(it -> it.isDurable() && it.name().equals(typeName));
   }
 
   @Override
   public @Nullable ActorId id() {
     return id;
+  }
+
+  @Override
+  boolean leadsToDurable() {
+    return isDurable;
   }
 
   Route route() {

@@ -30,8 +30,9 @@ final class RequestWithReplyTo extends PendingAsk {
     RequestTypeArguments.of(request).check(request);
     AbstractActorRef<?> taker = AbstractActorRef.of(Objects.requireNonNull(replies, "replies"));
     ActorCell<?> self = ActorThreadLookup.currentCell();
-    var pending = new RequestWithReplyTo(target.system, self, request, target, taker);
-    target.requestFrom(self, new AskEnvelope(request, self, pending));
+    Object sent = target.handedOver(self, request);
+    var pending = new RequestWithReplyTo(target.system, self, sent, target, taker);
+    target.requestFrom(self, new AskEnvelope(sent, self, pending));
   }
 
   @Override
@@ -39,7 +40,7 @@ final class RequestWithReplyTo extends PendingAsk {
     Object reply = Objects.requireNonNull(outcome());
     if (!(reply instanceof AskFailure)) {
       ActorCell<?> self = ActorThreadLookup.currentCell();
-      replies.deliverOrDrop(Envelope.sent(system, reply, self, self, false));
+      replies.deliverOrDrop(Envelope.sent(replies, reply, self, self, false));
     }
   }
 }

@@ -50,8 +50,7 @@ public final class StreamTopicRelay<M> implements Consumer<M> {
           "The thread was interrupted while " + child + " waited to send; nothing was sent");
     }
     Envelope envelope =
-        Envelope.sent(
-            child.system,
+        Envelope.sent(subscriber,
             AbstractActorRef.requireMessage(subscriber, message),
             child,
             child,

@@ -23,7 +23,7 @@
 /// | load shedding | [LoadShedder] | `LoadShed*` |
 /// | timers | [Timer] | `Time*` |
 /// | streams and topics | [StreamOutlet] | `Stream*` |
-/// | named actors | [NamedActorInitializer] | `Named*` |
+/// | named actors | [NamedActorInitializer] | `Named*`, `SharedStateCheck` |
 /// | durable actors | [EffectGate], [DurableEffectGate] | `Durable*`, `EffectGate` |
 /// | instances without a cluster | [InstanceFailoverMonitor] | `Instance*` |
 /// | other nodes | [ClusterGateway] | `Cluster*`, `RemoteRef` |
