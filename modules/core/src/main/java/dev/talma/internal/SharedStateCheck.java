@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import org.jspecify.annotations.Nullable;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.support.MutablePart;
 import dev.talma.spi.PlainText;
@@ -13,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps two names of a type in memory from sharing a state. With `() -> EMPTY`, Ada and Bob begin
 /// with one list, so Bob would see what Ada has added. A durable actor begins with a copy instead.
@@ -88,7 +88,9 @@ public final class SharedStateCheck {
   static void beforeMessage(ActorRuntime<?> cell) {
     ActorResources has = cell.isNamed ? cell.resourcesIfAny() : null;
     List<MutablePart> parts = has == null ? null : has.sharedParts;
-    if (has != null && parts != null && parts.stream().anyMatch(it -> it.changedClass().isPresent())) {
+    if (has != null
+        && parts != null
+        && parts.stream().anyMatch(it -> it.changedClass().isPresent())) {
       Supplier<?> source = has.stateSource;
       List<Object> held = source == null ? List.of() : MutablePart.in(source.get());
       has.sharedParts = parts.stream().filter(it -> held.stream().anyMatch(it::is)).toList();

@@ -50,11 +50,8 @@ public final class StreamTopicRelay<M> implements Consumer<M> {
           "The thread was interrupted while " + child + " waited to send; nothing was sent");
     }
     Envelope envelope =
-        Envelope.sent(subscriber,
-            AbstractActorRef.requireMessage(subscriber, message),
-            child,
-            child,
-            false);
+        Envelope.sent(
+            subscriber, AbstractActorRef.requireMessage(subscriber, message), child, child, false);
     if (behindSince.isPresent() && child.waiting() < MOST_QUEUED / 2) {
       behindSince = OptionalLong.empty();
     }

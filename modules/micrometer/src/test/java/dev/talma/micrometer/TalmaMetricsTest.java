@@ -142,7 +142,11 @@ class TalmaMetricsTest {
             .durable();
     try (ActorSystem system =
         ActorSystem.create(
-            "jobs", s -> s.withStore(new MemoryStore()).withTypes(failing).withMetrics(new TalmaMetrics(registry)))) {
+            "jobs",
+            s ->
+                s.withStore(new MemoryStore())
+                    .withTypes(failing)
+                    .withMetrics(new TalmaMetrics(registry)))) {
       system.actor(failing, "1").send("begin");
       Await.untilPasses(
           () ->

@@ -12,7 +12,6 @@ import dev.talma.Restart;
 import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
 import dev.talma.observation.SystemEvent;
-import dev.talma.store.MemoryStore;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.TestSystem;
 import java.util.List;

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.AskException;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Request;
@@ -120,7 +119,7 @@ class ChangesInPlaceTest {
       ActorType.of("cart", Use.class, () -> actor().supervised(supervision))
           .withState(Cart.class)
           .durable();
-  private ActorSystem system = ActorSystem.create("shop", s -> s.withStore(store));
+  private ActorSystem system = ActorSystem.create("shop", s -> s.withStore(store).withTypes(type));
 
   private Actor<Use> actor() {
     return switch (style) {
@@ -191,7 +190,7 @@ class ChangesInPlaceTest {
 
   private void restart() {
     close();
-    system = ActorSystem.create("shop", s -> s.withStore(store));
+    system = ActorSystem.create("shop", s -> s.withStore(store).withTypes(type));
   }
 
   @AfterEach
@@ -284,7 +283,7 @@ class ChangesInPlaceTest {
 
   @Test
   @Tag("DU-1")
-  void sharedInitialStateThatHasChangedReachesNoOtherActor() {
+  void eachActorBeginsWithACopyOfASharedInitialState() {
     Cart shared = Cart.empty();
     var careless =
         ActorType.of(
@@ -293,8 +292,7 @@ class ChangesInPlaceTest {
             .durable();
     var tea = new Use(0, List.of("tea"));
     assertEquals(List.of("tea"), system.actor(careless, "ada").ask(tea).items);
-    String why =
-        assertThrows(AskException.class, () -> system.actor(careless, "bob").ask(tea)).getMessage();
-    assertTrue(why.contains("Make a new state for each actor"), why);
+    assertEquals(List.of("tea"), system.actor(careless, "bob").ask(tea).items);
+    assertEquals(List.of(), shared.items);
   }
 }

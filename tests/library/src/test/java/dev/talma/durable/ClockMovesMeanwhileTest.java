@@ -5,7 +5,6 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.spi.TimeSource;
-import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
@@ -63,7 +62,8 @@ class ClockMovesMeanwhileTest {
             .withState(Integer.class)
             .durable();
     try (var system =
-        ActorSystem.create("home", s -> s.withStore(MarkedStores.knowing("alarm")).withTimeSource(hasty))) {
+        ActorSystem.create(
+            "home", s -> s.withStore(MarkedStores.knowing("alarm")).withTimeSource(hasty))) {
       system.actor(type, "a").send("set");
       Await.until("the reminder", hasCome::get);
     }

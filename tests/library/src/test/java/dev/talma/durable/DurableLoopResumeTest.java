@@ -15,7 +15,6 @@ import dev.talma.Selection;
 import dev.talma.Supervision;
 import dev.talma.TargetStoppedException;
 import dev.talma.observation.SystemEvent;
-import dev.talma.store.MemoryStore;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
@@ -41,7 +40,11 @@ class DurableLoopResumeTest {
           t ->
               t.withVirtualTime()
                   .toleratingCrashes()
-                  .withSystem(s -> s.withStore(MarkedStores.knowing("relay", "wallet", "handler", "loop", "to-handler", "to-loop"))));
+                  .withSystem(
+                      s ->
+                          s.withStore(
+                              MarkedStores.knowing(
+                                  "relay", "wallet", "handler", "loop", "to-handler", "to-loop"))));
   private final EventLog<SystemEvent.Restarting> restarts =
       system.record(SystemEvent.Restarting.class);
 
@@ -295,7 +298,9 @@ class DurableLoopResumeTest {
       case "ask" -> assertThrows(TargetStoppedException.class, () -> actor.ask(BAD));
       case "send" -> actor.send(BAD);
       default ->
-          durable("to-" + (actor == loop ? "loop" : "handler"), Actor.handler(() -> (add, _) -> actor.send(add)))
+          durable(
+                  "to-" + (actor.path().contains("loop") ? "loop" : "handler"),
+                  Actor.handler(() -> (add, _) -> actor.send(add)))
               .send(BAD);
     }
     system.await("the second restart", () -> delaysOf(actor).size() >= 2);

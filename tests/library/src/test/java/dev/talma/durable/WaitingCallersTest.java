@@ -19,7 +19,6 @@ import dev.talma.otp.ParallelOptions;
 import dev.talma.otp.Registry;
 import dev.talma.otp.Task;
 import dev.talma.spi.Metrics;
-import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.TestWorkflows;

@@ -2,7 +2,6 @@ package dev.talma.durable;
 
 import dev.talma.Actor;
 import dev.talma.ActorType;
-import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Probe;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;

@@ -108,9 +108,9 @@ class TestkitTest {
     return new Ticket(room, balance);
   }
 
-  private static TestSystem system() {
+  private static TestSystem system(ActorType<?>... types) {
     return TestSystem.create(
-        "trips", test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
+        "trips", test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore()).withTypes(types)));
   }
 
   @Test
@@ -208,7 +208,7 @@ class TestkitTest {
                 () -> Actor.<Order, String>stateful(() -> "new", this::handle))
             .withState(String.class)
             .durable();
-    try (TestSystem system = system()) {
+    try (TestSystem system = system(orders, trips.actors())) {
       system.actor(orders, "1").send(new Order.Place(input));
       system.settle();
       var trip = trips.on(system, "4711");

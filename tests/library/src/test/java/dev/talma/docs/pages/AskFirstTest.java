@@ -75,7 +75,8 @@ class AskFirstTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(test -> test.withSystem(s -> s.withStore(new MemoryStore()).withTypes(WALLET)));
+      TalmaExtension.with(
+          test -> test.withSystem(s -> s.withStore(new MemoryStore()).withTypes(WALLET)));
 
   private static List<Long> balancesAfter(TestSystem system, Wallet payment) {
     ActorRef<Wallet> ada = system.actor(WALLET, "ada");

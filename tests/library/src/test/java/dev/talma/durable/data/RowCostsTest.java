@@ -1,5 +1,7 @@
 package dev.talma.durable.data;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import dev.talma.AskException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -145,7 +147,7 @@ class RowCostsTest {
 
   @Test
   @Tag("DA-25")
-  void changeThroughAViewOfACollectionIsStored() {
+  void changeThroughAViewOfACollectionIsNoticedAndNeedsAPut() {
     List<Consumer<Mixed>> changes =
         List.of(
             it -> it.list.sort(null),
@@ -171,12 +173,21 @@ class RowCostsTest {
         List<Consumer<StoredMap<Mixed>>> lives =
             List.of(
                 map -> map.put("a", Mixed.fresh()),
-                map -> change.accept(map.get("a").orElseThrow()),
+                map -> {
+                  Mixed read = map.get("a").orElseThrow();
+                  change.accept(read);
+                  map.put("a", read);
+                },
                 map -> assertEquals(expected, map.get("a").orElseThrow()));
         for (var life : lives) {
           assertEquals("done", actor.ask(shelf.change(ctx -> life.accept(ctx.rows(rows)))));
           actor.stop();
         }
+        var other = system.actor(shelf.bare.withRows(rows), "without put " + changes.indexOf(change));
+        assertEquals("done", other.ask(shelf.change(ctx -> ctx.rows(rows).put("a", Mixed.fresh()))));
+        Shelf.Run withoutPut = shelf.change(ctx -> change.accept(ctx.rows(rows).get("a").orElseThrow()));
+        String why = assertThrows(AskException.class, () -> other.ask(withoutPut)).getMessage();
+        assertTrue(why.contains("has not put it again"), why);
       }
     }
   }

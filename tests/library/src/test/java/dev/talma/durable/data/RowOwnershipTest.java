@@ -21,9 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A value belongs to its row until its message ends. A later change is stored only with a `put`.
+/// Only `put` changes a row, so a message that changes the value of a row has to put it.
 @ParameterizedClass
 @ValueSource(strings = {"loop", "handler"})
 @Tag("DA-25")
@@ -119,12 +120,13 @@ class RowOwnershipTest {
   }
 
   @Test
-  void changeWithinItsMessageIsStoredAndALaterOneNeedsAPut() {
+  void changeIsStoredWithAPutInItsMessageOrALaterOne() {
     actor.message(map -> map.put("a", page()));
     actor.message(
         map -> {
           kept = map.get("a").orElseThrow().lines();
           kept.add("at once");
+          map.put("a", new Page(kept));
         });
     assertEquals(Map.of("a", page("at once")), actor.rows());
     actor.message(
@@ -151,9 +153,25 @@ class RowOwnershipTest {
                         }))
             .getMessage();
 
-    assertTrue(why.matches(".*A value in the rows \"pages\" of script:1.*Call put.*"), why);
+    assertTrue(why.matches(".*A value in the rows \"pages\" of script:1.*call put.*"), why);
     Await.untilPasses(() -> assertEquals(Set.of(page()), Set.copyOf(rowsAfterCrash().values())));
     assertEquals(500, actor.rows().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void searchThatFiltersItsRowAndFlushThatClearsItsBufferAreRejected(boolean isSearch) {
+    actor.message(map -> map.put("a", page("tea", "jam")));
+    kept.add("buffered");
+    assertThrows(
+        AskException.class,
+        () ->
+            actor.message(
+                map -> {
+                  map.put("b", new Page(kept));
+                  (isSearch ? map.get("a").orElseThrow().lines() : kept).removeFirst();
+                }));
+    Await.untilPasses(() -> assertEquals(Map.of("a", page("tea", "jam")), rowsAfterCrash()));
   }
 
   private Map<String, Page> rowsAfterCrash() {
