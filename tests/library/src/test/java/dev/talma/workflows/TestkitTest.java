@@ -110,7 +110,10 @@ class TestkitTest {
 
   private static TestSystem system(ActorType<?>... types) {
     return TestSystem.create(
-        "trips", test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore()).withTypes(types)));
+        "trips",
+        test ->
+            test.withVirtualTime()
+                .withSystem(s -> s.withStore(new MemoryStore()).withTypes(types)));
   }
 
   @Test

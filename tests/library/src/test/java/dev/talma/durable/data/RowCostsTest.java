@@ -1,13 +1,13 @@
 package dev.talma.durable.data;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import dev.talma.AskException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.AskException;
 import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
@@ -183,9 +183,12 @@ class RowCostsTest {
           assertEquals("done", actor.ask(shelf.change(ctx -> life.accept(ctx.rows(rows)))));
           actor.stop();
         }
-        var other = system.actor(shelf.bare.withRows(rows), "without put " + changes.indexOf(change));
-        assertEquals("done", other.ask(shelf.change(ctx -> ctx.rows(rows).put("a", Mixed.fresh()))));
-        Shelf.Run withoutPut = shelf.change(ctx -> change.accept(ctx.rows(rows).get("a").orElseThrow()));
+        var other =
+            system.actor(shelf.bare.withRows(rows), "without put " + changes.indexOf(change));
+        assertEquals(
+            "done", other.ask(shelf.change(ctx -> ctx.rows(rows).put("a", Mixed.fresh()))));
+        Shelf.Run withoutPut =
+            shelf.change(ctx -> change.accept(ctx.rows(rows).get("a").orElseThrow()));
         String why = assertThrows(AskException.class, () -> other.ask(withoutPut)).getMessage();
         assertTrue(why.contains("has not put it again"), why);
       }
