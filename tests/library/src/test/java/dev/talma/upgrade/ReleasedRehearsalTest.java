@@ -84,7 +84,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
       withEnded.add(withEnded.indexOf("trip"), "booking"); // the report sorts by count
     }
     if (since(9).contains(released)) {
-      withEnded.add(withEnded.indexOf("booking"), "shipment");
+      withEnded.addFirst("shipment");
     }
     assertEquals(
         withEnded.stream().map(type -> type + ": ended workflows").toList(),
