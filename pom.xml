@@ -385,7 +385,7 @@
           <configuration>
             <doclint>all</doclint>
             <!-- These are exported only to other modules of Talma. -->
-            <excludePackageNames>dev.talma.admin:dev.talma.plumbing:dev.talma.codec.format.*:dev.talma.workflow.inspect</excludePackageNames>
+            <excludePackageNames>dev.talma.admin:dev.talma.jdbc:dev.talma.plumbing:dev.talma.codec.format.*:dev.talma.workflow.inspect</excludePackageNames>
             <failOnError>true</failOnError>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>

@@ -107,13 +107,14 @@ public enum RecordTable {
   }
 
   /// Runs code in a transaction. If that fails with an `SQLException`, creates a table, and runs the
-  /// code once more. {@return the result of the code}
+  /// code once more.
   ///
   /// @param manager runs the transactions
   /// @param source gives the connections
   /// @param create creates the table if it does not exist
   /// @param work the code, which may run twice
   /// @param <T> the type of the result
+  /// @return the result of the code
   /// @throws Exception of the code or the database
   public static <T> T createIfMissing(
       Manager manager, DataSource source, Work<Boolean> create, Work<T> work) throws Exception {
