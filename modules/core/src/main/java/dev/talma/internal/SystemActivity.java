@@ -4,6 +4,7 @@ import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.internal.support.VirtualThreads;
 import dev.talma.observation.ActorSnapshot;
+import dev.talma.plumbing.WorkCounter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +44,9 @@ public final class SystemActivity {
 
   /// The threads from [#startCourier] that have not ended. Empty in production.
   private final Set<Thread> couriers = ConcurrentHashMap.newKeySet(0);
+
+  /// The regular searches of the store, which start the actors that have due work.
+  public final WorkCounter searches = new WorkCounter();
 
   SystemActivity(LocalSystem system) {
     this.system = system;

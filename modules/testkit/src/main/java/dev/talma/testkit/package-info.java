@@ -7,6 +7,7 @@
 /// | check the messages that an actor sends | [Probe] |
 /// | run workflows on virtual time, and crash them | [TestWorkflows] |
 /// | test on one machine whether actors survive what a cluster and a store do to them | [TestActors] |
+/// | wait until the nodes of a cluster are at rest | [TestClusters] |
 /// | run a test many times, each time with other faults | [Simulation] |
 /// | run a workflow or a parked message from production in a test | [ExportedWork] |
 ///

@@ -28,6 +28,7 @@ import dev.talma.plumbing.Companion;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -201,7 +202,8 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
 
   @Override
   public void inBackgroundAsSearch(String name, Runnable task) {
-    new Background(() -> VirtualThreads.virtual(name, system.loader, task).start()).beginAgain();
+    Executor newThread = search -> VirtualThreads.virtual(name, system.loader, search).start();
+    new Background(() -> system.activity.searches.execute(newThread, task)).beginAgain();
   }
 
   @Override

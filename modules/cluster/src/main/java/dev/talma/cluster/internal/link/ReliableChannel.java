@@ -423,6 +423,11 @@ public final class ReliableChannel {
     return Math.min(BACK_PRESSURE_BYTES, limits.bytes());
   }
 
+  /// Returns whether the other node has handled each frame of this channel.
+  public synchronized boolean isAllHandled() {
+    return waiting.isEmpty() && (session == null || session.isAllConfirmed());
+  }
+
   /// Returns whether no frame waits here. If there is no session, frames count only for the given
   /// time after the end of the last session.
   public synchronized boolean isClear(long nanos) {

@@ -56,6 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -498,6 +499,17 @@ final class NodeWiring {
         && driver.routing().isReady()
         && !views.awaitsVote()
         && unreachableMembers.cutOffFrom().isEmpty();
+  }
+
+  /// See [dev.talma.remote.Extension#idleStamp()].
+  OptionalLong idleStamp() {
+    OptionalLong tasks = driver.tasks.idleStamp();
+    OptionalLong starts = router.activations().starts.idleStamp();
+    return tasks.isPresent()
+            && starts.isPresent()
+            && links.all().stream().allMatch(link -> link.channel().isAllHandled())
+        ? OptionalLong.of(tasks.getAsLong() + starts.getAsLong() + traffic.counters().received())
+        : OptionalLong.empty();
   }
 
   /// Returns whether there are enough members, this node has a link with each of them, and it has

@@ -99,6 +99,9 @@ public interface Session {
   /// {@return how many frames of [TrafficClass#MESSAGES] the peer has confirmed}
   long confirmed();
 
+  /// {@return whether the peer has confirmed each accepted frame of [TrafficClass#MESSAGES]}
+  boolean isAllConfirmed();
+
   /// {@return what this node has told the peer about earlier sessions}
   ChannelResumeState resumeState();
 

@@ -121,6 +121,11 @@ final class TcpSession implements Session, FrameSink {
   }
 
   @Override
+  public boolean isAllConfirmed() {
+    return messages.frames() == 0;
+  }
+
+  @Override
   public boolean isRelayed() {
     return relayed;
   }

@@ -29,4 +29,9 @@ public abstract class StubSession implements Session {
   public ChannelResumeState peerResumeState() {
     return ChannelResumeState.NONE;
   }
+
+  @Override
+  public boolean isAllConfirmed() {
+    return true;
+  }
 }
