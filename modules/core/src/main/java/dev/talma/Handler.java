@@ -35,6 +35,7 @@ public interface Handler<M> {
   ///
   /// @param reason why the actor stops or restarts
   /// @param ctx the context of the actor
-  /// @throws Exception an exception is logged and has no other effect
+  /// @throws Exception an exception is logged, and the exit reason stays. A durable actor
+  ///   discards the changes and the output of this method
   default void terminate(ExitReason reason, Context<M> ctx) throws Exception {}
 }

@@ -16,6 +16,7 @@ import dev.talma.remote.RoutableEnvelope;
 import dev.talma.remote.Route;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   private final @Nullable ActorId id;
   private final boolean isDurable;
 
+  /// Contains this reference while it is [#watched], so that it is not garbage collected.
+  private final Set<RemoteRef<?>> watchedRefs;
+
   /// The exit reason, if the actor has ended and will not run again; otherwise null.
   private volatile @Nullable ExitReason ended;
 
@@ -43,8 +47,9 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   @GuardedBy("this")
   private boolean monitored;
 
-  RemoteRef(LocalSystem system, String path, Route route) {
+  RemoteRef(LocalSystem system, String path, Route route, Set<RemoteRef<?>> watchedRefs) {
     super(system);
+    this.watchedRefs = watchedRefs;
     this.path = Objects.requireNonNull(path, "path");
     this.route = Objects.requireNonNull(route, "route");
     this.id = ActorNames.idIn(path.substring(1));
@@ -208,6 +213,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   private void beginWatch(boolean monitors) {
     if (!watched || (monitors && !monitored)) {
       watched = true;
+      watchedRefs.add(this);
       monitored |= monitors;
       route.watch(monitored);
     }
@@ -217,10 +223,16 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   @GuardedBy("this")
   private void endWatch() {
     if (watched && !relations().isWatched()) {
-      watched = false;
-      monitored = false;
+      forgetWatch();
       route.unwatch();
     }
+  }
+
+  @GuardedBy("this")
+  private void forgetWatch() {
+    watched = false;
+    monitored = false;
+    watchedRefs.remove(this);
   }
 
   @Override
@@ -251,8 +263,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   ///   not
   private synchronized Runnable removeSubscribers(
       ExitReason reason, @Nullable DeathWatchSubscribers following) {
-    watched = false;
-    monitored = false;
+    forgetWatch();
     DeathWatchSubscribers forgotten = exchangeRelations(following);
     return forgotten == null ? () -> {} : () -> forgotten.end(this, reason);
   }
