@@ -1,0 +1,21 @@
+package dev.talma.actors.paths;
+
+import dev.talma.codec.Converters;
+import dev.talma.codec.format.types.JacksonSwitch;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// Registers the beans and the exception of the cases with the codec, for one test class.
+final class PathConverters implements BeforeAllCallback, AfterAllCallback {
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    Converters.useJackson();
+    Converters.registerException(PathCase.No.class, _ -> new PathCase.No());
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    JacksonSwitch.turnOff();
+  }
+}

@@ -1,0 +1,110 @@
+package dev.talma.actors.paths;
+
+import static dev.talma.actors.paths.ActorPlace.MOVED_DURABLE;
+import static dev.talma.actors.paths.ActorPlace.RESTARTED;
+import static dev.talma.actors.paths.ActorStyle.MACHINE;
+import static dev.talma.actors.paths.IntendedDifference.NEW_START;
+import static dev.talma.actors.paths.IntendedDifference.NOT_STORED;
+import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
+import static dev.talma.actors.paths.IntendedDifference.STORED_TIMEOUT;
+import static dev.talma.actors.paths.KnownFault.CANCELLED_IDLE_TIMEOUT_RETURNS;
+import static dev.talma.actors.paths.KnownFault.CANCELLED_TIMEOUT_RETURNS;
+import static dev.talma.actors.paths.KnownFault.CANCELLED_TIMER_NOT_RESTORED;
+import static dev.talma.actors.paths.KnownFault.REJECTION_SPLITS_A_MESSAGE;
+import static dev.talma.actors.paths.KnownFault.TIMER_LOST_AT_A_MOVE;
+import static dev.talma.actors.paths.PathCase.LATER;
+import static dev.talma.actors.paths.PathCase.SOON;
+import static dev.talma.actors.paths.PathCase.thenThrows;
+import static dev.talma.actors.paths.Word.tell;
+
+import java.util.List;
+
+/// The cases about deadlines and idle timeouts. [EffectCases] has each method that sets a timer.
+final class TimerCases {
+  private TimerCases() {}
+
+  static List<PathCase> all() {
+    return List.of(
+        new PathCase("a deadline comes at its time")
+            .on("hold", actor -> actor.setDeadline("free", LATER))
+            .client(client -> client.ask("hold").waitAMinute().read().waitAMinute().read())
+            .sees("ok [] [free]")
+            .but(NOT_STORED, "ok [] []")
+            .but(STORED_TIMEOUT, "ok [] [free]"),
+        new PathCase("a deadline is cancelled")
+            .on("hold", actor -> actor.setDeadline("free", SOON))
+            .on("pay", actor -> actor.cancelDeadline("free"))
+            .client(client -> client.ask("hold").ask("pay").waitAMinute().read())
+            .sees("ok ok []"),
+        new PathCase("a deadline of the start is cancelled")
+            .only(path -> !path.is(RESTARTED) || path.is(MACHINE))
+            .start(actor -> actor.setDeadline("expired", SOON))
+            .on("pay", actor -> actor.cancelDeadline("expired"))
+            .client(client -> client.ask("pay").read().waitAMinute().read())
+            .sees("ok [] []")
+            .but(NEW_START, path -> !path.is(MACHINE), "ok [] [expired]")
+            .but(CANCELLED_TIMEOUT_RETURNS, "ok [] [expired]"),
+        new PathCase("a timer without a key follows a change")
+            .on(
+                "hold",
+                actor -> {
+                  actor.add("held");
+                  actor.ctx.schedule(tell("free"), SOON);
+                })
+            .client(client -> client.ask("hold").waitAMinute().read())
+            .sees("ok [held, free]")
+            .orRefused(ExecutionPath::canMove)
+            .but(NOT_STORED, "ok [held]")
+            .but(TIMER_LOST_AT_A_MOVE, "ok [held]"),
+        new PathCase("a timer without a key follows the reply")
+            .only(path -> !path.isDurable())
+            .on(
+                "hold",
+                actor -> {
+                  actor.add("held");
+                  actor.ctx.reply(actor.request(), Bag.of("ok"));
+                  actor.ctx.schedule(tell("free"), SOON);
+                })
+            .client(client -> client.ask("hold").waitAMinute().read())
+            .sees("ok [held, free]")
+            .orRefused(ExecutionPath::canMove)
+            .but(REJECTION_SPLITS_A_MESSAGE, "ok []"),
+        new PathCase("a message cancels a timer")
+            .on("hold", TimerCases::startTimer)
+            .on("pay", TimerCases::cancelTimer)
+            .client(client -> client.ask("hold").ask("pay").waitAMinute().read())
+            .sees("ok ok []"),
+        new PathCase("a message cancels a timer, and throws")
+            .only(path -> !path.is(RESTARTED))
+            .on("hold", TimerCases::startTimer)
+            .on("pay", thenThrows(TimerCases::cancelTimer))
+            .client(client -> client.ask("hold").ask("pay").waitAMinute().read())
+            .sees("ok TargetStopped(No) []")
+            .but(ROLLBACK, path -> !path.savesItself(), "ok TargetStopped(No) [free]")
+            .but(CANCELLED_TIMER_NOT_RESTORED, "ok TargetStopped(No) []"),
+        new PathCase("an actor is idle")
+            .on("use", actor -> actor.idleTimeout = LATER)
+            .client(client -> client.ask("use").waitAMinute().waitAMinute().read())
+            .sees("ok [idle]")
+            .but(NOT_STORED, "ok []"),
+        new PathCase("a message cancels the idle timeout of the start")
+            .only(path -> path.isOtp() && !path.is(MOVED_DURABLE))
+            .start(actor -> actor.idleTimeout = SOON)
+            .client(client -> client.ask("a").waitAMinute().read())
+            .sees("ok [a]")
+            .but(CANCELLED_IDLE_TIMEOUT_RETURNS, "ok [a, idle]"),
+        new PathCase("a reminder comes")
+            .on("hold", actor -> actor.ctx.remind("key", SOON, tell("free")))
+            .client(client -> client.ask("hold").waitAMinute().read())
+            .sees("ok [free]")
+            .orRefused(path -> !path.isDurable()));
+  }
+
+  private static void startTimer(Invocation actor) {
+    actor.ctx.timers().start("key", tell("free"), SOON);
+  }
+
+  private static void cancelTimer(Invocation actor) {
+    actor.ctx.timers().cancel("key");
+  }
+}

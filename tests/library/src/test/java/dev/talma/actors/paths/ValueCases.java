@@ -1,0 +1,129 @@
+package dev.talma.actors.paths;
+
+import static dev.talma.actors.paths.ActorPlace.DURABLE;
+import static dev.talma.actors.paths.ActorPlace.MOVED;
+import static dev.talma.actors.paths.ActorPlace.NAMED;
+import static dev.talma.actors.paths.ActorPlace.SPAWNED;
+import static dev.talma.actors.paths.ActorPlace.TRIAL;
+import static dev.talma.actors.paths.IntendedDifference.SHARED_IN_MEMORY;
+import static dev.talma.actors.paths.KnownFault.NULL_NOT_SENT;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/// The cases about shared and mutable values, and about nulls.
+final class ValueCases {
+  private ValueCases() {}
+
+  static List<PathCase> all() {
+    return Stream.of(sharedValues(), nulls()).flatMap(List::stream).toList();
+  }
+
+  private static List<PathCase> sharedValues() {
+    return List.of(
+        new PathCase("a reply is the state, which then changes")
+            .withEachKind()
+            .client(client -> client.ask("a").read().ask("b"))
+            .sees("ok [a] ok")
+            .but(
+                SHARED_IN_MEMORY,
+                path -> path.hasMutableState() && path.is(SPAWNED, NAMED),
+                "ok [a, b] ok"),
+        new PathCase("two actors keep one message")
+            .withEachKind()
+            .on("keep", actor -> actor.state = actor.message.bag())
+            .client(client -> client.act(ValueCases::sendOneKitToBoth).ask("gift").readTwin())
+            .sees("ok [kit]")
+            .but(
+                SHARED_IN_MEMORY,
+                path -> path.hasMutableValues() && path.is(SPAWNED, NAMED),
+                "ok [kit, gift]"),
+        new PathCase("two names begin with one constant")
+            .withEachKind()
+            .only(path -> path.is(NAMED, DURABLE) && !path.savesItself())
+            .start(actor -> actor.state = actor.cell.constant)
+            .client(client -> client.ask("a").readTwin())
+            .sees("ok []")
+            .orRefused(ExecutionPath::hasMutableState),
+        new PathCase("a buffer is sent and cleared")
+            .withEachKind()
+            .only(path -> path.isDurable() || path.isInCluster())
+            .on(
+                "flush",
+                withBuffer((actor, buffer) -> actor.peer().send(new Word.Tell("batch", buffer))))
+            .client(client -> client.ask("flush"))
+            .sees("ok peer:batch[a]"),
+        new PathCase("a buffer is forwarded and cleared")
+            .withEachKind()
+            .only(path -> path.isDurable() || path.isInCluster())
+            .on(
+                "flush",
+                withBuffer(
+                    (actor, buffer) -> {
+                      actor.request();
+                      actor.ctx.forward(new Word.Ask("batch", buffer), actor.peer());
+                    }))
+            .client(client -> client.ask("flush"))
+            .sees("[yes] peer:batch[a]"),
+        new PathCase("odd strings come back")
+            .on(
+                "check",
+                actor -> actor.reply(actor.state.items().equals(List.of("\0", "\ud800", ""))))
+            .client(client -> client.send("\0", "\ud800", "").ask("check"))
+            .sees("[true]"));
+  }
+
+  private static void sendOneKitToBoth(PathCell cell) {
+    var kit = new Word.Tell("keep", cell.bag("kit"));
+    cell.actor().send(kit);
+    cell.actor(cell.system(), PathCell.TWIN).send(kit);
+  }
+
+  /// Hands a buffer over, and then clears it for its next use.
+  private static PathCase.Code withBuffer(BiConsumer<Invocation, Bag> handOver) {
+    return actor -> {
+      Bag buffer = actor.cell.bag("a");
+      handOver.accept(actor, buffer);
+      buffer.cleared();
+    };
+  }
+
+  private static List<PathCase> nulls() {
+    return List.of(
+        new PathCase("a state has a null")
+            .withEachKind()
+            .on("null", actor -> actor.add(null))
+            .on("size", actor -> actor.reply(actor.state.items().size()))
+            .client(client -> client.ask("a").ask("null").ask("size"))
+            .sees("ok ok [2]")
+            .orRefused(path -> path.isDurable() || path.is(TRIAL))
+            .but(NULL_NOT_SENT, path -> path.is(MOVED), "ok ok [0]"),
+        new PathCase("a request has a null")
+            .withEachKind()
+            .client(client -> client.ask("a", cell -> cell.bag("b", null)).read())
+            .sees("ok [a]")
+            .orRefused(ExecutionPath::isInCluster),
+        new PathCase("a reply has a null")
+            .withLateReply() // the store rejects this reply, so a workflow would wait for it
+            .withEachKind()
+            .on(
+                "get",
+                actor -> {
+                  actor.add("x");
+                  actor.reply = actor.cell.bag("a", null);
+                })
+            .client(client -> client.ask("get").read())
+            .sees("[a, null] [x]")
+            .but(NULL_NOT_SENT, "RequestFailed(NotSendable) [x]"),
+        new PathCase("a reply is null")
+            .on(
+                "get",
+                actor -> {
+                  actor.add("x");
+                  actor.ctx.reply(actor.request(), null);
+                })
+            .client(client -> client.ask("get").read())
+            .sees("TargetStopped(NullPointer) []"));
+  }
+}
