@@ -46,6 +46,7 @@ final class PathCell {
   volatile Stash<Word> stash;
   volatile ActorRef<String> adapter;
   volatile Bag lastRead;
+  volatile boolean isSettingMissing;
 
   private final Set<Integer> skippedSteps;
   private final Observation observation = new Observation();

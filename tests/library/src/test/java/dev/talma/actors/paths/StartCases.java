@@ -61,6 +61,8 @@ final class StartCases {
                 })
             .client(client -> client.ask("a").wake().read())
             .sees("ok [a]"),
+        failingForAWhile("restarts").supervised(Restart.always()),
+        failingForAWhile("resumes").only(path -> !path.is(LOOP)),
         new PathCase("a message throws after a later start")
             .supervised(Restart.always())
             .on("boom", thenThrows(_ -> {}))
@@ -92,6 +94,28 @@ final class StartCases {
             .client(client -> client.ask("a").wake().read())
             .sees("ok [a]")
             .but(FAILED_FIRST_EVENT_DROPS_STATE, "ok []"));
+  }
+
+  /// The actor moves again while it waits for its restart.
+  private static PathCase failingForAWhile(String supervision) {
+    return new PathCase("each start throws for a while, and the actor " + supervision)
+        .start(
+            actor -> {
+              if (actor.cell.isSettingMissing) {
+                throw new PathCase.No();
+              }
+            })
+        .client(
+            client ->
+                client
+                    .ask("a")
+                    .act(cell -> cell.isSettingMissing = true)
+                    .wake()
+                    .wake()
+                    .act(cell -> cell.isSettingMissing = false)
+                    .waitAMinute()
+                    .read())
+        .sees("ok [a]");
   }
 
   private static void failOnceWithSavedState(Invocation actor) {
