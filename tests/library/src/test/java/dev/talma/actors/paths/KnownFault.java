@@ -1,14 +1,11 @@
 package dev.talma.actors.paths;
 
-import static dev.talma.actors.paths.ActorPlace.DURABLE;
 import static dev.talma.actors.paths.ActorPlace.MOVED;
 import static dev.talma.actors.paths.ActorPlace.MOVED_DURABLE;
-import static dev.talma.actors.paths.ActorPlace.NAMED;
 import static dev.talma.actors.paths.ActorPlace.REMOTE;
 import static dev.talma.actors.paths.ActorPlace.TRIAL;
 import static dev.talma.actors.paths.ActorStyle.MACHINE;
 import static dev.talma.actors.paths.ValueKind.BEAN;
-import static dev.talma.actors.paths.ValueKind.MIXED;
 
 /// The faults of Talma that the cases show. Never add one to let a change pass.
 ///

@@ -2,7 +2,6 @@ package dev.talma.actors.paths;
 
 import static dev.talma.actors.paths.IntendedDifference.FAILED_STEP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.Context;
@@ -97,7 +96,10 @@ class PathDeclarationsTest {
   void eachIntendedDifferenceIsInACase() {
     Set<Deviation> used =
         cases.stream()
-            .flatMap(it -> it.variants.stream().filter(variant -> it.paths().stream().anyMatch(variant.paths())))
+            .flatMap(
+                it ->
+                    it.variants.stream()
+                        .filter(variant -> it.paths().stream().anyMatch(variant.paths())))
             .map(PathCase.Variant::reason)
             .collect(Collectors.toSet());
     assertEquals(

@@ -10,7 +10,6 @@ import static dev.talma.actors.paths.ActorPlace.REMOTE_DURABLE;
 import static dev.talma.actors.paths.ActorPlace.RESTARTED;
 import static dev.talma.actors.paths.ActorPlace.SPAWNED;
 import static dev.talma.actors.paths.ActorPlace.TRIAL;
-
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -67,8 +66,7 @@ class PathsTest {
                         .map(path -> new PathCell(pathCase, path, Set.of())))
             .toList();
     assertFalse(selected.isEmpty(), PROPERTY + " selects no cell");
-    List<PathCell> cells =
-        selected.stream().filter(cell -> cell.path.is(places)).toList();
+    List<PathCell> cells = selected.stream().filter(cell -> cell.path.is(places)).toList();
     var verdicts = new PathVerdicts(cells);
     String summary = cells.size() + " cells at " + List.of(places) + ": " + verdicts.counts();
     System.out.println(summary);

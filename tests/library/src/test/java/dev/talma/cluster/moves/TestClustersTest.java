@@ -75,8 +75,7 @@ class TestClustersTest {
     relays = relays.durable();
     var store = new MemoryStore();
     try (var cluster =
-        DevelopmentCluster.start(
-            2, c -> c.withTypes(relays).withSystem(s -> s.withStore(store)))) {
+        DevelopmentCluster.start(2, c -> c.withTypes(relays).withSystem(s -> s.withStore(store)))) {
       cluster.actor(relays, "first").send(100);
       TestClusters.settle(cluster.nodes());
       assertEquals(101, hops.get());
