@@ -39,7 +39,11 @@ class RowsTest {
     fun `a changed property and a random default are stored`() {
         val seats = Rows.of("seats", Seat::class.java)
         run(seats) { it.rows(seats).put("A1", Seat("Ann")) }
-        run(seats) { it.rows(seats).get("A1").orElseThrow().guest = "Bob" }
+        run(seats) {
+            val seat = it.rows(seats).get("A1").orElseThrow()
+            seat.guest = "Bob"
+            it.rows(seats).put("A1", seat)
+        }
 
         val withCodes = Rows.of("seats", SeatWithCode::class.java)
         val code = run(withCodes) { it.rows(withCodes).get("A1").orElseThrow().code }

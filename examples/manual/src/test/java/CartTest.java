@@ -41,15 +41,19 @@ class CartTest {
   @RegisterExtension
   final TalmaExtension talma =
       TalmaExtension.with(
-          test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
+          test ->
+              test.withVirtualTime()
+                  .withSystem(s -> s.withStore(new MemoryStore()).withTypes(CART)));
 
   @Test
   void cartSurvivesARestart() {
     var store = new MemoryStore();
-    try (var first = TestSystem.create("first", t -> t.withSystem(s -> s.withStore(store)))) {
+    try (var first =
+        TestSystem.create("first", t -> t.withSystem(s -> s.withStore(store).withTypes(CART)))) {
       first.actor(CART, "ada").ask(new Cart.Add(2));
     }
-    try (var second = TestSystem.create("second", t -> t.withSystem(s -> s.withStore(store)))) {
+    try (var second =
+        TestSystem.create("second", t -> t.withSystem(s -> s.withStore(store).withTypes(CART)))) {
       assertEquals(3, second.actor(CART, "ada").ask(new Cart.Add(1)));
     }
   }

@@ -14,7 +14,9 @@ class CounterTest {
   @RegisterExtension
   final TalmaExtension talma =
       TalmaExtension.with(
-          test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
+          test ->
+              test.withVirtualTime()
+                  .withSystem(s -> s.withStore(new MemoryStore()).withTypes(Counter.TYPE)));
 
   @Test
   void countBeginsAgainAfterADay(TestSystem system) {

@@ -14,7 +14,9 @@ class MainTest {
     @JvmField
     @RegisterExtension
     val talma: TalmaExtension =
-        TalmaExtension.with { test -> test.withVirtualTime().withSystem { it.withStore(MemoryStore()) } }
+        TalmaExtension.with { test ->
+            test.withVirtualTime().withSystem { it.withStore(MemoryStore()).withTypes(COUNTER) }
+        }
 
     @Test
     fun countBeginsAgainAfterADay(system: TestSystem) {

@@ -62,6 +62,11 @@ public interface EffectGate {
   /// Passes on a reply that another actor has deferred. The gate of that actor checks its lease.
   void replyForOther(ActorCell<?> other, PendingAsk ask, Object value);
 
+  /// Whether this is the gate of a durable actor. Any thread may call this.
+  default boolean isDurable() {
+    return false;
+  }
+
   /// {@return the object that has to know of the actor's units of work} Any thread may call this.
   CommitHooks durable();
 

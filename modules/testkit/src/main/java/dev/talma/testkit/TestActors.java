@@ -27,7 +27,7 @@ public final class TestActors {
   /// type with a state needs the artifact `talma-codec`, which `talma-store` and `talma-cluster`
   /// include.
   ///
-  /// @param type the type; use only the copy in the test, also in `withTypes`
+  /// @param type the type; use only the copy in the calls of the test, and best also in `withTypes`
   /// @param <M> the type of the messages
   /// @throws IllegalStateException if the type has a state, and the codec is missing
   public static <M> ActorType<M> moving(ActorType<M> type) {

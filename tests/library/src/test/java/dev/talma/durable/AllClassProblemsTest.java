@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,6 +36,7 @@ class AllClassProblemsTest {
   }
 
   @Test
+  @Tag("CC-8")
   void systemNamesEachFieldOfEachStateAndWorkflow() {
     var logins = WorkflowType.resilient("login", Login.class, String.class, (in, _) -> in.name());
     ActorType<?>[] types = {
@@ -50,6 +52,7 @@ class AllClassProblemsTest {
   }
 
   @Test
+  @Tag("CC-8")
   void nodeNamesEachFieldThatItCannotSend() {
     assertNames(
         () -> DevelopmentCluster.start(1, type("cart", Cart.class), type("desk", Desk.class)),

@@ -150,7 +150,7 @@ class CopiesAtTheCallTest {
 
   @ParameterizedTest
   @MethodSource("calls")
-  @Tag("DU-70")
+  @Tag("DU-65")
   void messageIsCopiedIfEitherSideIsDurable(Call call, Receiver receiver, boolean isSenderDurable) {
     ActorRef<Batch> to =
         switch (receiver) {
@@ -184,7 +184,7 @@ class CopiesAtTheCallTest {
   }
 
   @Test
-  @Tag("DU-70")
+  @Tag("DU-65")
   void eachPeriodOfATimerAndAReminderGetsItsOwnCopy() {
     runIn(
         durableSenders,
@@ -199,7 +199,7 @@ class CopiesAtTheCallTest {
   }
 
   @Test
-  @Tag("DU-70")
+  @Tag("DU-65")
   void eachDurableSubscriberOfATopicGetsItsOwnCopyOfAnEvent() {
     script = ctx -> NEWS.on(system, "all").subscribe(ctx, batch -> batch);
     Stream.of("ada", "bob")
@@ -216,7 +216,8 @@ class CopiesAtTheCallTest {
   }
 
   @Test
-  @Tag("DU-70")
+  @Tag("DU-65")
+  @SuppressWarnings("JdkObsolete") // a list of a class that a copy would not have
   void onlyAValueWithAnExactCopyIsCopied() {
     Queue<Object> seen = new ConcurrentLinkedQueue<>();
     Handler<Object> keeper = (message, _) -> seen.add(message);

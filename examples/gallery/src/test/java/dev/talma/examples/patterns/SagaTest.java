@@ -24,11 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class SagaTest {
-  @RegisterExtension
-  final TalmaExtension talma =
-      TalmaExtension.with(
-          test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
-
   private final List<String> cancelled = new CopyOnWriteArrayList<>();
   private volatile Callable<Boolean> payment = () -> true;
   private final ActorType<Service> services =
@@ -44,6 +39,11 @@ class SagaTest {
               cancelled.add(service);
             }
           });
+
+  @RegisterExtension
+  final TalmaExtension talma =
+      TalmaExtension.with(
+          test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore()).withTypes(services, Saga.trips(services))));
 
   @Test
   void declinedTripIsCancelledInReverseOrderThroughMoves(TestSystem system) {

@@ -1,5 +1,6 @@
 package dev.talma.examples.practical;
 
+import dev.talma.ActorType;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.examples.practical.JobQueue.Job;
@@ -21,10 +22,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class JobQueueTest {
   private final AtomicInteger attempts = new AtomicInteger();
   private final MemoryStore store = new MemoryStore();
+  private volatile JobQueue.Work work = (_, _) -> {};
+  private final ActorType<Job> jobs = JobQueue.jobs((job, attempt) -> work.run(job, attempt));
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(store)));
+      TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(store).withTypes(jobs, JobQueue.REPORT)));
 
   private static List<String> report(TestSystem system) {
     return system.actor(JobQueue.REPORT, "today").ask(new Report.Read()).all();
@@ -32,13 +35,12 @@ class JobQueueTest {
 
   @Test
   void jobOutlastsAnOutageAndMovesAndRunsOnce(TestSystem system) {
-    var jobs =
-        JobQueue.jobs(
+    work =
             (_, _) -> {
               if (attempts.incrementAndGet() < 6) {
                 throw new IOException("503");
               }
-            });
+            };
     var job = system.actor(TestActors.moving(jobs), "mail");
     job.ask(new Job.Submit());
     system.advanceThrough(Duration.ofSeconds(10));
@@ -50,12 +52,11 @@ class JobQueueTest {
 
   @Test
   void badJobIsDeadAfterThreeAttempts(TestSystem system) {
-    var jobs =
-        JobQueue.jobs(
+    work =
             (_, _) -> {
               attempts.incrementAndGet();
               throw new IllegalArgumentException("no address");
-            });
+            };
     system.actor(jobs, "mail").ask(new Job.Submit());
     system.advanceThrough(Duration.ofSeconds(10));
     assertEquals(List.of("mail is DEAD"), report(system));
@@ -64,7 +65,8 @@ class JobQueueTest {
 
   @Test
   void hangingAttemptIsInterruptedAndRepeated(TestSystem system, Gate service) {
-    system.actor(JobQueue.jobs((_, _) -> service.pass()), "mail").ask(new Job.Submit());
+    work = (_, _) -> service.pass();
+    system.actor(jobs, "mail").ask(new Job.Submit());
     service.awaitArrival();
     system.time().advance(JobQueue.ATTEMPT_TIMEOUT);
     system.settle();
@@ -76,15 +78,13 @@ class JobQueueTest {
 
   @Test
   void jobThatIsKilledDuringItsWorkRunsAgain(TestSystem system, Gate service) {
-    var job =
-        system.actor(
-            JobQueue.jobs(
+    work =
                 (_, _) -> {
                   if (attempts.incrementAndGet() == 1) {
                     service.pass();
                   }
-                }),
-            "mail");
+                };
+    var job = system.actor(jobs, "mail");
     job.ask(new Job.Submit());
     service.awaitArrival();
     job.kill();

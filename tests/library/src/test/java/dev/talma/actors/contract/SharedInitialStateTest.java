@@ -71,7 +71,7 @@ class SharedInitialStateTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ada", "bob"})
-  @Tag("N-20")
+  @Tag("N-17")
   void messageThatChangesASharedPartFails(String changer) {
     initial = () -> new Cart(empty.items, prices);
     assertEquals("[]", ask("ada", Call.READ));
@@ -86,7 +86,7 @@ class SharedInitialStateTest {
   }
 
   @Test
-  @Tag("N-20")
+  @Tag("N-17")
   void secondNameDoesNotStartWithWhatTheFirstHasChanged() {
     assertEquals("[tea]", ask("ada", Call.ADD_IN_PLACE));
     assertThrows(AskException.class, () -> ask("bob", Call.READ));
@@ -95,7 +95,7 @@ class SharedInitialStateTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("N-20")
+  @Tag("N-17")
   void unchangedConstantAndNewStatesWork(boolean isConstant) {
     initial = isConstant ? initial : () -> new Cart(new ArrayList<>(), prices);
     for (int i = 0; i < 300; i++) {

@@ -30,7 +30,7 @@ class DeviceTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(store)));
+      TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(store).withTypes(Device.TYPE, Group.TYPE)));
 
   @Test
   void deviceIsOfflineOneMinuteAfterItsLastReadingAlsoIfItMoves(TestSystem system) {
