@@ -19,7 +19,7 @@ public final class TestClusters {
   /// node is removed, and the store has all changes.
   ///
   /// {@snippet :
-  /// cluster.actor(CART, "ada").send(new Cart.Add(2));
+  /// cluster.actor(relays, "first").send(300);
   /// TestClusters.settle(cluster.nodes());
   /// }
   ///
