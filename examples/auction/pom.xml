@@ -21,6 +21,7 @@
     <!-- The versions of Spring Boot ${spring-boot.version}. -->
     <slf4j.version>2.0.20</slf4j.version>
     <jackson.version>3.1.9</jackson.version>
+    <logback.version>1.6.8</logback.version>
     <netty.version>4.2.22.Final</netty.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <postgresql.version>42.7.15</postgresql.version>

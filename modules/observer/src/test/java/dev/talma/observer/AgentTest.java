@@ -199,7 +199,13 @@ class AgentTest {
         system.spawn("before", Actor.<Text>handler(() -> (text, _) -> broken.send(text)));
     Pulse _ = pulse(); // from now on, the agent listens
     before.send(new Text("on purpose"));
-    system.settle();
+    // The agent's listeners are no actors of the program, so settle does not wait for them.
+    system.await(
+        "the agent has heard of the crash and its dead letter",
+        () -> {
+          Pulse heard = pulse();
+          return !heard.crashed().isEmpty() && !heard.letters().isEmpty();
+        });
     Pulse pulse = pulse();
     Crash crash = pulse.crashed().getFirst();
     assertEquals("/broken", crash.path());

@@ -1,6 +1,5 @@
 package dev.talma.durable;
 
-import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.WorkflowType;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 

@@ -57,7 +57,9 @@ class DurableSnippetsTest {
   @RegisterExtension
   final TalmaExtension talma =
       TalmaExtension.with(
-          test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
+          test ->
+              test.withVirtualTime()
+                  .withSystem(s -> s.withStore(new MemoryStore()).withTypes(CART)));
 
   @Test
   void reminderComesAfterAnHour(TestSystem system) {

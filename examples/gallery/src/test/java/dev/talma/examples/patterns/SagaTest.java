@@ -43,7 +43,12 @@ class SagaTest {
   @RegisterExtension
   final TalmaExtension talma =
       TalmaExtension.with(
-          test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore()).withTypes(services, Saga.trips(services))));
+          test ->
+              test.withVirtualTime()
+                  .withSystem(
+                      s ->
+                          s.withStore(new MemoryStore())
+                              .withTypes(services, Saga.trips(services))));
 
   @Test
   void declinedTripIsCancelledInReverseOrderThroughMoves(TestSystem system) {

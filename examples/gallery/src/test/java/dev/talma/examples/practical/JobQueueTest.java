@@ -1,8 +1,8 @@
 package dev.talma.examples.practical;
 
-import dev.talma.ActorType;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.ActorType;
 import dev.talma.examples.practical.JobQueue.Job;
 import dev.talma.examples.practical.JobQueue.Report;
 import dev.talma.examples.practical.JobQueue.Results;
@@ -27,7 +27,10 @@ class JobQueueTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(store).withTypes(jobs, JobQueue.REPORT)));
+      TalmaExtension.with(
+          test ->
+              test.withVirtualTime()
+                  .withSystem(s -> s.withStore(store).withTypes(jobs, JobQueue.REPORT)));
 
   private static List<String> report(TestSystem system) {
     return system.actor(JobQueue.REPORT, "today").ask(new Report.Read()).all();
@@ -36,11 +39,11 @@ class JobQueueTest {
   @Test
   void jobOutlastsAnOutageAndMovesAndRunsOnce(TestSystem system) {
     work =
-            (_, _) -> {
-              if (attempts.incrementAndGet() < 6) {
-                throw new IOException("503");
-              }
-            };
+        (_, _) -> {
+          if (attempts.incrementAndGet() < 6) {
+            throw new IOException("503");
+          }
+        };
     var job = system.actor(TestActors.moving(jobs), "mail");
     job.ask(new Job.Submit());
     system.advanceThrough(Duration.ofSeconds(10));
@@ -53,10 +56,10 @@ class JobQueueTest {
   @Test
   void badJobIsDeadAfterThreeAttempts(TestSystem system) {
     work =
-            (_, _) -> {
-              attempts.incrementAndGet();
-              throw new IllegalArgumentException("no address");
-            };
+        (_, _) -> {
+          attempts.incrementAndGet();
+          throw new IllegalArgumentException("no address");
+        };
     system.actor(jobs, "mail").ask(new Job.Submit());
     system.advanceThrough(Duration.ofSeconds(10));
     assertEquals(List.of("mail is DEAD"), report(system));
@@ -79,11 +82,11 @@ class JobQueueTest {
   @Test
   void jobThatIsKilledDuringItsWorkRunsAgain(TestSystem system, Gate service) {
     work =
-                (_, _) -> {
-                  if (attempts.incrementAndGet() == 1) {
-                    service.pass();
-                  }
-                };
+        (_, _) -> {
+          if (attempts.incrementAndGet() == 1) {
+            service.pass();
+          }
+        };
     var job = system.actor(jobs, "mail");
     job.ask(new Job.Submit());
     service.awaitArrival();

@@ -21,7 +21,10 @@ class SessionManagerTest {
 
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(store).withTypes(SessionManager.USER)));
+      TalmaExtension.with(
+          test ->
+              test.withVirtualTime()
+                  .withSystem(s -> s.withStore(store).withTypes(SessionManager.USER)));
 
   @Test
   void visitsKeepASessionOpenThroughMoves(TestSystem system) {
@@ -54,7 +57,10 @@ class SessionManagerTest {
     system.close();
     try (var next =
         TestSystem.create(
-            "next", t -> t.withVirtualTimeAt(later).withSystem(s -> s.withStore(store).withTypes(SessionManager.USER)))) {
+            "next",
+            t ->
+                t.withVirtualTimeAt(later)
+                    .withSystem(s -> s.withStore(store).withTypes(SessionManager.USER)))) {
       assertFalse(next.actor(SessionManager.USER, "Ada").ask(new User.Visit(phone)));
     }
   }

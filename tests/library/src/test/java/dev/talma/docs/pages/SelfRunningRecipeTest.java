@@ -122,7 +122,9 @@ class SelfRunningRecipeTest {
     try (var system =
         TestSystem.create(
             "game",
-            test -> test.withVirtualTime().withSystem(it -> it.withStore(new MemoryStore()).withTypes(type)))) {
+            test ->
+                test.withVirtualTime()
+                    .withSystem(it -> it.withStore(new MemoryStore()).withTypes(type)))) {
       ActorRef<Match> match = system.actor(type, "final");
       assertEquals(0, match.ask(new Match.Played()));
       system.advanceThrough(Duration.ofMillis(1_750));

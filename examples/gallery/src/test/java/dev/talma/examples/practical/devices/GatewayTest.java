@@ -29,7 +29,9 @@ class GatewayTest {
   private final List<Sink.Reading> written = new CopyOnWriteArrayList<>();
 
   @RegisterExtension
-  final TalmaExtension talma = TalmaExtension.with(t -> t.withSystem(s -> s.withStore(store).withTypes(Device.TYPE, Group.TYPE)));
+  final TalmaExtension talma =
+      TalmaExtension.with(
+          t -> t.withSystem(s -> s.withStore(store).withTypes(Device.TYPE, Group.TYPE)));
 
   @Test
   void badLineGetsOneErrorAndHarmsNoDevice(TestSystem system) throws IOException {
