@@ -19,7 +19,7 @@
     <talma.gate.groups>!long</talma.gate.groups>
     <slf4j.version>2.0.20</slf4j.version>
     <jackson.version>3.1.9</jackson.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <sqlite.version>3.53.4.0</sqlite.version>
   </properties>
 
