@@ -299,7 +299,7 @@ class AgentTest {
   }
 
   private Replica start() throws IOException {
-    String url = database.getUrl() + "&user=postgres";
+    String url = database.getUrl() + "?user=postgres";
     started.add(new Replica("replica-" + (started.size() + 1), url, model.url(), OUTPUT));
     return started.getLast();
   }

@@ -39,7 +39,7 @@ class TurnTest {
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void startReplica() throws Exception {
     Path logs = Files.createDirectories(Path.of("target/agent"));
-    String database = TestPostgres.newDatabase("select 1").getUrl() + "&user=postgres";
+    String database = TestPostgres.newDatabase("select 1").getUrl() + "?user=postgres";
     model = new ScriptedModel(provider);
     replica = new Replica("single", database, model.url(), logs);
     replica.awaitReady();

@@ -117,6 +117,7 @@ final class PendingEvents<M> {
 
   void postpone(Object event) {
     postponed.addLast(event);
+    ctx.staysWhile(() -> !postponed.isEmpty());
   }
 
   /// Moves all postponed messages and events to the front of this queue, in their order.

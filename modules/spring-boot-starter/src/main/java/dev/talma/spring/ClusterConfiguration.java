@@ -83,8 +83,9 @@ class ClusterConfiguration {
       BeanFactory beans,
       ObjectProvider<SslProperties> ssl,
       ObjectProvider<ClusterSettingsCustomizer> customizers) {
-    UnresolvedPlaceholders.reject(environment, "talma.cluster", ClusterProperties.class);
-    UnresolvedPlaceholders.reject(environment, "talma.cluster.ssl.bundle");
+    UnresolvedPlaceholders.rejectInGroup(
+        environment, "talma.cluster", properties, "data-source", "ssl");
+    UnresolvedPlaceholders.rejectInGroup(environment, "talma.cluster.ssl", properties.ssl());
     return (_, system) ->
         Cluster.join(
             defaults -> {

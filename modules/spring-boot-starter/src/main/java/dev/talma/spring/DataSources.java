@@ -19,7 +19,7 @@ final class DataSources {
   static Optional<DataSource> find(
       @Nullable String name, String property, String use, BeanFactory beans) {
     if (name != null) {
-      UnresolvedPlaceholders.reject(beans.getBean(Environment.class), property);
+      UnresolvedPlaceholders.reject(beans.getBean(Environment.class), property, name);
       return Optional.of(beans.getBean(name, DataSource.class));
     }
     try {

@@ -40,7 +40,7 @@ final class GuardedObserver implements SmartLifecycle {
       ObserverProperties properties,
       ObjectProvider<RoleHierarchy> hierarchy,
       Environment environment) {
-    UnresolvedPlaceholders.reject(environment, "talma.observer", ObserverProperties.class);
+    properties.rejectUnresolvedPlaceholders(environment);
     this.application = ObserverProperties.application(environment);
     this.system = system;
     this.properties = properties;

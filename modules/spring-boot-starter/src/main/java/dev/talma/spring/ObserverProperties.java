@@ -1,6 +1,8 @@
 package dev.talma.spring;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -33,6 +35,19 @@ record ObserverProperties(
     @DefaultValue("TALMA_VIEWER") String viewRole,
     @DefaultValue("TALMA_OPERATOR") String controlRole) {
   static final String PATH = "talma.observer.path";
+
+  /// Only a page under a path has roles, and only a key store has a password.
+  void rejectUnresolvedPlaceholders(Environment environment) {
+    List<String> unused = new ArrayList<>();
+    if (path == null || path.isBlank()) {
+      unused.addAll(List.of("view-role", "control-role"));
+    }
+    if (keyStore == null) {
+      unused.add("key-store-password");
+    }
+    UnresolvedPlaceholders.rejectInGroup(
+        environment, "talma.observer", this, unused.toArray(String[]::new));
+  }
 
   /// {@return the path without a slash at its end}
   String folder() {

@@ -47,9 +47,8 @@ final class RehearsalSwitch implements ApplicationListener<ApplicationEnvironmen
       throw new InvalidConfigurationPropertyValueException(
           ENABLED, true, "A rehearsal needs the dependency dev.talma:talma-store");
     }
-    UnresolvedPlaceholders.reject(
-        event.getEnvironment(), "talma.rehearsal", RehearsalProperties.class);
     var properties = binder.bindOrCreate("talma.rehearsal", RehearsalProperties.class);
+    UnresolvedPlaceholders.rejectInGroup(event.getEnvironment(), "talma.rehearsal", properties);
     event
         .getEnvironment()
         .getPropertySources()

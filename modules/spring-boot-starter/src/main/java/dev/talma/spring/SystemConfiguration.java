@@ -120,7 +120,7 @@ class SystemConfiguration {
   }
 
   private static String name(TalmaProperties properties, Environment environment) {
-    UnresolvedPlaceholders.reject(environment, "talma.name");
+    UnresolvedPlaceholders.reject(environment, "talma.name", properties.name());
     if (properties.name() != null) {
       return properties.name();
     }

@@ -3,11 +3,13 @@ package dev.talma.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.talma.ActorSystem;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 
 class UnresolvedPlaceholdersTest {
   private final ApplicationContextRunner runner =
@@ -23,7 +25,7 @@ class UnresolvedPlaceholdersTest {
     "talma.store.file, talma.store.enabled",
     "talma.store.data-source, talma.store.enabled",
     "talma.observer.password, talma.observer.enabled",
-    "talma.observer.key-store-password, talma.observer.enabled",
+    "talma.observer.key-store, talma.observer.enabled",
     "talma.cluster.name, talma.cluster.enabled",
     "talma.cluster.roles, talma.cluster.enabled",
     "talma.cluster.roles[0], talma.cluster.enabled",
@@ -59,7 +61,20 @@ class UnresolvedPlaceholdersTest {
         .withPropertyValues(
             "talma.name=${UNSET_VARIABLE:shop}",
             "talma.observer.enabled=true",
+            "talma.observer.key-store-password=${UNSET_VARIABLE}",
             "talma.observer.password=\\${not a variable}")
         .run(context -> assertThat(context.getBean(ActorSystem.class).name()).isEqualTo("shop"));
+  }
+
+  @Test
+  void configurerOfTheApplicationMayKnowTheVariable() {
+    var variables = new Properties();
+    variables.setProperty("shop.name", "north");
+    var configurer = new PropertySourcesPlaceholderConfigurer();
+    configurer.setProperties(variables);
+    runner
+        .withBean(PropertySourcesPlaceholderConfigurer.class, () -> configurer)
+        .withPropertyValues("talma.name=${shop.name}")
+        .run(context -> assertThat(context.getBean(ActorSystem.class).name()).isEqualTo("north"));
   }
 }

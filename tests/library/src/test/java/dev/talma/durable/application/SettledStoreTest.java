@@ -70,7 +70,10 @@ class SettledStoreTest {
   private static TestSystem system(MemoryStore store, Duration patience) {
     return TestSystem.create(
         "settled",
-        test -> test.withVirtualTime().withPatience(patience).withSystem(s -> s.withStore(store).withTypes(SUM, DOOR)));
+        test ->
+            test.withVirtualTime()
+                .withPatience(patience)
+                .withSystem(s -> s.withStore(store).withTypes(SUM, DOOR)));
   }
 
   @RepeatedTest(100)

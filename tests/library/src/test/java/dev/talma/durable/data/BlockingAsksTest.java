@@ -26,6 +26,7 @@ import dev.talma.otp.Task;
 import dev.talma.streams.TopicType;
 import dev.talma.testkit.Await;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -425,5 +427,39 @@ class BlockingAsksTest extends DataTestBase {
     }
     assertEquals(
         (fails ? 500 : 1_000) * 30, counters.stream().mapToInt(each -> each.ask(READ)).sum());
+  }
+
+  @Test
+  @Tag("DU-51")
+  void messageThatWasSentAheadOfAnAskIsNotHeldUntilTheHandlerEnds() {
+    var writer = new AtomicReference<ActorRef<Add>>();
+    var exporter =
+        ActorType.statefulFrom(
+                "exporter",
+                Add.class,
+                Integer.class,
+                0,
+                (_, add, ctx) -> {
+                  WeakReference<Add> chunk = sendChunk(writer.get());
+                  int _ = writer.get().ask(READ);
+                  Await.until(
+                      "the chunk is collected",
+                      () -> {
+                        System.gc();
+                        return chunk.refersTo(null);
+                      });
+                  ctx.reply(add, 1);
+                  return 1;
+                })
+            .durable();
+    types = List.of(exporter);
+    writer.set(system().spawn(Actor.handler(() -> (add, ctx) -> ctx.reply(add, 0))));
+    assertEquals(1, system().actor(exporter, "today").ask(PAY));
+  }
+
+  private static WeakReference<Add> sendChunk(ActorRef<Add> writer) {
+    var chunk = new Add(1);
+    writer.send(chunk);
+    return new WeakReference<>(chunk);
   }
 }

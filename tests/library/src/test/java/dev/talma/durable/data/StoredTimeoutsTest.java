@@ -2,6 +2,7 @@ package dev.talma.durable.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -254,6 +255,22 @@ class StoredTimeoutsTest extends DataTestBase {
     var _ = ask(Step.HOLD);
     clock().jumpUntil(Duration.ofMinutes(1), () -> assertEquals(1, events.size()));
     assertEquals(2, runOfLastEvent.get());
+  }
+
+  @Test
+  @Tag("DU-64")
+  void machineWithAPostponedEventIsNotPassivated() {
+    seats = seats.withIdleTimeout(Duration.ofMinutes(1));
+    types = List.of(seats);
+    crash();
+    postpones = true;
+    var _ = ask(Step.HOLD_WITH_NAMES);
+    clock().jumpUntil(Duration.ofMinutes(1), () -> assertEquals(4, postponed.get()));
+    Instant later = time.now().plus(Duration.ofMinutes(5));
+    clock().jumpUntil(Duration.ofMinutes(1), () -> assertTrue(time.now().isAfter(later)));
+    var _ = ask(Step.PAY);
+    var _ = ask(Step.SHOW);
+    assertEquals(4, events.size(), events::toString);
   }
 
   @Test
