@@ -18,8 +18,8 @@ import java.lang.annotation.Target;
 /// }
 /// }
 ///
-/// Without such a constructor, older data are unreadable if the canonical constructor turns one of
-/// their values into zero or empty.
+/// Only such a constructor may change a stored value, as this one does with `strip`. If any other
+/// constructor changes one, the older data are unreadable.
 ///
 /// A constructor that passes its parameters unchanged to the first fields needs no annotation. An
 /// empty list, `@FromFields({})`, on a constructor with parameters tells Talma never to call it.

@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Declares that a record has lost fields on purpose. Their values are ignored, and the next write
+/// Declares that a record or a bean has lost fields on purpose. Their values are ignored, and the next write
 /// of a state erases them. No constructor gets these values, so copy them to their new place in an
 /// earlier deploy. A rehearsal counts the states that still have them.
 ///
@@ -17,6 +17,9 @@ import java.lang.annotation.Target;
 ///
 /// If a record loses one field and gains another, the field may have been renamed. Talma rejects
 /// such a change until this annotation or [KnownAs] says what is meant.
+///
+/// Before a bean or its mix-in, this annotation also names a field that is not stored, and that cannot
+/// be `transient`.
 ///
 /// Before a sealed interface or an enum within the messages of a durable type, this annotation names
 /// the classes or constants that were removed on purpose, so that [SchemaFile] accepts the change.

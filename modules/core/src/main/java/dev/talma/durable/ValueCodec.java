@@ -29,6 +29,15 @@ public interface ValueCodec<T> {
   /// @throws UnreadableStateException if the current classes cannot read the text
   T read(String json);
 
+  /// {@return a value for code that is replayed, and so must see the same value each time} By default,
+  /// this method calls [#read].
+  ///
+  /// @param json as for [#read]
+  /// @throws UnreadableStateException also if a constructor for older data gives different values
+  default T readRepeatably(String json) {
+    return read(json);
+  }
+
   /// {@return a value that another program has written} Unlike [#read], this method should reject
   /// an unknown field, and a missing one without a default. By default, it calls [#read].
   ///

@@ -1,5 +1,6 @@
 package dev.talma.otp;
 
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.Context;
 import dev.talma.plumbing.StoredTimeout;
 import java.time.Duration;
@@ -13,9 +14,9 @@ import java.util.stream.Stream;
 /// A state timeout names its state, and never comes in another one. For example, a restore hook may
 /// replace the state without a transition.
 final class StoredTimeouts<M> {
-  private final Context<M> ctx;
+  private final BehaviourContext<M> ctx;
 
-  StoredTimeouts(Context<M> ctx) {
+  StoredTimeouts(BehaviourContext<M> ctx) {
     this.ctx = ctx;
   }
 
@@ -75,13 +76,31 @@ final class StoredTimeouts<M> {
             .toList();
   }
 
-  /// Equal texts of different classes, as of `7` and `"7"`, are different names.
-  private static String reminderKey(TimeoutKey key) {
+  /// Equal texts of different classes, as of `7` and `"7"`, are different names. A class of the program
+  /// may have been renamed since the timeout was set, so its stored key comes first.
+  private String reminderKey(TimeoutKey key) {
     if (key.kind() == TimeoutKey.Kind.STATE) {
       return "talma:state timeout";
     }
-    return key.name() instanceof Enum<?> constant
-        ? "talma:timeout " + constant.getDeclaringClass().getSimpleName() + "." + constant.name()
-        : "talma:timeout " + key.name().getClass().getSimpleName() + " " + key.name();
+    Object name = key.name();
+    return name.getClass().getClassLoader() == null
+        ? newKey(name)
+        : ctx.keyOfStoredTimeout(name).orElseGet(() -> newKey(name));
+  }
+
+  private String newKey(Object name) {
+    if (name instanceof Enum<?> constant) {
+      return "talma:timeout " + constant.getDeclaringClass().getSimpleName() + "." + constant.name();
+    }
+    String prefix = "talma:timeout " + name.getClass().getSimpleName() + " ";
+    if (name.getClass().getClassLoader() == null) {
+      return prefix + name;
+    }
+    // The string of a record can be long, and another record can have the same one.
+    int number = name.toString().hashCode();
+    while (ctx.reminder(prefix + number).isPresent()) {
+      number++;
+    }
+    return prefix + number;
   }
 }

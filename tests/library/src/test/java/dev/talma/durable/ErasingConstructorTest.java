@@ -210,7 +210,7 @@ class ErasingConstructorTest {
 
     String why = rejection(WithLevel.Purse.class, new WithLevel.Purse(0, 0, 0, 0));
 
-    assertTrue(why.contains("lacks the field earned, bought, and"), why);
+    assertTrue(why.contains("lacks the field earned, bought, level, and"), why);
   }
 
   @Test
@@ -225,32 +225,26 @@ class ErasingConstructorTest {
 
   @Test
   @Tag("DU-61")
-  void movedValueMayEqualTheDefault() {
+  void movesWithDefaultNeedsFromFields() {
     show(First.Purse.class, new First.Purse(100));
 
-    assertEquals(
-        "Purse[coins=0, cents=10000, level=0]",
-        show(MovesWithDefault.Purse.class, new MovesWithDefault.Purse(0, 0, 0)));
+    assertTrue(rejection(MovesWithDefault.Purse.class, new MovesWithDefault.Purse(0, 0, 0)).contains("@FromFields"));
   }
 
   @Test
   @Tag("DU-61")
-  void valueMayMoveWhileTheNewFieldsAreZero() {
+  void movesOnceNeedsFromFields() {
     show(First.Purse.class, new First.Purse(120));
 
-    assertEquals(
-        "Purse[coins=0, earned=120, bought=0]",
-        show(MovesOnce.Purse.class, new MovesOnce.Purse(0, 0, 0)));
+    assertTrue(rejection(MovesOnce.Purse.class, new MovesOnce.Purse(0, 0, 0)).contains("@FromFields"));
   }
 
   @Test
   @Tag("DU-61")
-  void fieldThatIsAlwaysClearedOpensBesideADefault() {
+  void clearsWithLevelNeedsFromFields() {
     show(First.Purse.class, new First.Purse(120));
 
-    assertEquals(
-        "Purse[coins=0, level=1, bought=0]",
-        show(ClearsWithLevel.Purse.class, new ClearsWithLevel.Purse(0, 0, 0)));
+    assertTrue(rejection(ClearsWithLevel.Purse.class, new ClearsWithLevel.Purse(0, 0, 0)).contains("@FromFields"));
   }
 
   @Test
@@ -296,12 +290,10 @@ class ErasingConstructorTest {
 
   @Test
   @Tag("DU-61")
-  void valueMayMoveIntoANewField() {
+  void movesNeedsFromFields() {
     show(Old.Bag.class, BAG);
 
-    assertEquals(
-        "Bag[total=Money[cents=5, currency=EUR], label=mine, items=[], things=[hat], level=0]",
-        show(Moves.Bag.class, new Moves.Bag(BAG.total, "", List.of(), List.of(), 0)));
+    assertTrue(rejection(Moves.Bag.class, new Moves.Bag(BAG.total, "", List.of(), List.of(), 0)).contains("@FromFields"));
   }
 
   private record Version<P extends Coins, B extends Request<B, P>>(

@@ -1,5 +1,6 @@
 package dev.talma.codec.format;
 
+import dev.talma.codec.Removed;
 import static dev.talma.codec.format.Versions.assertFails;
 import static dev.talma.codec.format.Versions.assertSays;
 import static dev.talma.codec.format.Versions.plain;
@@ -264,11 +265,12 @@ class JacksonTest {
   record User(@JsonIgnore @Stored String passwordHash) {}
 
   @JsonIgnoreProperties("cache")
+  @Removed("cache")
   @SuppressWarnings("UnusedVariable") // only their declarations matter
   static class Cached {
     public String text;
     private transient int hash;
-    @JsonIgnore private int length;
+    @JsonIgnore @Stored private int length;
     private String cache;
     @JsonProperty private int balance;
   }

@@ -70,15 +70,15 @@ final class RandomValues {
   private Object of(JavaType type, int depth) {
     return switch (type) {
       case PlainType(Scalar kind, _) -> plain(kind);
-      case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
-          kind.of(elements(element, depth));
+      case CollectionType collection -> collection.of(elements(collection.element(), depth));
       case ArrayType(Class<?> component, JavaType element) -> {
         Object[] elements = elements(element, depth);
         Object array = Array.newInstance(component, elements.length);
         IntStream.range(0, elements.length).forEach(i -> Array.set(array, i, elements[i]));
         yield array;
       }
-      case MapType(boolean sorted, JavaType key, JavaType value) -> {
+      case MapType(JavaType.MapKind kind, JavaType key, JavaType value) -> {
+        boolean sorted = kind == JavaType.MapKind.SORTED;
         Map<Object, Object> map = sorted ? new TreeMap<>() : new LinkedHashMap<>();
         for (Object each : elements(key, depth)) {
           map.put(each, of(value, depth - 1));

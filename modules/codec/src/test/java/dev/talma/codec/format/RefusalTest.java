@@ -1,5 +1,7 @@
 package dev.talma.codec.format;
 
+import java.util.Collections;
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -96,15 +98,15 @@ class RefusalTest {
         "AVariable    | The root @AVariable names AVariable without type arguments",
         "AReply       | Field it of @AReply is of type dev.talma.ReplyTo, and a ReplyTo works",
         "AnException  | Field it of @AnException is of type java.io.IOException, and exceptions arrive",
-        "AConcrete    | Field it of @AConcrete is of type java.util.ArrayList, and collections arrive",
-        "ADate        | Field it of @ADate is of type java.util.Date, which can be changed",
+        "AConcrete    | Field it of @AConcrete is of type ArrayList, and collections arrive",
+        "ADate        | Field it of @ADate is of type Date, which can be changed",
         "AMap         | A value of field it of @AMap is of type java.lang.Object, which can be",
         "ARef         | The protocol of field it of @ARef is of type #Open, which is not sealed",
         "AnArray      | Field it of @AnArray is of type java.lang.Object, which can be anything",
         "ASorted      | Field it of @ASorted is sorted, and",
         "AnAnswer     | The reply to @AnAnswer is of type #Open, which is not sealed",
         "AVoid        | The reply to @AVoid is of type java.lang.Void, which has no values",
-        "Start        | Field it of @AnEndless<java.util.List<java.util.List<",
+        "Start        | Field it of @AnEndless<List<List<",
         "Family       | @Stranger is a part of @Family and can neither be sent nor stored",
         "Classes      | @NoRecord is a part of @Classes and can neither be sent nor stored",
       })
@@ -180,12 +182,9 @@ class RefusalTest {
   }
 
   @Test
-  void nullElementIsRefused() {
-    List<String> list = new ArrayList<>();
-    list.add(null);
-    assertTrue(
-        refused(new Text("", list))
-            .startsWith("There is a null in an element of field list of " + Text.class.getName()));
+  void nullInASetIsRefused() {
+    record Tags(Set<String> all) {}
+    Versions.assertFails(UnwritableException.class, "There is a null in an element of field all", () -> Versions.sent(new Tags(Collections.singleton(null)), Tags.class));
   }
 
   @Test

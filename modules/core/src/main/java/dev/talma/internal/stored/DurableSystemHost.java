@@ -100,6 +100,11 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
   }
 
   @Override
+  public boolean hasOlderNodes() {
+    return system.extension().filter(it -> it.hasOlderNodes()).isPresent();
+  }
+
+  @Override
   public ActorId identify(ActorRef<?> reference) {
     return system.registry().identify(reference);
   }

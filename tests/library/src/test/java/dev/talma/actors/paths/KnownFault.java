@@ -18,8 +18,6 @@ enum KnownFault implements Deviation {
   EXCEPTION_CLASS_NOT_STORED,
   /// A rollback does not give back a timer that its message has cancelled.
   CANCELLED_TIMER_NOT_RESTORED,
-  /// A list with a null cannot go to another node.
-  NULL_NOT_SENT,
   /// A stored request is lost if its receiver forwards it to a child that fails.
   FORWARDED_JOB_LOST,
   /// A move ends the monitors, links and adapters of a message, with only a warning.
@@ -43,7 +41,7 @@ enum KnownFault implements Deviation {
       case EXCEPTION_CLASS_NOT_SENT -> path.isInCluster();
       case EXCEPTION_CLASS_NOT_STORED, FORWARDED_JOB_LOST -> path.isDurable();
       case CANCELLED_TIMER_NOT_RESTORED -> path.isDurable() && !path.savesItself();
-      case NULL_NOT_SENT -> path.isInCluster() && !path.is(BEAN);
+      
       case WATCH_LOST_AT_A_MOVE -> path.isMoved();
       case TIMER_LOST_AT_A_MOVE -> path.is(MOVED_DURABLE);
       case REJECTION_SPLITS_A_MESSAGE -> path.is(REMOTE, MOVED);

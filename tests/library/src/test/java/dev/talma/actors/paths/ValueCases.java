@@ -6,7 +6,7 @@ import static dev.talma.actors.paths.ActorPlace.NAMED;
 import static dev.talma.actors.paths.ActorPlace.SPAWNED;
 import static dev.talma.actors.paths.ActorPlace.TRIAL;
 import static dev.talma.actors.paths.IntendedDifference.SHARED_IN_MEMORY;
-import static dev.talma.actors.paths.KnownFault.NULL_NOT_SENT;
+
 
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -97,15 +97,14 @@ final class ValueCases {
             .on("size", actor -> actor.reply(actor.state.items().size()))
             .client(client -> client.ask("a").ask("null").ask("size"))
             .sees("ok ok [2]")
-            .orRefused(path -> path.isDurable() || path.is(TRIAL))
-            .but(NULL_NOT_SENT, path -> path.is(MOVED), "ok ok [0]"),
+            ,
         new PathCase("a request has a null")
             .withEachKind()
             .client(client -> client.ask("a", cell -> cell.bag("b", null)).read())
             .sees("ok [a]")
-            .orRefused(ExecutionPath::isInCluster),
+            ,
         new PathCase("a reply has a null")
-            .withLateReply() // the store rejects this reply, so a workflow would wait for it
+            
             .withEachKind()
             .on(
                 "get",
@@ -115,7 +114,7 @@ final class ValueCases {
                 })
             .client(client -> client.ask("get").read())
             .sees("[a, null] [x]")
-            .but(NULL_NOT_SENT, "RequestFailed(NotSendable) [x]"),
+            ,
         new PathCase("a reply is null")
             .on(
                 "get",

@@ -86,13 +86,14 @@ class WaitingMessagesTest {
     }
   }
 
-  /// `send` refuses a message with a list that contains null, even if the node has only just
+  /// `send` refuses a message with an element of the wrong class, even if the node has only just
   /// joined.
   @Test
+  @SuppressWarnings("unchecked") // on purpose
   void sendThrowsWhenMessageCannotBeSerialized() {
     try (var nodes = justJoined()) {
       ActorRef<Items> sum = nodes.node("second").actor(SUM, "it");
-      assertThrows(NotSendableException.class, () -> sum.send(new Items(Arrays.asList("x", null))));
+      assertThrows(NotSendableException.class, () -> sum.send(new Items((List<String>) (List<?>) List.of("x", 1))));
     }
   }
 

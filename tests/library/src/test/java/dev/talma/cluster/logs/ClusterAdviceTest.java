@@ -1,5 +1,6 @@
 package dev.talma.cluster.logs;
 
+import java.util.ArrayDeque;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -43,13 +44,13 @@ class ClusterAdviceTest {
 
   record Visit() implements Request<Visit, Integer> {}
 
-  record Line(Deque<String> people) {}
+  record Line(ArrayDeque<String> people) {}
 
   record Tasks(PriorityQueue<Integer> priorities) {}
 
   record Scores(HashMap<String, Integer> points) {}
 
-  record Week(EnumSet<DayOfWeek> days) {}
+  
 
   private static final ActorType<Visit> FORGETFUL =
       ActorType.of("forgetful", Visit.class, ClusterAdviceTest::forgetful).withState(Integer.class);
@@ -182,9 +183,9 @@ class ClusterAdviceTest {
 
   @Test
   void rejectedStateNamesWhatToDeclare() {
-    assertSays(rejectionOf(Line.class), "Declare it as List, which also has addFirst");
+    assertSays(rejectionOf(Line.class), "Declare it as Queue or Deque");
     assertSays(rejectionOf(Scores.class), "without their own class. Declare it as Map");
-    assertSays(rejectionOf(Week.class), "Declare it as SortedSet, and use a TreeSet");
+    
     assertSays(rejectionOf(Map.class), "withGenericState(Map.class, String.class, Integer.class)");
     assertSays(rejectionOf(List.class), "withGenericState(List.class, String.class)");
     assertSays(rejectionOf(Tasks.class), "Declare it as List, and keep it sorted");

@@ -120,9 +120,9 @@ class AlteredStateTest {
         Arguments.of(new Twins(numbers, numbers), "Twins.second", "one place"),
         Arguments.of(new Ids(Set.of("a")), "Ids.all", "a Set"),
         Arguments.of(
-            new Days(EnumSet.noneOf(DayOfWeek.class), Map.of()), "Days.open", "a SortedSet"),
+            new Days(EnumSet.noneOf(DayOfWeek.class), Map.of()), "Days.open", "an EnumSet"),
         Arguments.of(
-            new Days(Set.of(), new EnumMap<>(DayOfWeek.class)), "Days.hours", "a SortedMap"),
+            new Days(Set.of(), new EnumMap<>(DayOfWeek.class)), "Days.hours", "an EnumMap"),
         Arguments.of(new Bank(Map.of("ada", shared), Optional.of(shared)), "Ids.all", "one place"));
   }
 

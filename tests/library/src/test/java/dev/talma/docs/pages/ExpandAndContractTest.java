@@ -1,5 +1,6 @@
 package dev.talma.docs.pages;
 
+import dev.talma.codec.FromFields;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -274,6 +275,7 @@ class ExpandAndContractTest {
         text = amount.toString();
       }
 
+      @FromFields("text")
       Price(String text) { // for the data of the first version
         this(text, new BigDecimal(text));
       }

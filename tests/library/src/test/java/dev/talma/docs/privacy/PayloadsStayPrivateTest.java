@@ -1,5 +1,7 @@
 package dev.talma.docs.privacy;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,9 +63,9 @@ class PayloadsStayPrivateTest {
     FREE
   }
 
-  record Profile(Map<String, Integer> pins, Plan plan, YearMonth since, List<String> notes) {
+  record Profile(Map<String, Integer> pins, Plan plan, YearMonth since, Set<String> notes) {
     static Profile with(String... notes) {
-      return new Profile(Map.of(SECRET, 1), Plan.FREE, YearMonth.of(2020, 1), Arrays.asList(notes));
+      return new Profile(Map.of(SECRET, 1), Plan.FREE, YearMonth.of(2020, 1), new LinkedHashSet<>(Arrays.asList(notes)));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.node;
 
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.coordination.AgreementDriver;
@@ -166,7 +167,8 @@ final class PeerLinkRegistry implements SessionListener {
   private Contact createLink(Session session) {
     NodeId peer = session.peer();
     PeerTypeCatalog catalog = PeerTypeCatalog.read(session.handshakeData());
-    PeerCodec codec = schema.peer(catalog.table(), peer.name());
+    boolean isOlder = session.version() < ProtocolVersions.KNOWN.newest();
+    PeerCodec codec = schema.peer(catalog.table(), peer.name(), isOlder);
     PeerLink link =
         linkFactory.apply(new ReliableChannel(peer, session.resumeState().id(), limits), codec);
     InboundFrameExecutor executor =

@@ -48,9 +48,10 @@ import java.util.Set;
 ///
 /// A store recognizes classes that it has accepted by this description. So the description of
 /// unchanged classes must stay the same in all releases, apart from its *marks*. A mark is a further
-/// field with a boolean value, which releases that do not know it ignore. The only mark tells a list in
+/// field with a boolean value, which releases that do not know it ignore. One mark tells a list in
 /// a state from a set: `{ "list" : "String", "duplicates" : true }`. A set has
-/// the mark, too, or its schema would equal the unmarked schema of a list.
+/// the mark, too, or its schema would equal the unmarked schema of a list. [BeanHistory] and
+/// [SchemaHistory#KEEPS_VALUES] add marks to the outermost object.
 final class ActorTypeStoredSchema {
   static final String STATE = "state";
   static final String MESSAGES = "messages";
@@ -128,7 +129,7 @@ final class ActorTypeStoredSchema {
     return switch (type) {
       case PlainType(Scalar kind, _) -> new Text(kind.text);
       case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
-          list(element, kind == JavaType.CollectionKind.LIST);
+          list(element, kind.isSequence());
       case ArrayType(Class<?> component, _) when component == byte.class -> new Text(BYTES);
       case ArrayType(_, JavaType element) -> list(element, true);
       case MapType(_, JavaType key, JavaType value) ->

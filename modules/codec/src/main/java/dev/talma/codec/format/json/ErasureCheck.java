@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// data lack. For example, `coins = earned + bought` would empty a purse that was stored with only 120
 /// `coins`.
 ///
+/// Only the records that [predate][SchemaHistory#keepsValues] the [OlderDataCheck] get this check. It
+/// opens exactly the data that release 13 opens.
+///
 /// If a lacking field has got a value, the constructor may have moved the stored value there. Or that
 /// value is only a default, such as `level = 1`. Two further calls of the constructor tell which. The
 /// data are rejected if the value is the same without the 120 coins, and if `coins` is not zero once
@@ -56,7 +59,7 @@ final class ErasureCheck {
     if (empty.size() == lacking.size()
         || (areIndependent(lacking, erased) && areComputedFrom(erased, empty))) {
       throw new JsonMisfit(
-          "the text lacks the field %s, and the constructor of %s then turns the stored value of %s into zero or empty, so that value would be lost. Give the record a constructor for such data, with @FromFields({%s})"
+          "the text lacks the field %s, and the constructor of %s then changes the stored value of %s to zero or empty, so that value would be lost. Give the record a constructor for such data, with @FromFields({%s})"
               .formatted(names(empty, ""), record.name, names(erased, ""), names(stored, "\"")));
     }
   }

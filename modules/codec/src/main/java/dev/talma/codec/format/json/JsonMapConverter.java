@@ -1,5 +1,6 @@
 package dev.talma.codec.format.json;
 
+import dev.talma.codec.format.types.JavaType.MapType;
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.json.JsonNode.Items;
 import dev.talma.codec.format.json.ValueToJsonConverters.TextConverter;
@@ -17,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 /// Converts maps to JSON. If the keys can be converted to strings, a map becomes an object. If some
 /// keys cannot be converted to strings, the map becomes an array of pairs.
 ///
-/// @param sorted whether the map is sorted
+/// @param type the type of the map
 /// @param key converts the keys
 /// @param value converts the values
 /// @param names converts the keys to field names; null if the keys cannot be converted to strings
 /// @param where the place of the map in words, for error messages
 record JsonMapConverter(
-    boolean sorted,
+    MapType type,
     ValueToJsonConverter key,
-    ValueToJsonConverter value,
+    JsonElementConverter value,
     @Nullable TextConverter names,
     String where)
     implements ValueToJsonConverter {
@@ -67,7 +68,7 @@ record JsonMapConverter(
   private void pair(@Nullable Object mapKey, @Nullable Object mapped, To to) {
     to.out.writeStartArray();
     ValueToJsonConverters.write(key, mapKey, "a key of " + where, to);
-    ValueToJsonConverters.write(value, mapped, "a value of " + where, to);
+    value.write(mapped, to);
     to.out.writeEndArray();
   }
 
@@ -77,18 +78,18 @@ record JsonMapConverter(
       throw WriteContext.missing("a key of " + where);
     }
     to.out.writeName(converter.text().apply(mapKey));
-    ValueToJsonConverters.write(value, mapped, "a value of " + where, to);
+    value.write(mapped, to);
   }
 
   @Override
   public Object read(JsonNode node, From from) {
-    Map<Object, Object> map = sorted ? new TreeMap<>() : new LinkedHashMap<>();
+    Map<Object, @Nullable Object> map = type.newMap();
     from.enter();
     if (names != null && node instanceof Fields(Map<String, JsonNode> fields)) {
       int index = 0;
       for (Map.Entry<String, JsonNode> each : fields.entrySet()) {
         try {
-          map.put(names.value().apply(each.getKey()), value.read(each.getValue(), from));
+          map.put(names.value().apply(each.getKey()), value.read(each.getValue(), "", from));
         } catch (JsonMisfit e) {
           throw e.in("[" + index + "]"); // a key is data, and must not reach the log
         }
@@ -104,17 +105,15 @@ record JsonMapConverter(
       throw JsonMisfit.of(node, names == null ? "an array of keys with their values" : "an object");
     }
     from.leave();
-    return map instanceof TreeMap<Object, Object> tree
-        ? Collections.unmodifiableNavigableMap(tree)
-        : Collections.unmodifiableSequencedMap((LinkedHashMap<Object, Object>) map);
+    return type.readOnly(map);
   }
 
-  private void readPair(JsonNode pair, String place, Map<Object, Object> map, From from) {
+  private void readPair(JsonNode pair, String place, Map<Object, @Nullable Object> map, From from) {
     if (!(pair instanceof Items(List<JsonNode> items)) || items.size() != 2) {
       throw JsonMisfit.of(pair, "an array of a key and its value").in(place);
     }
     map.put(
         ValueToJsonConverters.read(key, items.getFirst(), place + "[0]", from),
-        ValueToJsonConverters.read(value, items.getLast(), place + "[1]", from));
+        value.read(items.getLast(), place + "[1]", from));
   }
 }

@@ -135,6 +135,16 @@ public final class ByteInput {
     return count;
   }
 
+  /// {@return whether a collection [with nulls][WriteContext#WITH_NULLS] comes next} Skips that prefix.
+  boolean hasNulls() {
+    int start = position;
+    if (varint() == WriteContext.WITH_NULLS) {
+      return true;
+    }
+    position = start;
+    return false;
+  }
+
   /// {@return the next bytes}
   ///
   /// @param count how many

@@ -1,5 +1,6 @@
 package dev.talma.codec.format.types;
 
+import org.jspecify.annotations.Nullable;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 
@@ -11,15 +12,29 @@ final class CollectionReader {
 
   private CollectionReader() {}
 
-  static Object[] read(ValueReader reader, ReadContext from) {
+  /// {@return whether each element or value that follows has a byte which says if it is null}
+  static boolean hasNulls(boolean allowsNull, ReadContext from) {
+    boolean hasNulls = from.in.hasNulls();
+    if (hasNulls && !allowsNull) {
+      throw new MalformedException("A collection has a null, which its type on this node forbids");
+    }
+    return hasNulls;
+  }
+
+  static @Nullable Object element(ValueReader reader, boolean hasNulls, ReadContext from) {
+    return hasNulls && !ValueReaderFactory.present(from.in) ? null : reader.read(from);
+  }
+
+  static @Nullable Object[] read(ValueReader reader, boolean allowsNull, ReadContext from) {
+    boolean hasNulls = hasNulls(allowsNull, from);
     int count = from.in.count();
     from.enter();
-    Object[] elements = new Object[Math.min(count, FIRST)];
+    @Nullable Object[] elements = new @Nullable Object[Math.min(count, FIRST)];
     for (int i = 0; i < count; i++) {
       if (i == elements.length) {
         elements = Arrays.copyOf(elements, Math.min(count, 2 * i));
       }
-      elements[i] = reader.read(from);
+      elements[i] = element(reader, hasNulls, from);
     }
     from.leave();
     return elements;
@@ -48,7 +63,7 @@ final class CollectionReader {
       }
     }
     return from -> {
-      Object[] elements = read(element, from);
+      @Nullable Object[] elements = read(element, !component.isPrimitive(), from);
       Object array = Array.newInstance(component, elements.length);
       for (int i = 0; i < elements.length; i++) {
         Array.set(array, i, elements[i]);

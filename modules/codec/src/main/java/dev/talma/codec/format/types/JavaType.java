@@ -1,5 +1,8 @@
 package dev.talma.codec.format.types;
 
+import java.util.LinkedList;
+import java.util.EnumSet;
+import java.util.EnumMap;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,6 +39,25 @@ public sealed interface JavaType {
     throw new IllegalStateException(this + " has no default");
   }
 
+  /// Whether an element of a list, or a value of a map, may be null if it has this type. It may not
+  /// if JSON's null already stands for a value, such as an empty `Optional`.
+  default boolean canBeNull() {
+    return switch (this) {
+      case OptionalType _ -> false;
+      case PlainType(_, Class<?> java) -> !java.isPrimitive();
+      case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
+          conversion.isJson ? !conversion.hasValueForNull() : substitute instanceof PlainType || substitute.canBeNull();
+      default -> true;
+    };
+  }
+
+  /// {@return the class of an enum, which may have a converter}
+  private Class<?> enumClass() {
+    return this instanceof ConvertedType converted
+        ? converted.conversion.type
+        : TypeNormalizer.raw(((NamedType) this).descriptor.type);
+  }
+
   /// A type whose values contain no other values, such as int, String or Instant.
   ///
   /// @param kind the kind of the type
@@ -52,7 +74,7 @@ public sealed interface JavaType {
     }
   }
 
-  /// A list or a set.
+  /// A list, a set or a queue.
   ///
   /// @param kind the kind of the type
   /// @param element the type of the elements
@@ -64,7 +86,38 @@ public sealed interface JavaType {
 
     @Override
     public Object defaultValue() {
-      return kind.of(new Object[0]);
+      return of(new Object[0]);
+    }
+
+    /// {@return a collection that is unmodifiable if the JDK has such a view for its kind}
+    public Object of(@Nullable Object[] elements) {
+      return switch (kind) {
+        case LIST -> Collections.unmodifiableList(Arrays.asList(elements));
+        case SET -> Collections.unmodifiableSequencedSet((SequencedSet<?>) mutable(elements));
+        case SORTED_SET -> Collections.unmodifiableNavigableSet((NavigableSet<?>) mutable(elements));
+        case QUEUE, ENUM_SET -> mutable(elements);
+      };
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes", "JdkObsolete"}) // only a LinkedList is a Deque with equals
+    Object mutable(@Nullable Object[] elements) {
+      List<@Nullable Object> all = Arrays.asList(elements);
+      return switch (kind) {
+        case LIST -> new ArrayList<>(all);
+        case SET -> new LinkedHashSet<>(all);
+        case SORTED_SET -> new TreeSet<>(all);
+        case QUEUE -> new LinkedList<>(all);
+        case ENUM_SET -> {
+          Set set = EnumSet.noneOf((Class) element.enumClass());
+          set.addAll(all);
+          yield set;
+        }
+      };
+    }
+
+    /// Whether an element may be null.
+    public boolean allowsNull() {
+      return kind == CollectionKind.LIST && element.canBeNull();
     }
   }
 
@@ -86,10 +139,10 @@ public sealed interface JavaType {
 
   /// A map.
   ///
-  /// @param sorted whether the map is sorted by its keys
+  /// @param kind the kind of the type
   /// @param key the type of the keys
   /// @param value the type of the values
-  record MapType(boolean sorted, JavaType key, JavaType value) implements JavaType {
+  record MapType(MapKind kind, JavaType key, JavaType value) implements JavaType {
     private static final Set<Class<?>> PLAIN = Set.of(Map.class, SequencedMap.class);
     private static final Set<Class<?>> SORTED = Set.of(SortedMap.class, NavigableMap.class);
 
@@ -108,10 +161,34 @@ public sealed interface JavaType {
 
     @Override
     public Object defaultValue() {
-      return sorted
-          ? Collections.unmodifiableNavigableMap(new TreeMap<>())
-          : Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
+      return readOnly(newMap());
     }
+
+    /// {@return an empty, mutable map of this kind}
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the keys are constants of that enum
+    public Map<Object, @Nullable Object> newMap() {
+      return switch (kind) {
+        case PLAIN -> new LinkedHashMap<>();
+        case SORTED -> new TreeMap<>();
+        case ENUM -> new EnumMap(key.enumClass());
+      };
+    }
+
+    /// {@return an unmodifiable view of a result of [#newMap()], if the JDK has one for its kind}
+    public Object readOnly(Map<?, ?> map) {
+      return switch (kind) {
+        case PLAIN -> Collections.unmodifiableSequencedMap((SequencedMap<?, ?>) map);
+        case SORTED -> Collections.unmodifiableNavigableMap((NavigableMap<?, ?>) map);
+        case ENUM -> map;
+      };
+    }
+  }
+
+  /// The map types that a record can declare.
+  enum MapKind {
+    PLAIN,
+    SORTED,
+    ENUM
   }
 
   /// An Optional, OptionalInt, OptionalLong or OptionalDouble.
@@ -195,50 +272,30 @@ public sealed interface JavaType {
   /// The collection types that a record can declare. The codec creates collections that keep the
   /// order of the elements.
   enum CollectionKind {
-    LIST(List.class, Collection.class, SequencedCollection.class) {
-      @Override
-      public Object of(Object[] elements) {
-        return Collections.unmodifiableList(Arrays.asList(elements));
-      }
-    },
-    SET(Set.class, SequencedSet.class) {
-      @Override
-      public Object of(Object[] elements) {
-        return Collections.unmodifiableSequencedSet(new LinkedHashSet<>(Arrays.asList(elements)));
-      }
-    },
-    SORTED_SET(SortedSet.class, NavigableSet.class) {
-      @Override
-      public Object of(Object[] elements) {
-        return Collections.unmodifiableNavigableSet(new TreeSet<>(Arrays.asList(elements)));
-      }
-    };
+    LIST,
+    SET,
+    SORTED_SET,
+    QUEUE,
+    ENUM_SET;
 
-    @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list
-    private final List<Class<?>> types;
+    private static final Map<Class<?>, CollectionKind> FIXED =
+        Map.of(
+            List.class, LIST,
+            Collection.class, LIST,
+            SequencedCollection.class, LIST,
+            Set.class, SET,
+            SequencedSet.class, SET,
+            SortedSet.class, SORTED_SET,
+            NavigableSet.class, SORTED_SET);
 
-    CollectionKind(Class<?>... types) {
-      this.types = List.of(types);
-    }
-
-    /// {@return an unmodifiable collection}
-    public abstract Object of(Object[] elements);
-
-    Object mutable(Object[] elements) {
-      return switch (this) {
-        case LIST -> new ArrayList<>(Arrays.asList(elements));
-        case SET -> new LinkedHashSet<>(Arrays.asList(elements));
-        case SORTED_SET -> new TreeSet<>(Arrays.asList(elements));
-      };
-    }
-
+    /// {@return the kind of a type that no converter can take over; null for any other type}
     public static @Nullable CollectionKind of(Class<?> type) {
-      for (CollectionKind each : values()) {
-        if (each.types.contains(type)) {
-          return each;
-        }
-      }
-      return null;
+      return FIXED.get(type);
+    }
+
+    /// Whether the order of the elements matters, and an element may come twice.
+    public boolean isSequence() {
+      return this == LIST || this == QUEUE;
     }
   }
 }

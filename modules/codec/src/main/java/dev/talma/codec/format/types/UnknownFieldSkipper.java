@@ -19,23 +19,18 @@ final class UnknownFieldSkipper {
   void skip(WireType type, ReadContext from) {
     switch (type) {
       case Plain(Scalar kind) -> kind.skip(from.in);
-      case Sequence(Plain(Scalar kind)) -> {
-        for (int count = from.in.count(); count > 0; count--) {
-          kind.skip(from.in);
-        }
-      }
+      case Sequence(Plain element) -> skipElements(element, from);
       case Sequence(WireType element) -> {
         from.enter();
-        for (int count = from.in.count(); count > 0; count--) {
-          skip(element, from);
-        }
+        skipElements(element, from);
         from.leave();
       }
       case Mapping(WireType key, WireType value) -> {
         from.enter();
+        boolean hasNulls = from.in.hasNulls();
         for (int count = from.in.count(); count > 0; count--) {
           skip(key, from);
-          skip(value, from);
+          skipElement(value, hasNulls, from);
         }
         from.leave();
       }
@@ -47,6 +42,19 @@ final class UnknownFieldSkipper {
       case WireType.Converted(_, WireType substitute) -> skip(substitute, from);
       case Reference _ -> from.in.skip(from.in.count());
       case Named(int number) -> skip(number, from);
+    }
+  }
+
+  private void skipElements(WireType element, ReadContext from) {
+    boolean hasNulls = from.in.hasNulls();
+    for (int count = from.in.count(); count > 0; count--) {
+      skipElement(element, hasNulls, from);
+    }
+  }
+
+  private void skipElement(WireType element, boolean hasNulls, ReadContext from) {
+    if (!hasNulls || ValueReaderFactory.present(from.in)) {
+      skip(element, from);
     }
   }
 

@@ -117,12 +117,7 @@ public final class UnsupportedTypeErrors {
 
   /// {@return the supported interface that is closest to a class of collections, in words}
   private static String interfaceFor(Class<?> type) {
-    if (EnumSet.class.isAssignableFrom(type)) {
-      return "SortedSet, and use a TreeSet, which has the same order";
-    }
-    if (EnumMap.class.isAssignableFrom(type)) {
-      return "SortedMap, and use a TreeMap, which has the same order";
-    }
+    
     if (Map.class.isAssignableFrom(type)) {
       return "Map, SequencedMap or SortedMap";
     }
@@ -133,9 +128,7 @@ public final class UnsupportedTypeErrors {
         || PriorityBlockingQueue.class.isAssignableFrom(type)) {
       return "List, and keep it sorted, or as SortedSet if no two elements have the same priority";
     }
-    return Queue.class.isAssignableFrom(type)
-        ? "List, which also has addFirst, addLast, removeFirst and removeLast"
-        : "List";
+    return Queue.class.isAssignableFrom(type) ? "Queue or Deque" : "List";
   }
 
   /// {@return further sentences for a value that Jackson has failed to write}
@@ -154,9 +147,7 @@ public final class UnsupportedTypeErrors {
 
   /// Creates the exception for a class that a sealed type permits, but that is no record or enum.
   static IllegalArgumentException member(Class<?> type, String union) {
-    if (EnumSet.class.isAssignableFrom(type)) { // a sealed class, but not one of the program
-      return of(EnumSet.class, "a value");
-    }
+    
     return new IllegalArgumentException(
         type.getName()
             + " is a part of "
@@ -174,9 +165,7 @@ public final class UnsupportedTypeErrors {
               + ", whose type argument the JVM does not keep. Make it a data class",
           where);
     }
-    if (type == EnumSet.class) {
-      return of(type, where);
-    }
+    
     int parameters = type.getTypeParameters().length;
     if (where.startsWith("the state")) {
       return of(

@@ -183,17 +183,16 @@ public final class ValueReaderFactory {
       }
       case JavaType _ when type instanceof WireType.Converted(_, WireType their) -> of(their, java);
       case PlainType(Scalar kind, _) when type instanceof Plain(Scalar their) -> plain(their, kind);
-      case CollectionType(JavaType.CollectionKind kind, JavaType element)
-          when type instanceof Sequence(WireType their) -> {
-        ValueReader elements = of(their, element);
-        yield from -> kind.mutable(CollectionReader.read(elements, from));
+      case CollectionType collection when type instanceof Sequence(WireType their) -> {
+        ValueReader elements = of(their, collection.element());
+        boolean allowsNull = collection.allowsNull();
+        yield from -> collection.mutable(CollectionReader.read(elements, allowsNull, from));
       }
       case ArrayType(Class<?> component, JavaType element)
           when type instanceof Sequence(WireType their) ->
           CollectionReader.array(component, their, of(their, element));
-      case MapType(boolean sorted, JavaType key, JavaType value)
-          when type instanceof Mapping(WireType theirKey, WireType theirValue) ->
-          map(sorted, of(theirKey, key), of(theirValue, value));
+      case MapType map when type instanceof Mapping(WireType theirKey, WireType theirValue) ->
+          map(map, of(theirKey, map.key()), of(theirValue, map.value()));
       case OptionalType optional when type instanceof Maybe(WireType their) ->
           optional(optional, of(their, optional.value()));
       case RefType(Class<?> protocol) when type instanceof Reference -> ref(protocol);
@@ -234,21 +233,15 @@ public final class ValueReaderFactory {
     }
   }
 
-  private static ValueReader map(boolean sorted, ValueReader keys, ValueReader values) {
+  private static ValueReader map(MapType type, ValueReader keys, ValueReader values) {
+    boolean allowsNull = type.value().canBeNull();
     return from -> {
+      boolean hasNulls = CollectionReader.hasNulls(allowsNull, from);
       int count = from.in.count();
       from.enter();
-      if (sorted) {
-        TreeMap<Object, Object> map = new TreeMap<>();
-        for (int i = 0; i < count; i++) {
-          map.put(keys.read(from), values.read(from));
-        }
-        from.leave();
-        return map;
-      }
-      LinkedHashMap<Object, Object> map = new LinkedHashMap<>();
+      Map<Object, @Nullable Object> map = type.newMap();
       for (int i = 0; i < count; i++) {
-        map.put(keys.read(from), values.read(from));
+        map.put(keys.read(from), CollectionReader.element(values, hasNulls, from));
       }
       from.leave();
       return map;

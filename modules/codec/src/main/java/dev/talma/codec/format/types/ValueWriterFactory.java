@@ -1,5 +1,10 @@
 package dev.talma.codec.format.types;
 
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.LinkedList;
+import java.util.ArrayDeque;
+import java.util.Arrays;
 import dev.talma.ActorRef;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
@@ -31,7 +36,7 @@ public final class ValueWriterFactory {
       case PlainType(Scalar kind, _) when kind == Scalar.STRING ->
           (value, to) -> to.out.text((String) value);
       case PlainType(Scalar kind, _) -> (value, to) -> kind.write(to.out, value);
-      case CollectionType(_, JavaType element) -> collection(element, where);
+      case CollectionType collection -> collection(collection, where);
       case ArrayType(Class<?> component, JavaType element) -> array(component, element, where);
       case MapType(_, JavaType key, JavaType value) -> map(key, value, where);
       case OptionalType(_, JavaType value) -> optional(of(value, where));
@@ -48,19 +53,19 @@ public final class ValueWriterFactory {
     };
   }
 
-  private static ValueWriter collection(JavaType element, String where) {
+  private static ValueWriter collection(CollectionType type, String where) {
     String each = "an element of " + where;
-    ValueWriter writer = of(element, each);
+    ValueWriter writer = of(type.element(), each);
+    boolean allowsNull = type.allowsNull();
     return (value, to) -> {
       Collection<?> elements = (Collection<?>) value;
-      if (value instanceof SortedSet<?> sorted) {
-        checkOrder(sorted.comparator(), where);
-      }
+      checkOrder(type, elements, where);
       int count = elements.size();
+      boolean hasNull = allowsNull && hasNull(elements);
       to.enter(where);
-      to.out.varint(count);
+      to.count(count, hasNull, each);
       for (Object it : elements) {
-        write(writer, it, each, to);
+        write(writer, it, hasNull, each, to);
         count--;
       }
       to.leave();
@@ -73,17 +78,19 @@ public final class ValueWriterFactory {
     String eachValue = "a value of " + where;
     ValueWriter keys = of(key, eachKey);
     ValueWriter values = of(mapped, eachValue);
+    boolean allowsNull = mapped.canBeNull();
     return (value, to) -> {
       Map<?, ?> map = (Map<?, ?>) value;
       if (value instanceof SortedMap<?, ?> sorted) {
         checkOrder(sorted.comparator(), where);
       }
       int count = map.size();
+      boolean hasNull = allowsNull && hasNull(map.values());
       to.enter(where);
-      to.out.varint(count);
+      to.count(count, hasNull, eachValue);
       for (Map.Entry<?, ?> it : map.entrySet()) {
-        write(keys, it.getKey(), eachKey, to);
-        write(values, it.getValue(), eachValue, to);
+        write(keys, it.getKey(), false, eachKey, to);
+        write(values, it.getValue(), hasNull, eachValue, to);
         count--;
       }
       to.leave();
@@ -124,12 +131,14 @@ public final class ValueWriterFactory {
     }
     String each = "an element of " + where;
     ValueWriter writer = of(element, each);
+    boolean allowsNull = element.canBeNull();
     return (value, to) -> {
       int count = Array.getLength(value);
+      boolean hasNull = allowsNull && hasNull(Arrays.asList((Object[]) value));
       to.enter(where);
-      to.out.varint(count);
+      to.count(count, hasNull, each);
       for (int i = 0; i < count; i++) {
-        write(writer, Array.get(value, i), each, to);
+        write(writer, Array.get(value, i), hasNull, each, to);
       }
       to.leave();
     };
@@ -157,12 +166,47 @@ public final class ValueWriterFactory {
     };
   }
 
+  /// `contains(null)` throws for the immutable collections of the JDK.
+  private static boolean hasNull(Collection<?> values) {
+    for (Object each : values) {
+      if (each == null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// @param hasFlag whether a byte before the value says if it is null
   private static void write(
-      ValueWriter writer, @Nullable Object value, String where, WriteContext to) {
-    if (value == null) {
+      ValueWriter writer, @Nullable Object value, boolean hasFlag, String where, WriteContext to) {
+    if (hasFlag) {
+      to.out.u8(value == null ? 0 : 1);
+    }
+    if (value != null) {
+      writer.write(value, to);
+    } else if (!hasFlag) {
       throw WriteContext.missing(where);
     }
-    writer.write(value, to);
+  }
+
+  /// Rejects a collection whose order, or whose limit, depends on more than its elements.
+  public static void checkOrder(CollectionType type, Collection<?> all, String where) {
+    if (all instanceof SortedSet<?> sorted) {
+      checkOrder(sorted.comparator(), where);
+    } else if (type.kind() == JavaType.CollectionKind.QUEUE && !isPlainQueue(all)) {
+      throw new UnwritableException(
+          "What is in %s is a %s, and would come back as a plain queue, without priorities or a capacity. Use an ArrayDeque, or declare a SortedSet"
+              .formatted(where, all.getClass().getName()));
+    }
+  }
+
+  /// Whether a queue is first in, first out, and has no capacity.
+  public static boolean isPlainQueue(Collection<?> all) {
+    Class<?> type = all.getClass();
+    return type == ArrayDeque.class
+        || type == LinkedList.class
+        || type == ConcurrentLinkedQueue.class
+        || type == ConcurrentLinkedDeque.class;
   }
 
   public static void checkOrder(@Nullable Comparator<?> comparator, String where) {

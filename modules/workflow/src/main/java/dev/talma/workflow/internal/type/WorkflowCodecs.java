@@ -55,6 +55,11 @@ public record WorkflowCodecs(Storage storage, ActorType<?> owner) {
     return storage.codec(owner, value.type(), type).read(value.json());
   }
 
+  /// As [#read], for the function of a workflow, which has to get the same value at each replay.
+  public <T> T replay(ValueType<T> type, Encoded value) {
+    return storage.codec(owner, value.type(), type).readRepeatably(value.json());
+  }
+
   public Encoded write(Failure failure) {
     return new Encoded(Encoded.FAILED, own(Failure.class).write(failure));
   }
