@@ -97,6 +97,7 @@
     <pekko-persistence-jdbc.version>2.0.0</pekko-persistence-jdbc.version>
     <jackson.version>3.3.1</jackson.version>
     <jackson2.version>2.23.1</jackson2.version>
+    <lombok.version>1.18.48</lombok.version>
     <kotlin.version>2.4.21</kotlin.version> <!-- the release that Spring Boot manages -->
     <microraft.version>0.9</microraft.version>
     <cron-utils.version>9.2.1</cron-utils.version>

@@ -99,6 +99,7 @@ final class ReleasedDataWriter {
         Bookings.attemptsOf(database),
         bookings.attempts.stream().map(Jobs.Attempt::toString).toList());
     new Kiosks().write(stores);
+    new Lockers().write(stores);
     Shipments shipments = new Shipments();
     shipments.write(stores, source);
     OpenWork work = new OpenWork();

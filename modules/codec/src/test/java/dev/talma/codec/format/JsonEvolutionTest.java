@@ -187,7 +187,8 @@ class JsonEvolutionTest {
                 "amount" : "int"
               }
             }
-          }
+          },
+          "older data keep their values" : true
         }""",
         old(OldStates.Account.class).schema());
   }

@@ -49,7 +49,7 @@ class JsonHostileTest {
           {"items":[{"price":5000000000,"color":"RED"}]} | in Cart.items[0].price, there is a value which is no int
           {"items":[{"price":1,"color":"PINK"}]} | in Cart.items[0].color, there is a text which is no constant of
           {"items":[{"price":1}]} | JsonHostileTest$Item needs the field color, which the text does not have
-          {"items":[null]} | in Cart.items[0], there is null where
+          {"items":[true]} | in Cart.items[0], there is a boolean where
           {"items":{}} | in Cart.items, there is an object where an array belongs
           {"counters":{"1":{"type":"Gone"}}} | in Cart.counters[0], there is a Gone, which is no part of
           {"counters":{"1":{}}} | in Cart.counters[0], there is an object where

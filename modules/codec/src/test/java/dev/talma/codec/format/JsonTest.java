@@ -253,8 +253,8 @@ class JsonTest {
         assertThrows(IllegalArgumentException.class, () -> texts.writeState(withNull));
     assertEquals(
         "A state of the actor type \"account\" cannot be stored. There is a null in an element of"
-            + " field texts of dev.talma.codec.format.JsonTest$Texts, and only a field of a"
-            + " record can be null. Make it an Optional, or give it a value",
+            + " field texts of dev.talma.codec.format.JsonTest$Texts, and a set, a queue, a key"
+ + " and an element of the type Optional cannot be null. Give it a value",
         missing.getMessage());
     assertThrows(IllegalArgumentException.class, () -> texts.writeState("x"));
 

@@ -267,7 +267,7 @@ class PayloadsStayPrivateTest {
             .withOperatorMessages(Profile.class);
     try (ActorSystem system = open(signUps.actors())) {
       var waiting = signUps.on(system, NAME).start(Profile.with(SECRET));
-      assertFailure("another input", () -> waiting.start(Profile.with(SECRET, SECRET)));
+      assertFailure("another input", () -> waiting.start(Profile.with(SECRET, SECRET + 2)));
       assertFailure("notes", () -> waiting.deliver(NAME, Profile.with(SECRET, null)));
       Await.until("the wait", () -> waiting.status().phase() == Phase.WAITING);
       Optional<String> refusal =

@@ -48,8 +48,11 @@ class StoredTimeoutsTest extends DataTestBase {
     PAY,
     STOP,
     AWAIT,
+    HOLD_WITH_RECORDS,
     UNSTORABLE
   }
+
+  record Row(int number) {}
 
   enum Start {
     NOTHING,
@@ -126,8 +129,9 @@ class StoredTimeoutsTest extends DataTestBase {
                 timeout(7L, HOLD.plusMinutes(2), Step.PAY),
                 timeout(Phase.FREE, HOLD.plusMinutes(4), 5),
                 timeout("off", HOLD));
+        case HOLD_WITH_RECORDS -> nextState(Phase.HELD, timeout(new Row(1), HOLD, new Row(2)), timeout(new Row(3), HOLD));
         case UPDATE -> keepStateAndData(updateStateTimeout("new"));
-        case PAY -> nextState(Phase.PAID, cancelTimeout("off"));
+        case PAY -> nextState(Phase.PAID, cancelTimeout("off"), cancelTimeout(new Row(3)));
         case STOP -> stop(ExitReason.normal());
         case UNSTORABLE -> nextState(Phase.HELD, stateTimeout(HOLD, Thread.State.class));
       };
@@ -191,6 +195,15 @@ class StoredTimeoutsTest extends DataTestBase {
     restartAfterFourMinutes();
     var _ = ask(Step.PAY);
     assertEvents("String 7=a \"b\" + ü at 10", "Long 7=PAY at 12", "Phase FREE=5 at 14");
+  }
+
+  @Test
+  @Tag("DU-64")
+  void recordsAreNamesAndContents() {
+    var _ = ask(Step.HOLD_WITH_RECORDS);
+    restartAfterFourMinutes();
+    var _ = ask(Step.PAY);
+    assertEvents("Row Row[number=1]=Row[number=2] at 10");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.talma.codec.format.json;
 
+import java.util.Optional;
 import dev.talma.codec.format.copy.Copiers;
 import dev.talma.codec.format.types.LocalRecord;
 import java.math.BigDecimal;
@@ -52,17 +53,22 @@ final class OlderDataCheck {
     } else if (!hasOnlyStored) {
       new ErasureCheck(converter, record, constructor, arguments, value).check(stored);
     }
-    if (from.unknown != null && lacking.stream().anyMatch(it -> isSupplied(value, it))) {
+    if (from.unknown != null && (lacking.stream().anyMatch(this::isSupplied) || varying(value).isPresent())) {
       from.unknown.hasDefaults = true;
     }
   }
 
-  /// Whether a lacking field has its value from the program's code, and not from the codec.
-  private boolean isSupplied(Object value, int place) {
-    LocalRecord.Component field = record.components().get(place);
-    return !constructor.places().contains(place)
-        || field.hasDefault()
-        || !EmptyValues.isEmpty(field.type(), converter.component(value, place));
+  /// Whether a lacking field gets no argument, so that only the program's code gives its value.
+  private boolean isSupplied(int place) {
+    return !constructor.places().contains(place) || record.components().get(place).hasDefault();
+  }
+
+  /// {@return a lacking field that a second call of the constructor gives another value}
+  private Optional<Integer> varying(Object value) {
+    Object again = converter.construct(constructor, arguments);
+    return lacking.stream()
+        .filter(it -> !isSame(it, converter.component(value, it), converter.component(again, it)))
+        .findFirst();
   }
 
   private void requireKept(Object value) {
@@ -77,13 +83,11 @@ final class OlderDataCheck {
   }
 
   private void requireRepeatable(Object value) {
-    Object again = converter.construct(constructor, arguments);
-    for (int place : lacking) {
-      if (!isSame(place, converter.component(value, place), converter.component(again, place))) {
-        throw new JsonMisfit(
-            "the text lacks the field %s, and the constructor of %s gives it another value at each read. Let that constructor use a constant, or derive the value from the stored fields"
-                .formatted(names(List.of(place), ""), record.name));
-      }
+    Optional<Integer> place = varying(value);
+    if (place.isPresent()) {
+      throw new JsonMisfit(
+          "the text lacks the field %s, and the constructor of %s gives it another value at each read. Let that constructor use a constant, or derive the value from the stored fields"
+              .formatted(names(List.of(place.get()), ""), record.name));
     }
   }
 
