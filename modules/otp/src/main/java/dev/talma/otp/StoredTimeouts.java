@@ -1,7 +1,7 @@
 package dev.talma.otp;
 
-import dev.talma.plumbing.BehaviourContext;
 import dev.talma.Context;
+import dev.talma.plumbing.BehaviourContext;
 import dev.talma.plumbing.StoredTimeout;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,7 +90,10 @@ final class StoredTimeouts<M> {
 
   private String newKey(Object name) {
     if (name instanceof Enum<?> constant) {
-      return "talma:timeout " + constant.getDeclaringClass().getSimpleName() + "." + constant.name();
+      return "talma:timeout "
+          + constant.getDeclaringClass().getSimpleName()
+          + "."
+          + constant.name();
     }
     String prefix = "talma:timeout " + name.getClass().getSimpleName() + " ";
     if (name.getClass().getClassLoader() == null) {

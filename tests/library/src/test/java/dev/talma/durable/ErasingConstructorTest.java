@@ -228,7 +228,9 @@ class ErasingConstructorTest {
   void movesWithDefaultNeedsFromFields() {
     show(First.Purse.class, new First.Purse(100));
 
-    assertTrue(rejection(MovesWithDefault.Purse.class, new MovesWithDefault.Purse(0, 0, 0)).contains("@FromFields"));
+    assertTrue(
+        rejection(MovesWithDefault.Purse.class, new MovesWithDefault.Purse(0, 0, 0))
+            .contains("@FromFields"));
   }
 
   @Test
@@ -236,7 +238,8 @@ class ErasingConstructorTest {
   void movesOnceNeedsFromFields() {
     show(First.Purse.class, new First.Purse(120));
 
-    assertTrue(rejection(MovesOnce.Purse.class, new MovesOnce.Purse(0, 0, 0)).contains("@FromFields"));
+    assertTrue(
+        rejection(MovesOnce.Purse.class, new MovesOnce.Purse(0, 0, 0)).contains("@FromFields"));
   }
 
   @Test
@@ -244,7 +247,9 @@ class ErasingConstructorTest {
   void clearsWithLevelNeedsFromFields() {
     show(First.Purse.class, new First.Purse(120));
 
-    assertTrue(rejection(ClearsWithLevel.Purse.class, new ClearsWithLevel.Purse(0, 0, 0)).contains("@FromFields"));
+    assertTrue(
+        rejection(ClearsWithLevel.Purse.class, new ClearsWithLevel.Purse(0, 0, 0))
+            .contains("@FromFields"));
   }
 
   @Test
@@ -293,7 +298,9 @@ class ErasingConstructorTest {
   void movesNeedsFromFields() {
     show(Old.Bag.class, BAG);
 
-    assertTrue(rejection(Moves.Bag.class, new Moves.Bag(BAG.total, "", List.of(), List.of(), 0)).contains("@FromFields"));
+    assertTrue(
+        rejection(Moves.Bag.class, new Moves.Bag(BAG.total, "", List.of(), List.of(), 0))
+            .contains("@FromFields"));
   }
 
   private record Version<P extends Coins, B extends Request<B, P>>(

@@ -69,7 +69,8 @@ final class Lockers {
       if (event instanceof Event.Call<Rent>(Rent rent)) {
         ctx().reply(rent);
         var notes = new Notes(Arrays.asList("key", null));
-        return nextState("rented", timeout(new Door(7), ReleasedDatabase.MINUTE.multipliedBy(10), notes));
+        return nextState(
+            "rented", timeout(new Door(7), ReleasedDatabase.MINUTE.multipliedBy(10), notes));
       }
       if (event instanceof Event.Timeout<Rent>(Object name, Object content)) {
         timeouts.add(name + " " + content);
@@ -80,7 +81,12 @@ final class Lockers {
 
   /// {@return a type that replies with its state}
   static <S> ActorType<Kiosks.Show> showing(String name, Class<S> state, S initial) {
-    return ActorType.stateful(name, Kiosks.Show.class, state, () -> initial, (S present, Kiosks.Show show, Context<Kiosks.Show> ctx) -> {
+    return ActorType.stateful(
+            name,
+            Kiosks.Show.class,
+            state,
+            () -> initial,
+            (S present, Kiosks.Show show, Context<Kiosks.Show> ctx) -> {
               ctx.save(present);
               ctx.reply(show, present.toString());
               return present;

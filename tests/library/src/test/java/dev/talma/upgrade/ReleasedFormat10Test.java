@@ -85,7 +85,8 @@ class ReleasedFormat10Test extends ReleasedDatabase {
       }
       case PROPERTY_OF_BEAN -> {
         Converters.useJackson();
-        var renamed = Lockers.showing("locker-fee", Lockers.Renamed.Fee.class, new Lockers.Renamed.Fee());
+        var renamed =
+            Lockers.showing("locker-fee", Lockers.Renamed.Fee.class, new Lockers.Renamed.Fee());
         assertRejected(renamed, "new", "may be a rename"); // only the schema can stop a new actor
       }
       case OLDER_DATA_KEEP_VALUES -> assertRejected(Lockers.tenants(), "ada", "@FromFields");
@@ -94,7 +95,8 @@ class ReleasedFormat10Test extends ReleasedDatabase {
 
   private void assertRejected(ActorType<Kiosks.Show> type, String name, String reason) {
     startAfter(MINUTE, type);
-    var failure = assertThrows(AskException.class, () -> system.actor(type, name).ask(new Kiosks.Show()));
+    var failure =
+        assertThrows(AskException.class, () -> system.actor(type, name).ask(new Kiosks.Show()));
     assertTrue(String.valueOf(failure.getMessage()).contains(reason), failure::toString);
   }
 }

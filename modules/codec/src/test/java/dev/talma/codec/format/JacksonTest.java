@@ -1,6 +1,5 @@
 package dev.talma.codec.format;
 
-import dev.talma.codec.Removed;
 import static dev.talma.codec.format.Versions.assertFails;
 import static dev.talma.codec.format.Versions.assertSays;
 import static dev.talma.codec.format.Versions.plain;
@@ -21,6 +20,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
+import dev.talma.codec.Removed;
 import dev.talma.codec.Stored;
 import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.json.CodecCheck;

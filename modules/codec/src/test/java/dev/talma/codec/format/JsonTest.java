@@ -254,7 +254,7 @@ class JsonTest {
     assertEquals(
         "A state of the actor type \"account\" cannot be stored. There is a null in an element of"
             + " field texts of dev.talma.codec.format.JsonTest$Texts, and a set, a queue, a key"
- + " and an element of the type Optional cannot be null. Give it a value",
+            + " and an element of the type Optional cannot be null. Give it a value",
         missing.getMessage());
     assertThrows(IllegalArgumentException.class, () -> texts.writeState("x"));
 

@@ -59,17 +59,36 @@ class LombokTest {
   }
 
   private static String jarOf(String name) throws Exception {
-    return Path.of(Class.forName(name).getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+    return Path.of(Class.forName(name).getProtectionDomain().getCodeSource().getLocation().toURI())
+        .toString();
   }
 
   @Test
   @Tag("CC-13")
   void beansSurviveARestart(@TempDir Path folder) throws Exception {
-    String jars = String.join(File.pathSeparator, jarOf("lombok.Data"), jarOf("tools.jackson.databind.ObjectMapper"), jarOf("tools.jackson.core.JsonParser"), jarOf("com.fasterxml.jackson.annotation.JsonAlias"));
+    String jars =
+        String.join(
+            File.pathSeparator,
+            jarOf("lombok.Data"),
+            jarOf("tools.jackson.databind.ObjectMapper"),
+            jarOf("tools.jackson.core.JsonParser"),
+            jarOf("com.fasterxml.jackson.annotation.JsonAlias"));
     Path source = Files.writeString(folder.resolve("Shop.java"), SOURCE);
-    assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "-proc:full", "-parameters", "-cp", jars, source.toString()));
+    assertEquals(
+        0,
+        ToolProvider.findFirst("javac")
+            .orElseThrow()
+            .run(
+                System.out,
+                System.err,
+                "-proc:full",
+                "-parameters",
+                "-cp",
+                jars,
+                source.toString()));
     Converters.useJackson();
-    try (var loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+    try (var loader =
+        new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
       Object order = loader.loadClass("Shop").getMethod("order").invoke(null);
       Class<?> type = order.getClass();
       assertEquals(List.of(), new CodecCheck().check(type, "the state", true));

@@ -1,7 +1,5 @@
 package dev.talma.codec.format;
 
-import java.util.Collections;
-import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,11 +15,13 @@ import dev.talma.codec.format.wire.PeerCodec;
 import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -184,7 +184,10 @@ class RefusalTest {
   @Test
   void nullInASetIsRefused() {
     record Tags(Set<String> all) {}
-    Versions.assertFails(UnwritableException.class, "There is a null in an element of field all", () -> Versions.sent(new Tags(Collections.singleton(null)), Tags.class));
+    Versions.assertFails(
+        UnwritableException.class,
+        "There is a null in an element of field all",
+        () -> Versions.sent(new Tags(Collections.singleton(null)), Tags.class));
   }
 
   @Test

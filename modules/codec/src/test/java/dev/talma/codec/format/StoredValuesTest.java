@@ -52,7 +52,8 @@ class StoredValuesTest {
     LATE
   }
 
-  private static final Gaps GAPS = new Gaps(Arrays.asList("a", null), Collections.singletonMap("k", null), 7);
+  private static final Gaps GAPS =
+      new Gaps(Arrays.asList("a", null), Collections.singletonMap("k", null), 7);
 
   @Test
   @Tag("CC-1")
@@ -62,7 +63,10 @@ class StoredValuesTest {
     assertEquals(new Last(7), Versions.sent(GAPS, Last.class));
     var schema = Versions.schema(Gaps.class);
     var older = schema.peer(schema.table(), "node-2", true);
-    assertFails(UnwritableException.class, "Upgrade all nodes", () -> older.write(GAPS, new ByteOutput(999), new NamedRefs()));
+    assertFails(
+        UnwritableException.class,
+        "Upgrade all nodes",
+        () -> older.write(GAPS, new ByteOutput(999), new NamedRefs()));
   }
 
   @Test
@@ -74,15 +78,27 @@ class StoredValuesTest {
     assertEquals(text, json.writeState(week));
     assertEquals(week, Versions.sent(week, Week.class));
     assertEquals(week, json.snapshot(week, false).orElseThrow().copy());
-    assertFails(IllegalArgumentException.class, "plain queue", () -> json.writeState(new Week(new PriorityQueue<>(), week.days, week.hours)));
+    assertFails(
+        IllegalArgumentException.class,
+        "plain queue",
+        () -> json.writeState(new Week(new PriorityQueue<>(), week.days, week.hours)));
   }
 
   @Test
   @Tag("DU-61")
   void changedValueIsUnreadableUnlessRelease13HasAcceptedTheRecord() {
     String text = "{\"address\":\"Ada\"}";
-    assertFails(UnreadableStateException.class, "@FromFields", () -> stored(Mail.class, Lowered.class).readState(text));
-    var upgraded = plain(Lowered.class).withHistory(List.of(Versions.withoutMarks(Mail.class), Versions.withoutMarks(Lowered.class), plain(Lowered.class).schema()));
+    assertFails(
+        UnreadableStateException.class,
+        "@FromFields",
+        () -> stored(Mail.class, Lowered.class).readState(text));
+    var upgraded =
+        plain(Lowered.class)
+            .withHistory(
+                List.of(
+                    Versions.withoutMarks(Mail.class),
+                    Versions.withoutMarks(Lowered.class),
+                    plain(Lowered.class).schema()));
     assertEquals(new Lowered("ada", 0), upgraded.readState(text));
   }
 
@@ -92,8 +108,10 @@ class StoredValuesTest {
     String text = "{\"address\":\"ada\"}";
     var json = stored(Mail.class, Invited.class);
     assertTrue(json.loadState(text).writer().hasUnstoredDefaults());
-    assertFails(UnreadableStateException.class, "at each read", () -> json.values().readRepeatably(text));
-    assertEquals(new Lowered("ada", 0), stored(Mail.class, Lowered.class).values().readRepeatably(text));
+    assertFails(
+        UnreadableStateException.class, "at each read", () -> json.values().readRepeatably(text));
+    assertEquals(
+        new Lowered("ada", 0), stored(Mail.class, Lowered.class).values().readRepeatably(text));
   }
 
   @Test
@@ -102,6 +120,8 @@ class StoredValuesTest {
     var json = plain(Long.class);
     Map<String, Object> values = Map.of("name", Cause.LATE, "content", GAPS);
     assertEquals(values, json.readValues(json.writeValues(values)));
-    assertEquals(Optional.of(Cause.LATE), json.renamedConstant(StoredValuesTest.class.getName() + "$Reason", "UNPAID"));
+    assertEquals(
+        Optional.of(Cause.LATE),
+        json.renamedConstant(StoredValuesTest.class.getName() + "$Reason", "UNPAID"));
   }
 }

@@ -5,7 +5,6 @@ import static dev.talma.actors.paths.ActorPlace.MOVED_DURABLE;
 import static dev.talma.actors.paths.ActorPlace.REMOTE;
 import static dev.talma.actors.paths.ActorPlace.TRIAL;
 import static dev.talma.actors.paths.ActorStyle.MACHINE;
-import static dev.talma.actors.paths.ValueKind.BEAN;
 
 /// The faults of Talma that the cases show. Never add one to let a change pass.
 ///
@@ -41,7 +40,7 @@ enum KnownFault implements Deviation {
       case EXCEPTION_CLASS_NOT_SENT -> path.isInCluster();
       case EXCEPTION_CLASS_NOT_STORED, FORWARDED_JOB_LOST -> path.isDurable();
       case CANCELLED_TIMER_NOT_RESTORED -> path.isDurable() && !path.savesItself();
-      
+
       case WATCH_LOST_AT_A_MOVE -> path.isMoved();
       case TIMER_LOST_AT_A_MOVE -> path.is(MOVED_DURABLE);
       case REJECTION_SPLITS_A_MESSAGE -> path.is(REMOTE, MOVED);

@@ -1,12 +1,9 @@
 package dev.talma.actors.paths;
 
 import static dev.talma.actors.paths.ActorPlace.DURABLE;
-import static dev.talma.actors.paths.ActorPlace.MOVED;
 import static dev.talma.actors.paths.ActorPlace.NAMED;
 import static dev.talma.actors.paths.ActorPlace.SPAWNED;
-import static dev.talma.actors.paths.ActorPlace.TRIAL;
 import static dev.talma.actors.paths.IntendedDifference.SHARED_IN_MEMORY;
-
 
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -96,15 +93,12 @@ final class ValueCases {
             .on("null", actor -> actor.add(null))
             .on("size", actor -> actor.reply(actor.state.items().size()))
             .client(client -> client.ask("a").ask("null").ask("size"))
-            .sees("ok ok [2]")
-            ,
+            .sees("ok ok [2]"),
         new PathCase("a request has a null")
             .withEachKind()
             .client(client -> client.ask("a", cell -> cell.bag("b", null)).read())
-            .sees("ok [a]")
-            ,
+            .sees("ok [a]"),
         new PathCase("a reply has a null")
-            
             .withEachKind()
             .on(
                 "get",
@@ -113,8 +107,7 @@ final class ValueCases {
                   actor.reply = actor.cell.bag("a", null);
                 })
             .client(client -> client.ask("get").read())
-            .sees("[a, null] [x]")
-            ,
+            .sees("[a, null] [x]"),
         new PathCase("a reply is null")
             .on(
                 "get",

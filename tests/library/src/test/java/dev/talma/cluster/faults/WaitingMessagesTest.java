@@ -18,7 +18,6 @@ import java.io.Closeable;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -93,7 +92,9 @@ class WaitingMessagesTest {
   void sendThrowsWhenMessageCannotBeSerialized() {
     try (var nodes = justJoined()) {
       ActorRef<Items> sum = nodes.node("second").actor(SUM, "it");
-      assertThrows(NotSendableException.class, () -> sum.send(new Items((List<String>) (List<?>) List.of("x", 1))));
+      assertThrows(
+          NotSendableException.class,
+          () -> sum.send(new Items((List<String>) (List<?>) List.of("x", 1))));
     }
   }
 

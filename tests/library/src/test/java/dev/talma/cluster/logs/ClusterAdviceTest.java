@@ -1,6 +1,5 @@
 package dev.talma.cluster.logs;
 
-import java.util.ArrayDeque;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,10 +20,8 @@ import dev.talma.postgres.FreePort;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import java.io.IOException;
-import java.time.DayOfWeek;
 import java.time.Duration;
-import java.util.Deque;
-import java.util.EnumSet;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +46,6 @@ class ClusterAdviceTest {
   record Tasks(PriorityQueue<Integer> priorities) {}
 
   record Scores(HashMap<String, Integer> points) {}
-
-  
 
   private static final ActorType<Visit> FORGETFUL =
       ActorType.of("forgetful", Visit.class, ClusterAdviceTest::forgetful).withState(Integer.class);
@@ -185,7 +180,7 @@ class ClusterAdviceTest {
   void rejectedStateNamesWhatToDeclare() {
     assertSays(rejectionOf(Line.class), "Declare it as Queue or Deque");
     assertSays(rejectionOf(Scores.class), "without their own class. Declare it as Map");
-    
+
     assertSays(rejectionOf(Map.class), "withGenericState(Map.class, String.class, Integer.class)");
     assertSays(rejectionOf(List.class), "withGenericState(List.class, String.class)");
     assertSays(rejectionOf(Tasks.class), "Declare it as List, and keep it sorted");

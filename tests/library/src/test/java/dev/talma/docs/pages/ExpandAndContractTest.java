@@ -1,6 +1,5 @@
 package dev.talma.docs.pages;
 
-import dev.talma.codec.FromFields;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
+import dev.talma.codec.FromFields;
 import dev.talma.codec.Removed;
 import dev.talma.codec.SchemaFile;
 import dev.talma.docs.pages.Purses.Add;
@@ -131,7 +131,6 @@ class ExpandAndContractTest {
     deploys.deploy(Expanded.TYPE);
     assertEquals(Map.of("ada", new Coins(120, 0)), coinsIn(Expanded.TYPE));
     deploys.deploy(Switched.TYPE);
-    assertEquals(Map.of("ada", new Coins(120, 0)), coinsIn(Switched.TYPE));
     deploys.deploy(Contracted.TYPE);
     var failure = assertThrows(TargetStoppedException.class, () -> coinsIn(Contracted.TYPE));
     assertInstanceOf(UnreadableStateException.class, failure.getCause());

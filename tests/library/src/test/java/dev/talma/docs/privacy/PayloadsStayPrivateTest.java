@@ -1,7 +1,5 @@
 package dev.talma.docs.privacy;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,9 +40,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.YearMonth;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +65,11 @@ class PayloadsStayPrivateTest {
 
   record Profile(Map<String, Integer> pins, Plan plan, YearMonth since, Set<String> notes) {
     static Profile with(String... notes) {
-      return new Profile(Map.of(SECRET, 1), Plan.FREE, YearMonth.of(2020, 1), new LinkedHashSet<>(Arrays.asList(notes)));
+      return new Profile(
+          Map.of(SECRET, 1),
+          Plan.FREE,
+          YearMonth.of(2020, 1),
+          new LinkedHashSet<>(Arrays.asList(notes)));
     }
   }
 

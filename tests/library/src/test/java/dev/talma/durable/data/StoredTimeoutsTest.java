@@ -129,7 +129,8 @@ class StoredTimeoutsTest extends DataTestBase {
                 timeout(7L, HOLD.plusMinutes(2), Step.PAY),
                 timeout(Phase.FREE, HOLD.plusMinutes(4), 5),
                 timeout("off", HOLD));
-        case HOLD_WITH_RECORDS -> nextState(Phase.HELD, timeout(new Row(1), HOLD, new Row(2)), timeout(new Row(3), HOLD));
+        case HOLD_WITH_RECORDS ->
+            nextState(Phase.HELD, timeout(new Row(1), HOLD, new Row(2)), timeout(new Row(3), HOLD));
         case UPDATE -> keepStateAndData(updateStateTimeout("new"));
         case PAY -> nextState(Phase.PAID, cancelTimeout("off"), cancelTimeout(new Row(3)));
         case STOP -> stop(ExitReason.normal());

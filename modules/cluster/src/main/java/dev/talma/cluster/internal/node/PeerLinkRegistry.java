@@ -1,6 +1,5 @@
 package dev.talma.cluster.internal.node;
 
-import dev.talma.cluster.internal.transport.ProtocolVersions;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.coordination.AgreementDriver;
@@ -11,6 +10,7 @@ import dev.talma.cluster.internal.link.ReliableChannel;
 import dev.talma.cluster.internal.link.TypeCompatibilityCheck;
 import dev.talma.cluster.internal.transport.ChannelResumeState;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import dev.talma.cluster.internal.transport.SessionListener;

@@ -1,18 +1,15 @@
 package dev.talma.codec.format.json;
 
-import dev.talma.codec.format.types.JavaType.MapType;
 import dev.talma.codec.format.json.JsonNode.Fields;
 import dev.talma.codec.format.json.JsonNode.Items;
 import dev.talma.codec.format.json.ValueToJsonConverters.TextConverter;
+import dev.talma.codec.format.types.JavaType.MapType;
 import dev.talma.codec.format.types.Utf16Surrogates;
 import dev.talma.codec.format.types.ValueWriterFactory;
 import dev.talma.codec.format.types.WriteContext;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Converts maps to JSON. If the keys can be converted to strings, a map becomes an object. If some

@@ -1,11 +1,11 @@
 package dev.talma.codec.format.json;
 
-import java.util.Optional;
 import dev.talma.codec.format.copy.Copiers;
 import dev.talma.codec.format.types.LocalRecord;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,10 @@ final class OlderDataCheck {
     this.arguments = arguments;
     this.stored = stored;
     this.lacking =
-        IntStream.range(0, record.components().size()).filter(it -> !stored.contains(it)).boxed().toList();
+        IntStream.range(0, record.components().size())
+            .filter(it -> !stored.contains(it))
+            .boxed()
+            .toList();
   }
 
   /// @param value what the constructor has made of the arguments
@@ -53,7 +56,8 @@ final class OlderDataCheck {
     } else if (!hasOnlyStored) {
       new ErasureCheck(converter, record, constructor, arguments, value).check(stored);
     }
-    if (from.unknown != null && (lacking.stream().anyMatch(this::isSupplied) || varying(value).isPresent())) {
+    if (from.unknown != null
+        && (lacking.stream().anyMatch(this::isSupplied) || varying(value).isPresent())) {
       from.unknown.hasDefaults = true;
     }
   }
@@ -77,7 +81,11 @@ final class OlderDataCheck {
       if (read != null && !isSame(place, read, converter.component(value, place))) {
         throw new JsonMisfit(
             "the text lacks the field %s, and the constructor of %s then changes the stored value of %s, so that value would be lost. Give the record a constructor for such data, with @FromFields({%s})"
-                .formatted(names(lacking, ""), record.name, names(List.of(place), ""), names(stored, "\"")));
+                .formatted(
+                    names(lacking, ""),
+                    record.name,
+                    names(List.of(place), ""),
+                    names(stored, "\"")));
       }
     }
   }

@@ -108,7 +108,10 @@ public final class SchemaFileContent {
         versions.stream()
             .flatMap(it -> Stream.ofNullable(SchemaCompatibility.fields(it).get(STORE)))
             .toList();
-    return schemas.isEmpty() || schemas.stream().map(BeanHistory::withoutMarks).anyMatch(BeanHistory.withoutMarks(JsonText.parse(json.schema()))::equals)
+    return schemas.isEmpty()
+            || schemas.stream()
+                .map(BeanHistory::withoutMarks)
+                .anyMatch(BeanHistory.withoutMarks(JsonText.parse(json.schema()))::equals)
         ? Optional.empty()
         : json.removal(schemas.getLast());
   }

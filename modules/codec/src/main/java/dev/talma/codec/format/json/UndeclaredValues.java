@@ -146,7 +146,8 @@ public final class UndeclaredValues {
   /// A name in the store must not make Jackson call the setters of an arbitrary class.
   private Codec newCodec(Class<?> type) {
     if (type.isArray()
-        || (new TypeGraphWalker(UnaryOperator.identity(), false).type(type, "the value") instanceof JavaType.ConvertedType converted
+        || (new TypeGraphWalker(UnaryOperator.identity(), false).type(type, "the value")
+                instanceof JavaType.ConvertedType converted
             && converted.conversion().isJson)) {
       throw new IllegalArgumentException(type.getName() + " is no record. Put it into a record");
     }

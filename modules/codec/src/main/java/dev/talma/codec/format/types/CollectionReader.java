@@ -1,8 +1,8 @@
 package dev.talma.codec.format.types;
 
-import org.jspecify.annotations.Nullable;
 import java.lang.reflect.Array;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the elements of lists, sets and arrays. The [peer][dev.talma.codec.format.wire.PeerCodec]
 /// sends the number of elements first, but that number may be wrong. So this class allocates memory

@@ -1,15 +1,15 @@
 package dev.talma.codec.format.types;
 
-import java.util.LinkedList;
-import java.util.EnumSet;
-import java.util.EnumMap;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -46,7 +46,9 @@ public sealed interface JavaType {
       case OptionalType _ -> false;
       case PlainType(_, Class<?> java) -> !java.isPrimitive();
       case ConvertedType(SubstituteConversion conversion, JavaType substitute) ->
-          conversion.isJson ? !conversion.hasValueForNull() : substitute instanceof PlainType || substitute.canBeNull();
+          conversion.isJson
+              ? !conversion.hasValueForNull()
+              : substitute instanceof PlainType || substitute.canBeNull();
       default -> true;
     };
   }
@@ -94,12 +96,17 @@ public sealed interface JavaType {
       return switch (kind) {
         case LIST -> Collections.unmodifiableList(Arrays.asList(elements));
         case SET -> Collections.unmodifiableSequencedSet((SequencedSet<?>) mutable(elements));
-        case SORTED_SET -> Collections.unmodifiableNavigableSet((NavigableSet<?>) mutable(elements));
+        case SORTED_SET ->
+            Collections.unmodifiableNavigableSet((NavigableSet<?>) mutable(elements));
         case QUEUE, ENUM_SET -> mutable(elements);
       };
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes", "JdkObsolete"}) // only a LinkedList is a Deque with equals
+    @SuppressWarnings({
+      "unchecked",
+      "rawtypes",
+      "JdkObsolete"
+    }) // only a LinkedList is a Deque with equals
     Object mutable(@Nullable Object[] elements) {
       List<@Nullable Object> all = Arrays.asList(elements);
       return switch (kind) {

@@ -2,8 +2,6 @@ package dev.talma.codec.format.types;
 
 import dev.talma.ReplyTo;
 import java.util.Collection;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,7 +115,7 @@ public final class UnsupportedTypeErrors {
 
   /// {@return the supported interface that is closest to a class of collections, in words}
   private static String interfaceFor(Class<?> type) {
-    
+
     if (Map.class.isAssignableFrom(type)) {
       return "Map, SequencedMap or SortedMap";
     }
@@ -147,7 +145,7 @@ public final class UnsupportedTypeErrors {
 
   /// Creates the exception for a class that a sealed type permits, but that is no record or enum.
   static IllegalArgumentException member(Class<?> type, String union) {
-    
+
     return new IllegalArgumentException(
         type.getName()
             + " is a part of "
@@ -165,7 +163,7 @@ public final class UnsupportedTypeErrors {
               + ", whose type argument the JVM does not keep. Make it a data class",
           where);
     }
-    
+
     int parameters = type.getTypeParameters().length;
     if (where.startsWith("the state")) {
       return of(

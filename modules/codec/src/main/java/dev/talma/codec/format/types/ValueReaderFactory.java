@@ -17,10 +17,8 @@ import dev.talma.codec.format.types.WireType.Reference;
 import dev.talma.codec.format.types.WireType.Sequence;
 import java.time.DateTimeException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the readers for the values of one peer. Each reader converts one type of the peer to one

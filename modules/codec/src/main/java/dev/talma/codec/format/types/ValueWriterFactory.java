@@ -1,10 +1,5 @@
 package dev.talma.codec.format.types;
 
-import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.LinkedList;
-import java.util.ArrayDeque;
-import java.util.Arrays;
 import dev.talma.ActorRef;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
@@ -15,8 +10,11 @@ import dev.talma.codec.format.types.JavaType.OptionalType;
 import dev.talma.codec.format.types.JavaType.PlainType;
 import dev.talma.codec.format.types.JavaType.RefType;
 import java.lang.reflect.Array;
+import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -24,6 +22,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the writer for each type. Each writer gets a description of the place of its values,

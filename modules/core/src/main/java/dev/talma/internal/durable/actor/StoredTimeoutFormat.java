@@ -1,12 +1,12 @@
 package dev.talma.internal.durable.actor;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.talma.ActorType;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.support.TimeoutValueFormat;
 import dev.talma.plumbing.StoredTimeout;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,18 +52,21 @@ final class StoredTimeoutFormat {
       String text = actor.translator().writeValues(values);
       StoredTimeout copy = of(timeout.isOfState(), actor.translator().readValues(text));
       if (!copy.name().equals(timeout.name())) {
-        throw new IllegalArgumentException("The name differs from its copy, so nothing could cancel the timeout");
+        throw new IllegalArgumentException(
+            "The name differs from its copy, so nothing could cancel the timeout");
       }
       return "[{\"%s\":%s}]".formatted(kind, text);
     } catch (IllegalArgumentException | UnreadableStateException e) {
       throw new IllegalArgumentException(
           "%s is durable, and cannot store a timeout whose content is a %s and whose name is a %s, so a restart would lose that timeout. %s"
-              .formatted(actor.host(), content.getClass().getName(), timeout.name().getClass().getName(), e.getMessage()),
+              .formatted(
+                  actor.host(),
+                  content.getClass().getName(),
+                  timeout.name().getClass().getName(),
+                  e.getMessage()),
           e);
     }
   }
-
-  
 
   /// {@return empty if the text is that of another reminder}
   ///
