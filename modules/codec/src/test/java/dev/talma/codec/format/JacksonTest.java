@@ -20,6 +20,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
+import dev.talma.codec.Removed;
 import dev.talma.codec.Stored;
 import dev.talma.codec.format.json.ActorJsonCodec;
 import dev.talma.codec.format.json.CodecCheck;
@@ -264,11 +265,12 @@ class JacksonTest {
   record User(@JsonIgnore @Stored String passwordHash) {}
 
   @JsonIgnoreProperties("cache")
+  @Removed("cache")
   @SuppressWarnings("UnusedVariable") // only their declarations matter
   static class Cached {
     public String text;
     private transient int hash;
-    @JsonIgnore private int length;
+    @JsonIgnore @Stored private int length;
     private String cache;
     @JsonProperty private int balance;
   }

@@ -15,11 +15,13 @@ import dev.talma.codec.format.wire.PeerCodec;
 import dev.talma.codec.format.wire.SerializableTypeRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -180,12 +182,12 @@ class RefusalTest {
   }
 
   @Test
-  void nullElementIsRefused() {
-    List<String> list = new ArrayList<>();
-    list.add(null);
-    assertTrue(
-        refused(new Text("", list))
-            .startsWith("There is a null in an element of field list of " + Text.class.getName()));
+  void nullInASetIsRefused() {
+    record Tags(Set<String> all) {}
+    Versions.assertFails(
+        UnwritableException.class,
+        "There is a null in an element of field all",
+        () -> Versions.sent(new Tags(Collections.singleton(null)), Tags.class));
   }
 
   @Test

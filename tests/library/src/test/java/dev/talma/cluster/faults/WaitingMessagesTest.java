@@ -18,7 +18,6 @@ import java.io.Closeable;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -86,13 +85,16 @@ class WaitingMessagesTest {
     }
   }
 
-  /// `send` refuses a message with a list that contains null, even if the node has only just
+  /// `send` refuses a message with an element of the wrong class, even if the node has only just
   /// joined.
   @Test
+  @SuppressWarnings("unchecked") // on purpose
   void sendThrowsWhenMessageCannotBeSerialized() {
     try (var nodes = justJoined()) {
       ActorRef<Items> sum = nodes.node("second").actor(SUM, "it");
-      assertThrows(NotSendableException.class, () -> sum.send(new Items(Arrays.asList("x", null))));
+      assertThrows(
+          NotSendableException.class,
+          () -> sum.send(new Items((List<String>) (List<?>) List.of("x", 1))));
     }
   }
 

@@ -40,9 +40,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.YearMonth;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -61,9 +63,13 @@ class PayloadsStayPrivateTest {
     FREE
   }
 
-  record Profile(Map<String, Integer> pins, Plan plan, YearMonth since, List<String> notes) {
+  record Profile(Map<String, Integer> pins, Plan plan, YearMonth since, Set<String> notes) {
     static Profile with(String... notes) {
-      return new Profile(Map.of(SECRET, 1), Plan.FREE, YearMonth.of(2020, 1), Arrays.asList(notes));
+      return new Profile(
+          Map.of(SECRET, 1),
+          Plan.FREE,
+          YearMonth.of(2020, 1),
+          new LinkedHashSet<>(Arrays.asList(notes)));
     }
   }
 
@@ -265,7 +271,7 @@ class PayloadsStayPrivateTest {
             .withOperatorMessages(Profile.class);
     try (ActorSystem system = open(signUps.actors())) {
       var waiting = signUps.on(system, NAME).start(Profile.with(SECRET));
-      assertFailure("another input", () -> waiting.start(Profile.with(SECRET, SECRET)));
+      assertFailure("another input", () -> waiting.start(Profile.with(SECRET, SECRET + 2)));
       assertFailure("notes", () -> waiting.deliver(NAME, Profile.with(SECRET, null)));
       Await.until("the wait", () -> waiting.status().phase() == Phase.WAITING);
       Optional<String> refusal =

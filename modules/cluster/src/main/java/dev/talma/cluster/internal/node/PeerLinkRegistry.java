@@ -10,6 +10,7 @@ import dev.talma.cluster.internal.link.ReliableChannel;
 import dev.talma.cluster.internal.link.TypeCompatibilityCheck;
 import dev.talma.cluster.internal.transport.ChannelResumeState;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
+import dev.talma.cluster.internal.transport.ProtocolVersions;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.Session.TrafficClass;
 import dev.talma.cluster.internal.transport.SessionListener;
@@ -166,7 +167,8 @@ final class PeerLinkRegistry implements SessionListener {
   private Contact createLink(Session session) {
     NodeId peer = session.peer();
     PeerTypeCatalog catalog = PeerTypeCatalog.read(session.handshakeData());
-    PeerCodec codec = schema.peer(catalog.table(), peer.name());
+    boolean isOlder = session.version() < ProtocolVersions.KNOWN.newest();
+    PeerCodec codec = schema.peer(catalog.table(), peer.name(), isOlder);
     PeerLink link =
         linkFactory.apply(new ReliableChannel(peer, session.resumeState().id(), limits), codec);
     InboundFrameExecutor executor =
