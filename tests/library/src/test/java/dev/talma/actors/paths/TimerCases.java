@@ -69,6 +69,15 @@ final class TimerCases {
             .sees("ok [held, free]")
             .orRefused(ExecutionPath::canMove)
             .but(REJECTION_SPLITS_A_MESSAGE, "ok []"),
+        new PathCase("a later deadline replaces an earlier one")
+            .on("hold", actor -> actor.setDeadline("free", SOON))
+            .on("extend", actor -> actor.setDeadline("free", LATER))
+            .client(
+                client ->
+                    client.ask("hold").ask("extend").waitAMinute().read().waitAMinute().read())
+            .sees("ok ok [] [free]")
+            .but(NOT_STORED, "ok ok [] []")
+            .but(STORED_TIMEOUT, "ok ok [] [free]"),
         new PathCase("a message cancels a timer")
             .on("hold", TimerCases::startTimer)
             .on("pay", TimerCases::cancelTimer)
