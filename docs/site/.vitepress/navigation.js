@@ -63,6 +63,7 @@ const PARTS = {
     'Calls that look alike': 'docs/reference/choosing.md',
     'Upgrade steps by release': 'docs/reference/releases.md',
     'Actors: special cases': 'docs/reference/actors.md',
+    'Rejections and exceptions': 'docs/reference/rejections.md',
     Routers: 'docs/reference/routers.md',
     'Stored data': {
       'Durable actors': 'docs/reference/durable.md',

@@ -3,14 +3,14 @@ package com.example.theatre
 import dev.talma.Actor
 import dev.talma.ActorRef
 import dev.talma.ActorSystem
-import dev.talma.AskException
 import dev.talma.Context
 import dev.talma.Handler
+import dev.talma.Rejection
 import dev.talma.Request
+import dev.talma.RequestFailedException
 import dev.talma.TaskResult
 import dev.talma.cluster.DevelopmentCluster
 import dev.talma.cluster.MemberEvent
-import dev.talma.codec.Converters
 import dev.talma.streams.ActorStream
 import dev.talma.streams.Subscribe
 import dev.talma.streams.Subscribers
@@ -24,13 +24,19 @@ import org.junit.jupiter.api.Test
 
 /** The calls with which actors work together, from Kotlin. */
 class CooperationTest {
-    class SoldOut(message: String) : RuntimeException(message)
+    @Rejection sealed class No(override val message: String, override val cause: Throwable? = null) : RuntimeException()
+
+    class SoldOut(val shows: List<String>, cause: Throwable) : No("no seat", cause)
+
+    object Closed : No("closed") {
+        private fun readResolve(): Any = Closed
+    }
 
     sealed interface Stage
 
     data object FreeSeats : Stage, Request<Stage, Int>
 
-    data object Book : Stage, Request<Stage, Int>
+    data class Book(val isOpen: Boolean) : Stage, Request<Stage, Int>
 
     data class Watch(val viewer: ActorRef<String>) : Stage, Subscribe<Stage, String> {
         override fun to() = viewer
@@ -40,7 +46,7 @@ class CooperationTest {
         Handler { message, ctx ->
             when (message) {
                 is FreeSeats -> ctx.reply(message, 7)
-                is Book -> ctx.fail(message, SoldOut("no seat"))
+                is Book -> throw if (message.isOpen) SoldOut(listOf("hamlet"), IllegalStateException()) else Closed
                 is Watch -> Subscribers.of(ctx, Watch::class.java).add(message, "curtain up")
             }
         }
@@ -87,8 +93,7 @@ class CooperationTest {
     }
 
     @Test
-    fun `an offered actor of another node fails with a registered exception`() {
-        Converters.registerException(SoldOut::class.java, ::SoldOut)
+    fun `an offered actor of another node rejects with its own exceptions`() {
         DevelopmentCluster.start(2) { it.withMessages(Stage::class.java) }.use { cluster ->
             val (near, far) = cluster.nodes()
             val found = CompletableFuture<ActorRef<Stage>>()
@@ -97,7 +102,11 @@ class CooperationTest {
             }
             far.offer("stage", Stage::class.java, far.spawn(stage()))
             val stage = found.get(30, TimeUnit.SECONDS)
-            assertEquals(SoldOut::class.java, assertThrows(AskException::class.java) { stage.ask(Book) }.cause?.javaClass)
+            val soldOut = assertThrows(RequestFailedException::class.java) { stage.ask(Book(true)) }.cause as SoldOut
+            assertEquals(listOf("hamlet"), soldOut.shows)
+            assertEquals("no seat", soldOut.message)
+            assertEquals(IllegalStateException::class.java, soldOut.cause?.javaClass)
+            assertEquals(Closed, assertThrows(RequestFailedException::class.java) { stage.ask(Book(false)) }.cause)
         }
     }
 }

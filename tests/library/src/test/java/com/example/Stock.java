@@ -1,13 +1,22 @@
 package com.example;
 
 import dev.talma.ActorType;
+import dev.talma.Rejection;
 import dev.talma.Request;
 
 /// The actor of the tutorial: the number of pieces of one item.
+@SuppressWarnings("serial") // the exception is never serialized
 sealed interface Stock {
   record Add(int pieces) implements Stock, Request<Stock, Integer> {}
 
   record Take() implements Stock, Request<Stock, Integer> {}
+
+  @Rejection
+  final class SoldOut extends RuntimeException {
+    SoldOut() {
+      super("sold out");
+    }
+  }
 
   ActorType<Stock> TYPE =
       ActorType.stateful(
@@ -25,10 +34,7 @@ sealed interface Stock {
                       ctx.reply(take, count - 1);
                       yield count - 1;
                     }
-                    case Take take -> {
-                      ctx.fail(take, new IllegalStateException("sold out"));
-                      yield count;
-                    }
+                    case Take _ -> throw new SoldOut();
                   })
           .durable();
 }

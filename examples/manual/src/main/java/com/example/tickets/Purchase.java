@@ -15,17 +15,12 @@ record Purchase(String show, String order) {
   }
 
   private Done run(Workflow flow, Bank bank) {
-    boolean isHeld =
-        flow.ask(
-            "keep",
-            Show.TYPE,
-            show,
-            new Show.Keep(order),
-            StepOptions.undo(
-                (_, _) -> flow.ask("release", Show.TYPE, show, new Show.Release(order))));
-    if (!isHeld) {
-      throw new WorkflowFailedException("no seat is held");
-    }
+    flow.ask( // fails the workflow if the show rejects it
+        "keep",
+        Show.TYPE,
+        show,
+        new Show.Keep(order),
+        StepOptions.undo((_, _) -> flow.ask("release", Show.TYPE, show, new Show.Release(order))));
     String payment =
         flow.step(
             "charge",

@@ -1,5 +1,6 @@
 package com.example.tickets;
 
+import dev.talma.Rejection;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Context;
@@ -11,10 +12,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
+@SuppressWarnings("serial") // the exception is never serialized
 sealed interface Show {
   record Hold(String order, String customer) implements Show, Request<Show, Boolean> {}
 
-  record Keep(String order) implements Show, Request<Show, Boolean> {}
+  record Keep(String order) implements Show, Request<Show, Done> {}
 
   record Release(String order) implements Show, Request<Show, Done> {}
 
@@ -25,6 +27,9 @@ sealed interface Show {
   record Watch(ActorRef<Integer> to) implements Show, Subscribe<Show, Integer> {}
 
   record Sold(String order) {} // an event for the projection
+
+  @Rejection
+  final class NotHeld extends RuntimeException {}
 
   record Seats(int unsold, Map<String, String> holds) { // the customer of each open order
     int free() {
@@ -53,7 +58,10 @@ sealed interface Show {
       }
       case Keep keep -> { // the payment begins, so the hold must not expire
         ctx.cancelReminder(keep.order());
-        ctx.reply(keep, holds.containsKey(keep.order()));
+        if (!holds.containsKey(keep.order())) {
+          throw new NotHeld();
+        }
+        ctx.reply(keep);
       }
       case Release release -> {
         holds.remove(release.order());

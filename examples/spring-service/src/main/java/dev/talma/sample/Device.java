@@ -1,5 +1,8 @@
 package dev.talma.sample;
 
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.http.HttpStatus;
+import dev.talma.Rejection;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Request;
@@ -25,6 +28,9 @@ sealed interface Device {
   /// Adds a reading. The reply is the new status.
   record Report(Reading reading) implements Device, Request<Device, Status> {}
 
+  /// Ends the silence of a device whose alert an operator has seen. The reply is the new status.
+  record Acknowledge() implements Device, Request<Device, Status> {}
+
   /// Asks for the present status.
   record Show() implements Device, Request<Device, Status> {}
 
@@ -33,6 +39,20 @@ sealed interface Device {
 
   /// The reminder that comes if no reading has come.
   record NoReading() implements Device {}
+
+  /// The device has neither sent a reading, nor been missed.
+  @Rejection
+  @ResponseStatus(HttpStatus.NOT_FOUND)
+  final class Unknown extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /// The device has no alert to acknowledge.
+  @Rejection
+  @ResponseStatus(HttpStatus.CONFLICT)
+  final class NotSilent extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
 
   /// One measurement.
   record Reading(double celsius, Instant at) {}
@@ -78,6 +98,16 @@ sealed interface Device {
                   .last()
                   .ifPresent(last -> alerts.get("all").send(new Alerts.Raise(name, last.at())));
               viewers.send(next);
+              yield next;
+            }
+            case Acknowledge acknowledge -> {
+              if (!status.silent()) {
+                throw status.equals(Status.NEW) ? new Unknown() : new NotSilent();
+              }
+              Status next = new Status(status.readings(), status.last(), false);
+              ctx.remind("silence", patience, new NoReading());
+              viewers.send(next);
+              ctx.reply(acknowledge, next);
               yield next;
             }
             case Watch watch -> {

@@ -38,6 +38,13 @@ class DeviceController {
     return devices.get(name).askOnce(key, new Device.Report(reading));
   }
 
+  /// Acknowledges an alert. The exceptions of the device choose the statuses 404 and 409.
+  @PostMapping("/acknowledgements")
+  Device.Status acknowledge(
+      @PathVariable String name, @RequestHeader("Idempotency-Key") String key) {
+    return devices.get(name).askOnce(key, new Device.Acknowledge());
+  }
+
   @GetMapping
   CompletableFuture<Device.Status> show(@PathVariable String name) {
     return devices.get(name).askAsync(new Device.Show());

@@ -1,5 +1,6 @@
 package dev.talma.sample;
 
+import java.util.Collections;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.sun.net.httpserver.HttpServer;
@@ -151,6 +152,7 @@ final class Trial {
     }
     await("readings of all devices", () -> shown.size() == DEVICES.size());
     end.await(4, TimeUnit.SECONDS); // some load before the crash
+    checkRejections();
 
     crash.countDown();
     for (int i = 0; i < SILENT.size(); i++) {
@@ -205,6 +207,24 @@ final class Trial {
       deleteLogs();
     }
     return failed;
+  }
+
+  /// One of the two instances does not run the device, and the second request gets the stored answer.
+  private void checkRejections() throws IOException, InterruptedException {
+    List<Integer> statuses = new ArrayList<>();
+    for (Instance first : running) {
+      for (Instance instance : List.of(first, running.getFirst(), running.getLast())) {
+        statuses.add(instance.acknowledge("attic", first.name));
+        statuses.add(instance.acknowledge(DEVICES.getLast(), first.name));
+      }
+    }
+    check(
+        "each instance answers 404 and 409 from thrown exceptions, also for a repeated request",
+        statuses.equals(
+            Collections.nCopies(6, List.of(404, 409)).stream().flatMap(List::stream).toList()));
+    for (Instance instance : running) {
+      check(instance.name + " has logged no error", !Files.readString(instance.log).contains(" ERROR "));
+    }
   }
 
   /// Kills an instance, waits until the other one serves all devices alone, and starts a new one
@@ -420,6 +440,15 @@ final class Trial {
       } catch (IOException | InterruptedException e) {
         return e.toString();
       }
+    }
+
+    /// {@return the status of the response}
+    int acknowledge(String device, String key) throws IOException, InterruptedException {
+      var request =
+          HttpRequest.newBuilder(uri(path(device) + "/acknowledgements"))
+              .header("Idempotency-Key", key)
+              .POST(HttpRequest.BodyPublishers.noBody());
+      return http.send(request.build(), BodyHandlers.discarding()).statusCode();
     }
 
     /// {@return whether the instance has confirmed the reading}

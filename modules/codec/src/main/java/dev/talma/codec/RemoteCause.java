@@ -2,8 +2,8 @@ package dev.talma.codec;
 
 /// Stands for an exception that was thrown on another node. A remote cause contains the class name,
 /// the message, the stack trace, the causes and the suppressed exceptions of the original
-/// exception. An exception whose class is [registered][Converters#registerException] keeps its class
-/// instead.
+/// exception. An exception of the application, a common exception of the JDK and a
+/// [registered][Converters#registerException] one keep their classes instead.
 public final class RemoteCause extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -42,6 +42,16 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
   }
 
   @Override
+  public void onStarted() {
+    RejectionRestart.onStarted(cell);
+  }
+
+  @Override
+  public void onUnitOfWorkEnded(boolean isKept) {
+    UndoLog.end(cell, isKept);
+  }
+
+  @Override
   public void endRun(ExitReason reason) {
     if (cell.runEndReason == null) {
       Handoff move = cell.move(); // a takeover must not call the move off

@@ -78,7 +78,6 @@ final class HandoffBookkeeping {
   /// Forgets what belongs to the run that has ended.
   void endRun() {
     workers = null;
-    keysOfInitialization = null;
     hasHadMessage = false;
   }
 }

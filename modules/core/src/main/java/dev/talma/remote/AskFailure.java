@@ -13,7 +13,6 @@ import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
-import dev.talma.durable.RepeatedFailure;
 import dev.talma.durable.ReusedIdException;
 import dev.talma.internal.work.FinalRefusal;
 import dev.talma.plumbing.SafeToString;
@@ -87,15 +86,11 @@ public sealed interface AskFailure {
     /// @param standIn the exception that has arrived
     public static Failed ofOtherNode(String type, Throwable standIn) {
       if (type.equals(ReusedIdException.class.getName())) {
-        Throwable cause = standIn.getCause();
-        if (cause != null && cause.toString().startsWith(RepeatedFailure.class.getName())) {
-          cause = new RepeatedFailure(String.valueOf(cause.getMessage()));
-        }
         return new Failed(
             new ReusedIdException(
                 String.valueOf(standIn.getMessage()),
                 Optional.empty(),
-                Optional.ofNullable(cause)));
+                Optional.ofNullable(standIn.getCause())));
       }
       return type.equals(FinalRefusal.class.getName())
               && standIn.getCause() instanceof RuntimeException reason

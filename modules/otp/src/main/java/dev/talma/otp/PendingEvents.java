@@ -85,12 +85,14 @@ final class PendingEvents<M> {
     arrived.addLast(event);
   }
 
+  /// Inserts an event. A rollback drops it, because the transition that it follows has not happened.
   void addFirst(Object event) {
     inserted.addFirst(event);
+    ctx.onRollback(() -> inserted.removeIf(it -> it == event));
   }
 
   void addFirst(List<?> inOrder) {
-    inOrder.reversed().forEach(inserted::addFirst);
+    inOrder.reversed().forEach(this::addFirst);
   }
 
   boolean hasInserted() {
@@ -104,6 +106,7 @@ final class PendingEvents<M> {
 
   void addZeroTimeout(TimeoutKey key, Object event) {
     zeroTimeouts.put(key, event);
+    ctx.onRollback(() -> zeroTimeouts.remove(key, event));
   }
 
   boolean removeZeroTimeout(TimeoutKey key) {
@@ -122,7 +125,7 @@ final class PendingEvents<M> {
 
   /// Moves all postponed messages and events to the front of this queue, in their order.
   void retryPostponed() {
-    addFirst(List.copyOf(postponed));
+    postponed.reversed().forEach(inserted::addFirst);
     postponed.clear();
   }
 
@@ -197,6 +200,14 @@ final class PendingEvents<M> {
       }
     }
     ensureTick();
+  }
+
+  /// Called when a callback has thrown. If the server continues, it handles the rest of this queue, even
+  /// if no message arrives.
+  void onFailure() {
+    if (!isEmpty()) {
+      ensureTick();
+    }
   }
 
   /// Called when the timer message arrives: the mailbox has dropped the expected message.

@@ -140,7 +140,7 @@ public final class Crashes {
         .append(" of \"")
         .append(system)
         .append(
-            "\" crashed, and the test did not expect it. To expect a crash, call system.crashes().expect(ref):");
+            "\" crashed, and the test did not expect it. To expect a crash, call system.crashes().expect(ref). If an exception means \"no\", give its class the annotation @Rejection:");
     unexpected.stream().limit(10).forEach(crash -> text.append("\n  ").append(text(crash)));
     if (unexpected.size() > 10) {
       text.append("\n  and ").append(unexpected.size() - 10).append(" more");

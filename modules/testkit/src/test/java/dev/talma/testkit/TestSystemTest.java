@@ -140,7 +140,7 @@ class TestSystemTest {
     assertTrue(system.isTerminated());
     assertEquals(
         """
-        Actors of "careful" crashed, and the test did not expect it. To expect a crash, call system.crashes().expect(ref):
+        Actors of "careful" crashed, and the test did not expect it. To expect a crash, call system.crashes().expect(ref). If an exception means "no", give its class the annotation @Rejection:
           /a, handling java.lang.IllegalStateException: java.lang.IllegalStateException: boom
           /b, handling java.lang.IllegalArgumentException: java.lang.IllegalArgumentException: bang\
         """,

@@ -104,8 +104,7 @@ class OneOutcomeTest {
     var again =
         assertThrows(RequestFailedException.class, () -> a().askOnce("1", new Till.Withdraw(5)));
     assertEquals(
-        "java.lang.IllegalStateException: declined",
-        assertInstanceOf(RepeatedFailure.class, again.getCause()).getMessage());
+        "declined", assertInstanceOf(IllegalStateException.class, again.getCause()).getMessage());
     assertEquals(5, a().ask(new Till.Balance()));
   }
 

@@ -111,8 +111,7 @@ class OtherValuesTest {
     ReusedIdException failed = reused(() -> wallet.askOnce("2", new Deposit(5)));
     assertEquals(Optional.empty(), failed.firstReply());
     assertEquals(
-        "java.lang.IllegalStateException: declined",
-        assertInstanceOf(RepeatedFailure.class, failed.getCause()).getMessage());
+        "declined", assertInstanceOf(IllegalStateException.class, failed.getCause()).getMessage());
     assertEquals(100, wallet.ask(new Quote(0)));
   }
 

@@ -30,8 +30,7 @@ import java.util.concurrent.Executors;
 /// An HTTP server that turns each HTTP request into an ask to an actor. Each HTTP request has a
 /// virtual thread, which waits for the reply. Each kind of failed ask has its own HTTP status code.
 ///
-/// In a cluster: the prices can be a named actor. For the status 404, each node then has to call
-/// `Converters.registerException(NoSuchElementException.class, NoSuchElementException::new)`.
+/// In a cluster: the prices can be a named actor.
 final class HttpGateway {
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 

@@ -59,7 +59,6 @@ class DeployTest {
 
   @Test
   void actorsContinueOnTheNextNode() {
-    Converters.registerException(NoSuchElementException.class, NoSuchElementException::new);
     var rooms = ChatRoom.ROOM.withRole("host");
     var devices = LivePage.DEVICE.withRole("host");
     var reports = JobQueue.REPORT.withRole("host");

@@ -10,8 +10,6 @@ import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
 import static dev.talma.actors.paths.IntendedDifference.SHARED_IN_MEMORY;
 import static dev.talma.actors.paths.IntendedDifference.STORED_STATE;
 import static dev.talma.actors.paths.IntendedDifference.STORED_TIMEOUT;
-import static dev.talma.actors.paths.KnownFault.EXCEPTION_CLASS_NOT_SENT;
-import static dev.talma.actors.paths.KnownFault.EXCEPTION_CLASS_NOT_STORED;
 import static dev.talma.actors.paths.PathCase.SOON;
 import static dev.talma.actors.paths.PathCase.thenThrows;
 import static dev.talma.actors.paths.Word.ask;
@@ -25,7 +23,6 @@ import java.util.stream.Stream;
 final class FailureCases {
   private FailureCases() {}
 
-  /// Unlike [PathCase.No], this exception is not registered.
   static final class NoFunds extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -61,16 +58,12 @@ final class FailureCases {
                             cell.actor()
                                 .askAsync(ask("no"))
                                 .handle((_, failure) -> failure.getCause() instanceof NoFunds)))
-            .sees("true")
-            .but(EXCEPTION_CLASS_NOT_SENT, "false"),
+            .sees("true"),
         new PathCase("a repeated failure keeps its class")
             .only(ExecutionPath::isDurable)
             .on("no", reject)
             .client(client -> client.askOnce("1", "no").askOnce("1", "no"))
-            .sees("RequestFailed(NoFunds) RequestFailed(NoFunds)")
-            .but(
-                EXCEPTION_CLASS_NOT_STORED,
-                "RequestFailed(NoFunds) RequestFailed(RepeatedFailure)"));
+            .sees("RequestFailed(NoFunds) RequestFailed(NoFunds)"));
   }
 
   private static List<PathCase> crashes() {

@@ -11,12 +11,6 @@ import static dev.talma.actors.paths.ActorStyle.MACHINE;
 /// Each fault names its exact paths, and its cases say what these paths see. So it hides no other
 /// fault. The test fails as soon as one of these paths is right, so the list only shrinks.
 enum KnownFault implements Deviation {
-  /// An exception that is not registered loses its class between nodes.
-  EXCEPTION_CLASS_NOT_SENT,
-  /// A repeated `askOnce` gets a stand-in for the exception of the first one.
-  EXCEPTION_CLASS_NOT_STORED,
-  /// A rollback does not give back a timer that its message has cancelled.
-  CANCELLED_TIMER_NOT_RESTORED,
   /// A stored request is lost if its receiver forwards it to a child that fails.
   FORWARDED_JOB_LOST,
   /// A move ends the monitors, links and adapters of a message, with only a warning.
@@ -37,10 +31,7 @@ enum KnownFault implements Deviation {
   @Override
   public boolean concerns(ExecutionPath path) {
     return switch (this) {
-      case EXCEPTION_CLASS_NOT_SENT -> path.isInCluster();
-      case EXCEPTION_CLASS_NOT_STORED, FORWARDED_JOB_LOST -> path.isDurable();
-      case CANCELLED_TIMER_NOT_RESTORED -> path.isDurable() && !path.savesItself();
-
+      case FORWARDED_JOB_LOST -> path.isDurable();
       case WATCH_LOST_AT_A_MOVE -> path.isMoved();
       case TIMER_LOST_AT_A_MOVE -> path.is(MOVED_DURABLE);
       case REJECTION_SPLITS_A_MESSAGE -> path.is(REMOTE, MOVED);

@@ -88,8 +88,11 @@ final class Observation {
   }
 
   private static String nameOf(Throwable failure) {
+    // The exceptions of Talma itself do not keep their classes between nodes.
     return shortName(
-        failure instanceof RemoteCause remote ? remote.type() : failure.getClass().getName());
+        failure instanceof RemoteCause remote && !remote.type().contains(".paths.")
+            ? remote.type()
+            : failure.getClass().getName());
   }
 
   private static String shortName(String className) {

@@ -36,7 +36,7 @@ final class PathCase {
     }
   }
 
-  /// The application's exception. It is registered, so a lost class hides no other difference.
+  /// An exception of the application that is a crash.
   static final class No extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -66,6 +66,7 @@ final class PathCase {
     return Stream.of(
             ReplyCases.all(),
             FailureCases.all(),
+            RejectionCases.all(),
             ValueCases.all(),
             TimerCases.all(),
             WatchCases.all(),

@@ -6,12 +6,11 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Registers the beans and the exception of the cases with the codec, for one test class.
+/// Registers the beans of the cases with the codec, for one test class.
 final class PathConverters implements BeforeAllCallback, AfterAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) {
     Converters.useJackson();
-    Converters.registerException(PathCase.No.class, _ -> new PathCase.No());
   }
 
   @Override

@@ -49,7 +49,8 @@ final class StartCases {
             .start(StartCases::failOnceWithSavedState)
             .client(client -> client.ask("a").wake().read())
             .sees("ok [a]"),
-        new PathCase("a start throws after onRestore has replaced the state")
+        new PathCase("a start throws after onRestore has changed the state")
+            .withEachKind()
             .only(path -> path.startsAgain() && !path.is(MACHINE))
             .supervised(Restart.always())
             .start(

@@ -9,7 +9,6 @@ import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
 import static dev.talma.actors.paths.IntendedDifference.STORED_TIMEOUT;
 import static dev.talma.actors.paths.KnownFault.CANCELLED_IDLE_TIMEOUT_RETURNS;
 import static dev.talma.actors.paths.KnownFault.CANCELLED_TIMEOUT_RETURNS;
-import static dev.talma.actors.paths.KnownFault.CANCELLED_TIMER_NOT_RESTORED;
 import static dev.talma.actors.paths.KnownFault.REJECTION_SPLITS_A_MESSAGE;
 import static dev.talma.actors.paths.KnownFault.TIMER_LOST_AT_A_MOVE;
 import static dev.talma.actors.paths.PathCase.LATER;
@@ -89,8 +88,14 @@ final class TimerCases {
             .on("pay", thenThrows(TimerCases::cancelTimer))
             .client(client -> client.ask("hold").ask("pay").waitAMinute().read())
             .sees("ok TargetStopped(No) []")
-            .but(ROLLBACK, path -> !path.savesItself(), "ok TargetStopped(No) [free]")
-            .but(CANCELLED_TIMER_NOT_RESTORED, "ok TargetStopped(No) []"),
+            .but(ROLLBACK, path -> !path.savesItself(), "ok TargetStopped(No) [free]"),
+        new PathCase("a message replaces a timer, and throws")
+            .only(path -> !path.is(RESTARTED) && !(path.isDurable() && path.savesItself()))
+            .on("hold", TimerCases::startTimer)
+            .on("pay", thenThrows(actor -> actor.ctx.timers().start("key", tell("new"), LATER)))
+            .client(client -> client.ask("hold").ask("pay").waitAMinute().waitAMinute().read())
+            .sees("ok TargetStopped(No) [new]")
+            .but(ROLLBACK, "ok TargetStopped(No) [free]"),
         new PathCase("an actor is idle")
             .on("use", actor -> actor.idleTimeout = LATER)
             .client(client -> client.ask("use").waitAMinute().waitAMinute().read())

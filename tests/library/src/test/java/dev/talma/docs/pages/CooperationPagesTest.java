@@ -1,5 +1,7 @@
 package dev.talma.docs.pages;
 
+import java.net.UnknownHostException;
+import dev.talma.Rejection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.Actor;
@@ -126,9 +128,13 @@ class CooperationPagesTest {
   // --- exceptions
 
   @SuppressWarnings("serial") // it is never serialized
+  @Rejection
   static final class NoFunds extends RuntimeException {
-    NoFunds(String message) {
-      super(message);
+    final long missing;
+
+    NoFunds(long missing) {
+      super(missing + " cents are missing");
+      this.missing = missing;
     }
   }
 
@@ -139,8 +145,8 @@ class CooperationPagesTest {
       account.ask(new Pay(500));
       return "paid";
     } catch (RequestFailedException failed) {
-      if (failed.getCause() instanceof NoFunds) {
-        return "declined";
+      if (failed.getCause() instanceof NoFunds no) {
+        return "add " + no.missing;
       }
       throw failed;
     }
@@ -159,13 +165,16 @@ class CooperationPagesTest {
   @Test
   @Tag("gate")
   void callerOnAnotherNodeRecognisesTheException() {
-    Converters.registerException(NoFunds.class, NoFunds::new);
-    Handler<Pay> empty = (pay, ctx) -> ctx.fail(pay, new NoFunds("empty"));
+    Converters.registerException(UnknownHostException.class, UnknownHostException::new);
+    Handler<Pay> empty =
+        (pay, _) -> {
+          throw new NoFunds(pay.cents());
+        };
     var accounts =
         ActorType.of("account", Pay.class, () -> Actor.handler(() -> empty))
             .withConstantInitialState();
     try (var cluster = DevelopmentCluster.start(2, accounts)) {
-      assertEquals("declined", pay(actorOnSecondNode(cluster, accounts)));
+      assertEquals("add 500", pay(actorOnSecondNode(cluster, accounts)));
     }
   }
 

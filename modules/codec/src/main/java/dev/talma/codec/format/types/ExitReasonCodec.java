@@ -16,7 +16,7 @@ final class ExitReasonCodec {
 
   private ExitReasonCodec() {}
 
-  static void write(ByteOutput out, ExitReason reason) {
+  static void write(ByteOutput out, ExitReason reason, ExceptionMapping exceptions) {
     switch (reason) {
       case ExitReason.Normal() -> out.u8(NORMAL);
       case ExitReason.Shutdown(Optional<Object> detail) -> {
@@ -26,14 +26,14 @@ final class ExitReasonCodec {
       case ExitReason.Killed() -> out.u8(KILLED);
       case ExitReason.Crashed(Throwable cause) -> {
         out.u8(CRASHED);
-        ThrowableCodec.write(out, cause);
+        ThrowableCodec.write(out, cause, exceptions);
       }
       case ExitReason.NoProcess() -> out.u8(NO_PROCESS);
       case ExitReason.NoConnection() -> out.u8(NO_CONNECTION);
     }
   }
 
-  static Object read(ByteInput in) {
+  static Object read(ByteInput in, ExceptionMapping exceptions) {
     int tag = in.u8();
     return switch (tag) {
       case NORMAL -> ExitReason.normal();
@@ -41,7 +41,7 @@ final class ExitReasonCodec {
       case SHUTDOWN_WITH_DETAIL -> ExitReason.shutdown(in.text());
       case KILLED -> ExitReason.killed();
       case CRASHED ->
-          ExitReason.crashed(RegisteredExceptions.restore((Throwable) ThrowableCodec.read(in)));
+          ExitReason.crashed(ThrowableCodec.read(in, exceptions));
       case NO_PROCESS -> ExitReason.noProcess();
       case NO_CONNECTION -> ExitReason.noConnection();
       default -> throw new MalformedException("There is no exit reason " + tag);

@@ -4,11 +4,13 @@ package dev.talma.codec.format.types;
 public final class ReadContext {
   final ByteInput in;
   final RefCodec refs;
+  final ExceptionMapping exceptions;
   private int depth;
 
-  public ReadContext(ByteInput in, RefCodec refs) {
+  public ReadContext(ByteInput in, RefCodec refs, ExceptionMapping exceptions) {
     this.in = in;
     this.refs = refs;
+    this.exceptions = exceptions;
   }
 
   void enter() {

@@ -165,14 +165,14 @@ public enum Scalar {
   CAUSE(
       25,
       "Throwable",
-      (o, v) -> ThrowableCodec.write(o, (Throwable) v),
-      ThrowableCodec::read,
+      (o, v) -> ThrowableCodec.write(o, (Throwable) v, ExceptionMapping.NONE),
+      in -> ThrowableCodec.read(in, ExceptionMapping.NONE),
       Throwable.class),
   EXIT_REASON(
       26,
       "ExitReason",
-      (o, v) -> ExitReasonCodec.write(o, (ExitReason) v),
-      ExitReasonCodec::read,
+      (o, v) -> ExitReasonCodec.write(o, (ExitReason) v, ExceptionMapping.NONE),
+      in -> ExitReasonCodec.read(in, ExceptionMapping.NONE),
       ExitReason.class);
 
   private static final Map<Class<?>, Scalar> BY_CLASS = new HashMap<>();

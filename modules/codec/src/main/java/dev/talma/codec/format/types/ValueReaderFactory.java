@@ -212,6 +212,9 @@ public final class ValueReaderFactory {
   }
 
   private static ValueReader plain(Scalar their, Scalar kind) {
+    if (kind == Scalar.EXIT_REASON) {
+      return from -> ExitReasonCodec.read(from.in, from.exceptions);
+    }
     return their == kind ? new Same(kind) : from -> kind.widen((Number) their.read(from.in));
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.codec.format.types;
 
+import dev.talma.ExitReason;
 import dev.talma.ActorRef;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
@@ -35,6 +36,8 @@ public final class ValueWriterFactory {
     return switch (type) {
       case PlainType(Scalar kind, _) when kind == Scalar.STRING ->
           (value, to) -> to.out.text((String) value);
+      case PlainType(Scalar kind, _) when kind == Scalar.EXIT_REASON ->
+          (value, to) -> ExitReasonCodec.write(to.out, (ExitReason) value, to.exceptions);
       case PlainType(Scalar kind, _) -> (value, to) -> kind.write(to.out, value);
       case CollectionType collection -> collection(collection, where);
       case ArrayType(Class<?> component, JavaType element) -> array(component, element, where);

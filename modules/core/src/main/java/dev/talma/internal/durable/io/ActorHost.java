@@ -24,6 +24,14 @@ public interface ActorHost {
   /// Lets the actor call `DurableActor.requireStored()` soon. Any thread may call this.
   void nudge();
 
+  /// Called when the initialization code of a run has succeeded.
+  void onStarted();
+
+  /// Called at the end of each unit of work.
+  ///
+  /// @param isKept false for a rollback
+  void onUnitOfWorkEnded(boolean isKept);
+
   /// Lets the actor take no more messages.
   void endRun(ExitReason reason);
 
