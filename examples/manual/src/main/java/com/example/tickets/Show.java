@@ -1,10 +1,10 @@
 package com.example.tickets;
 
-import dev.talma.Rejection;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
+import dev.talma.Rejection;
 import dev.talma.Request;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;

@@ -1,10 +1,8 @@
 package dev.talma.sample;
 
-import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.http.HttpStatus;
-import dev.talma.Rejection;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
+import dev.talma.Rejection;
 import dev.talma.Request;
 import dev.talma.durable.Index;
 import dev.talma.spring.ActorRefs;
@@ -14,6 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.ResponseStatus;
 
 /// The messages and the code of a device. A device that sends no readings for some time is silent,
 /// and causes an alert.

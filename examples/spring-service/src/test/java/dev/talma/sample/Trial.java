@@ -1,6 +1,5 @@
 package dev.talma.sample;
 
-import java.util.Collections;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.sun.net.httpserver.HttpServer;
@@ -17,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -223,7 +223,9 @@ final class Trial {
         statuses.equals(
             Collections.nCopies(6, List.of(404, 409)).stream().flatMap(List::stream).toList()));
     for (Instance instance : running) {
-      check(instance.name + " has logged no error", !Files.readString(instance.log).contains(" ERROR "));
+      check(
+          instance.name + " has logged no error",
+          !Files.readString(instance.log).contains(" ERROR "));
     }
   }
 

@@ -111,7 +111,8 @@ class RejectedStepTest {
 
   @Test
   void stepThatTriesOtherWalletsContinues() {
-    assertEquals("paid", run(key -> pay(attempts.get() < 4 ? "w" + attempts.get() % 2 : "rich", key)));
+    assertEquals(
+        "paid", run(key -> pay(attempts.get() < 4 ? "w" + attempts.get() % 2 : "rich", key)));
     assertTrue(undone.isEmpty());
   }
 

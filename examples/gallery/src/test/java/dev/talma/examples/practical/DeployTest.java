@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.codec.Converters;
 import dev.talma.examples.practical.AgentLoop.Approved;
 import dev.talma.examples.practical.ChatRoom.Room;
 import dev.talma.examples.practical.Checkout.Order;
@@ -19,7 +18,6 @@ import dev.talma.streams.ActorStream;
 import dev.talma.testkit.Probe;
 import java.time.Duration;
 import java.util.List;
-import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

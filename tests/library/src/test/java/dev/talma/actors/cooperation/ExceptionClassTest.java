@@ -249,7 +249,8 @@ class ExceptionClassTest {
   @Test
   void longMessageIsCutAndKeepsItsClass() {
     for (Throwable copy : copies("long")) {
-      assertEquals(8_193, assertInstanceOf(IllegalArgumentException.class, copy).getMessage().length());
+      assertEquals(
+          8_193, assertInstanceOf(IllegalArgumentException.class, copy).getMessage().length());
     }
   }
 

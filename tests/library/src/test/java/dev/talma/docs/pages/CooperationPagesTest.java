@@ -1,7 +1,5 @@
 package dev.talma.docs.pages;
 
-import java.net.UnknownHostException;
-import dev.talma.Rejection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.Actor;
@@ -10,6 +8,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Handler;
+import dev.talma.Rejection;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
@@ -23,6 +22,7 @@ import dev.talma.streams.Subscribers;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

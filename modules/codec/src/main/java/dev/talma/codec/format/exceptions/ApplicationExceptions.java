@@ -1,14 +1,14 @@
 package dev.talma.codec.format.exceptions;
 
-import java.util.Arrays;
 import dev.talma.codec.format.types.TypeNormalizer;
-import java.lang.reflect.Type;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Type;
 import java.time.DateTimeException;
+import java.util.Arrays;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
 import java.util.NoSuchElementException;

@@ -49,7 +49,8 @@ final class ExceptionShape {
 
   /// @param key the name of the field; with that of its class if a subclass hides it
   /// @param json null if the field holds an exception
-  private record Slot(String key, String name, boolean isPrimitive, ActorJsonCodec.@Nullable Kind json) {}
+  private record Slot(
+      String key, String name, boolean isPrimitive, ActorJsonCodec.@Nullable Kind json) {}
 
   /// The fields that one class in the hierarchy declares.
   private record Level(SerializedFields access, List<Slot> slots) {}

@@ -88,7 +88,8 @@ public final class StoredExceptions {
   /// [RepeatedFailure], whose cause is the first known exception in the chain.
   public static Throwable readAnswer(String stored) {
     int end = stored.lastIndexOf(EXACT);
-    Optional<Form> exact = end < 0 ? Optional.empty() : decode(stored.substring(end + EXACT.length()));
+    Optional<Form> exact =
+        end < 0 ? Optional.empty() : decode(stored.substring(end + EXACT.length()));
     String text = exact.isPresent() ? stored.substring(0, end) : stored;
     Throwable restored = exact.orElseGet(() -> Form.parse(text)).exception();
     if (!(restored instanceof RemoteCause)) {

@@ -40,8 +40,7 @@ final class ExitReasonCodec {
       case SHUTDOWN -> ExitReason.shutdown();
       case SHUTDOWN_WITH_DETAIL -> ExitReason.shutdown(in.text());
       case KILLED -> ExitReason.killed();
-      case CRASHED ->
-          ExitReason.crashed(ThrowableCodec.read(in, exceptions));
+      case CRASHED -> ExitReason.crashed(ThrowableCodec.read(in, exceptions));
       case NO_PROCESS -> ExitReason.noProcess();
       case NO_CONNECTION -> ExitReason.noConnection();
       default -> throw new MalformedException("There is no exit reason " + tag);

@@ -1,7 +1,7 @@
 package dev.talma.codec.format.types;
 
-import dev.talma.ExitReason;
 import dev.talma.ActorRef;
+import dev.talma.ExitReason;
 import dev.talma.codec.format.types.JavaType.ArrayType;
 import dev.talma.codec.format.types.JavaType.CollectionType;
 import dev.talma.codec.format.types.JavaType.ConvertedType;
