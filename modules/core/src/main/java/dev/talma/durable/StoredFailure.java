@@ -39,7 +39,8 @@ public record StoredFailure(
     FAILING,
     /// The reminder was parked, and comes again. It has no [StoredTimer] any more.
     RELEASED,
-    /// The actor is handling the reminder, and has stored a first part of its effects.
+    /// The actor is handling the reminder, and has stored a first part of its effects. Or it has
+    /// deferred or forwarded the message, and waits for its answer.
     BEGUN,
     /// The work has used up its attempts, and has had no effect.
     PARKED,

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import java.util.function.Predicate;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.io.ActorHost;
@@ -77,6 +78,12 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
   @Override
   public List<DurableWork> inProgress() {
     return cell.currentWork();
+  }
+
+  @Override
+  public boolean hasWaiting(Predicate<DurableWork> matches) {
+    return waiting(Integer.MAX_VALUE).stream().anyMatch(matches)
+        || cell.inbox.has(it -> it.work() instanceof DurableWork work && matches.test(work));
   }
 
   @Override

@@ -19,7 +19,7 @@ public final class DurableRequestEnvelope extends AskEnvelope {
     this.request = request;
     this.work =
         new DurableWork.Request(
-            new DurableWork.AskId(request.id(), request.repeated()),
+            new DurableWork.AskId(request.id(), request.idAtReceiver(), request.repeated()),
             request.nested(),
             request.caller(),
             request.request(),
@@ -54,7 +54,7 @@ public final class DurableRequestEnvelope extends AskEnvelope {
 
   private RepeatableRequest<?> carrying(Object carried, Optional<String> caller) {
     return new RepeatableRequest<>(
-        request.id(), work.isRepeated(), carried, request.nested(), caller);
+        request.id(), work.isRepeated(), carried, request.nested(), caller, request.idAtReceiver());
   }
 
   // --- as an envelope to an actor on another node

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import java.util.Objects;
 import dev.talma.spi.PlainText;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +82,8 @@ final class RejectionRestart {
   /// {@return something that a message has set up, and that the next run would lack}
   private static Optional<String> lossOf(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
-    if (has.hasDeferredCall()) {
+    if (has.hasDeferredCall()
+        || Objects.requireNonNull(DurableEffectGate.of(cell)).data().passedOn.hasDeferred()) {
       return Optional.of("a deferred reply");
     } else if (has.asyncWorkOfMessages > 0) {
       return Optional.of("the work of a ctx.async");

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.work.DurableWork;
 import dev.talma.Request;
 import dev.talma.plumbing.SystemRequest;
 import java.util.Optional;
@@ -12,10 +13,17 @@ import java.util.Optional;
 /// @param message the request
 /// @param nested whether Talma has made the id, for an ask of a durable actor
 /// @param caller the name of the [dev.talma.plumbing.RetriedCaller]; empty if it is not known
+/// @param idAtReceiver see [DurableWork.AskId#atReceiver()]
 /// @param <M> the type of the receiver's messages
 public record RepeatableRequest<M>(
-    String id, boolean repeated, M message, boolean nested, Optional<String> caller)
+    String id, boolean repeated, M message, boolean nested, Optional<String> caller, Optional<String> idAtReceiver)
     implements SystemRequest<Object> {
+
+  public static <M> RepeatableRequest<M> of(
+      DurableWork.AskId id, M message, boolean nested, Optional<String> caller) {
+    return new RepeatableRequest<>(
+        id.text(), id.isRepeated(), message, nested, caller, id.atReceiver());
+  }
 
   @Override
   public Object carried() {

@@ -11,8 +11,6 @@ import static dev.talma.actors.paths.ActorStyle.MACHINE;
 /// Each fault names its exact paths, and its cases say what these paths see. So it hides no other
 /// fault. The test fails as soon as one of these paths is right, so the list only shrinks.
 enum KnownFault implements Deviation {
-  /// A stored request is lost if its receiver forwards it to a child that fails.
-  FORWARDED_JOB_LOST,
   /// A move ends the monitors, links and adapters of a message, with only a warning.
   WATCH_LOST_AT_A_MOVE,
   /// A move ends a durable actor's timer without a key, with only a warning.
@@ -31,7 +29,6 @@ enum KnownFault implements Deviation {
   @Override
   public boolean concerns(ExecutionPath path) {
     return switch (this) {
-      case FORWARDED_JOB_LOST -> path.isDurable();
       case WATCH_LOST_AT_A_MOVE -> path.isMoved();
       case TIMER_LOST_AT_A_MOVE -> path.is(MOVED_DURABLE);
       case REJECTION_SPLITS_A_MESSAGE -> path.is(REMOTE, MOVED);

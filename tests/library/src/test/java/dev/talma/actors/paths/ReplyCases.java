@@ -1,5 +1,6 @@
 package dev.talma.actors.paths;
 
+import dev.talma.durable.ParkedWork;
 import static dev.talma.actors.paths.ActorPlace.DURABLE;
 import static dev.talma.actors.paths.ActorPlace.NAMED;
 import static dev.talma.actors.paths.ActorPlace.REMOTE_DURABLE;
@@ -10,7 +11,6 @@ import static dev.talma.actors.paths.IntendedDifference.NOT_STORED;
 import static dev.talma.actors.paths.IntendedDifference.RESTART_INSTEAD_OF_RESUME;
 import static dev.talma.actors.paths.IntendedDifference.RETRY;
 import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
-import static dev.talma.actors.paths.KnownFault.FORWARDED_JOB_LOST;
 import static dev.talma.actors.paths.PathCase.thenThrows;
 import static dev.talma.actors.paths.Word.ask;
 import static dev.talma.actors.paths.Word.tell;
@@ -108,10 +108,30 @@ final class ReplyCases {
             .only(path -> path.is(SPAWNED, NAMED, DURABLE, REMOTE_DURABLE))
             .on("go", actor -> actor.twin().send(ask("job")))
             .on("job", actor -> actor.ctx.forward(actor.request(), actor.ctx.spawn(worker(actor))))
-            .client(client -> client.ask("go").waitAMinute())
+            .client(client -> client.ask("go").waitAMinute().act(ReplyCases::retryParked))
             .sees("ok")
-            .but(RETRY, "ok peer:job")
-            .but(FORWARDED_JOB_LOST, "ok"));
+            .but(RETRY, "ok peer:job"),
+        new PathCase("a job is forwarded to a worker that does not reply")
+            .on("go", actor -> actor.twin().send(ask("job")))
+            .on(
+                "job",
+                actor ->
+                    actor.ctx.forward(
+                        actor.request(),
+                        actor.ctx.spawn(
+                            Actor.handler(Word.class, () -> (job, _) -> actor.cell.hear(job)))))
+            .client(client -> client.ask("go").waitAMinute().act(ReplyCases::retryParked))
+            .sees("ok peer:job"));
+  }
+
+  /// Does the work of an operator.
+  private static void retryParked(PathCell cell) {
+    if (cell.path.isDurable()) {
+      ParkedWork parked = cell.system().parkedWork();
+      parked.list(1_000).stream()
+          .filter(it -> it.receiver().name().equals(cell.actor(cell.system(), PathCell.TWIN).name()))
+          .forEach(it -> parked.retry(it.id()));
+    }
   }
 
   private static Actor<Word> worker(Invocation parent) {

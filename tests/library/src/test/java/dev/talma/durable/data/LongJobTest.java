@@ -1,5 +1,7 @@
 package dev.talma.durable.data;
 
+import java.util.concurrent.CompletableFuture;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import ch.qos.logback.classic.Level;
@@ -92,6 +94,27 @@ class LongJobTest {
       system.advanceThrough(Duration.ofMinutes(2));
       assertEquals(2, attempts.get());
       DataTestBase.assertContains("IOException: bad row", system.parkedWork().list(1));
+    }
+  }
+
+  @Test
+  void runsThatASlowRunHasDisplacedAreLoggedAtMostOnceAMinute() {
+    var running = new CompletableFuture<TestSystem>();
+    var job =
+        Cron.of("* * * * * *", ZoneOffset.UTC)
+            .job(
+                "report",
+                (_, _) -> {
+                  var gate = running.join().gate("work");
+                  var _ = running.join().time().schedule(Duration.ofSeconds(5), gate::open);
+                  gate.pass();
+                });
+    try (var log = new LoggedErrors(Level.WARN)) {
+      try (var system = start(job)) {
+        running.complete(system);
+        system.advanceThrough(Duration.ofSeconds(90));
+      }
+      assertEquals(2, log.all("skips its runs").size());
     }
   }
 

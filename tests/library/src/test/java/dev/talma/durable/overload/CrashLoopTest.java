@@ -1,5 +1,18 @@
 package dev.talma.durable.overload;
 
+import org.sqlite.SQLiteDataSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.nio.file.Path;
+import dev.talma.support.LoggedErrors;
+import dev.talma.store.Projection;
+import dev.talma.Request;
+import dev.talma.Done;
+import dev.talma.ActorType;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.Level;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -109,6 +122,92 @@ class CrashLoopTest {
           .forEach(name -> jobs.workflows.on(system, name).retry());
       advanceUntil("the retry succeeds", () -> jobs.done.size() == 5);
     }
+  }
+
+  record Buy() implements Request<Buy, Done> {}
+
+  /// Ends the current process while the code is poisoned.
+  private void fillHeap(AtomicInteger runs) {
+    runs.incrementAndGet();
+    if (isPoisoned) {
+      processes.isDead.set(true);
+      throw new IllegalStateException("The process is dead");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"initialization code of shop:main", "events of"})
+  @Tag("long")
+  @Tag("OV-4")
+  void codeThatEndsEachProcessIsNamedAndSkippedByOneProcess(String named, @TempDir Path folder) {
+    var runs = new AtomicInteger();
+    boolean isProjection = named.startsWith("events");
+    ActorType<Buy> shops =
+        ActorType.<Buy, Integer>stateful(
+                "shop",
+                Buy.class,
+                Integer.class,
+                () -> {
+                  if (!isProjection) {
+                    fillHeap(runs);
+                  }
+                  return 0;
+                },
+                (sold, buy, ctx) -> {
+                  ctx.emit(buy);
+                  ctx.reply(buy);
+                  return sold + 1;
+                })
+            .durable()
+            .withEvents(Buy.class)
+            .withAlwaysRunning("main");
+    var tables = new SQLiteDataSource();
+    tables.setUrl("jdbc:sqlite:" + folder.resolve("report.db"));
+    ActorType<?> report =
+        Projection.sql("report", shops, Buy.class, tables, (_, _) -> fillHeap(runs)).actors();
+    isPoisoned = false;
+    try (ActorSystem system = processes.start(shops)) {
+      system.actor(shops, "main").ask(new Buy());
+    }
+    ActorType<?>[] types =
+        isProjection ? new ActorType<?>[] {shops, report} : new ActorType<?>[] {shops};
+
+    isPoisoned = true;
+    try (var log = new LoggedErrors(Level.WARN)) {
+      BooleanSupplier isNamed = () -> log.events().stream().anyMatch(it -> names(it, named));
+      for (int deaths = 0; !isNamed.getAsBoolean(); deaths++) {
+        assertTrue(deaths <= 8, "the code is not named");
+        try (ActorSystem system = processes.start(types)) {
+          advanceUntil(
+              "the process dies or names the code",
+              () -> processes.isDead.get() || isNamed.getAsBoolean());
+          if (!processes.isDead.get()) {
+            advanceUntil("the marks are deleted", () -> hasNoMarkOfAnItem(types));
+          }
+          processes.closeIfDead(system);
+        }
+        clock.step(Duration.ofSeconds(5));
+      }
+      assertFalse(processes.isDead.get());
+    }
+
+    isPoisoned = false;
+    runs.set(0);
+    try (var _ = processes.start(types)) {
+      advanceUntil("the next process runs the code", () -> runs.get() > 0);
+    }
+  }
+
+  private static boolean names(ILoggingEvent line, String code) {
+    IThrowableProxy cause = line.getThrowableProxy();
+    return (line.getFormattedMessage() + (cause == null ? "" : cause.getMessage()))
+        .contains("have ended while they ran the " + code);
+  }
+
+  private boolean hasNoMarkOfAnItem(ActorType<?>... types) {
+    return Stream.of(types)
+        .flatMap(it -> store.crashMarks().orElseThrow().read(it.name()).keySet().stream())
+        .allMatch(it -> it.startsWith("process/"));
   }
 
   @ParameterizedTest

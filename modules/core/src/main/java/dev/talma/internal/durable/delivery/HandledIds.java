@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.delivery;
 
+import java.util.stream.Stream;
 import dev.talma.internal.durable.commit.CommitStateMachine;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.BlockingStoreReader;
@@ -65,35 +66,42 @@ public final class HandledIds {
     String known = recent.get(id);
     return known != null || !mayBeOld || source == null
         ? Optional.ofNullable(known)
-        : stored(source, id).map(found -> found.reply().reply());
+        : stored(source, id, Optional.empty()).map(found -> found.reply().reply());
   }
 
   /// {@return what the store has on a request; empty if the request is new}
-  public Optional<StoreWriter.Found> request(DurableWork.Request request) {
+  ///
+  /// @param key one of the request's keys
+  public Optional<StoreWriter.Found> request(DurableWork.Request request, String key) {
     Source store = Objects.requireNonNull(source);
-    if (recent.containsKey(request.key())) {
+    if (recent.containsKey(key)) {
       store.actor.await(DurableActorWaitCondition.SETTLED);
     } else if (!request.isRepeated()) {
       return Optional.empty();
     }
-    return stored(store, request.key());
+    return stored(store, key, request.olderKey());
   }
 
-  private Optional<StoreWriter.Found> stored(Source store, String id) {
+  /// @param next an id that the caller looks up next
+  private Optional<StoreWriter.Found> stored(Source store, String id, Optional<String> next) {
     Optional<StoreWriter.Found> known = answer.get(id);
     if (known != null) {
       return known;
     }
     Set<String> ids = new LinkedHashSet<>(List.of(id));
+    next.filter(it -> !recent.containsKey(it)).ifPresent(ids::add);
     for (DurableWork work : store.actor.waiting(MOST_ASKED)) {
-      String key = work instanceof DurableWork.Request request ? request.key() : work.id();
-      if (work.isRepeated()
-          && !(work instanceof DurableWork.Reminder)
-          && !recent.containsKey(key)) {
-        ids.add(key);
+      if (work.isRepeated() && !(work instanceof DurableWork.Reminder)) {
+        keysOf(work).filter(it -> !recent.containsKey(it)).forEach(ids::add);
       }
     }
     answer = store.reader.find(List.copyOf(ids));
     return answer.getOrDefault(id, Optional.empty());
+  }
+
+  private static Stream<String> keysOf(DurableWork work) {
+    return work instanceof DurableWork.Request request
+        ? Stream.concat(Stream.of(request.key()), request.olderKey().stream())
+        : Stream.of(work.id());
   }
 }

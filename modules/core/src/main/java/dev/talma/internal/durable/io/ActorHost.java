@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.io;
 
+import java.util.function.Predicate;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.work.DurableActorWaitCondition;
@@ -49,6 +50,9 @@ public interface ActorHost {
 
   /// {@return work from the front of the mailbox}
   List<DurableWork> waiting(int most);
+
+  /// Whether the mailbox has matching work.
+  boolean hasWaiting(Predicate<DurableWork> matches);
 
   /// Puts a due reminder into the mailbox. Any thread may call this.
   void deliver(DurableWork.Reminder reminder);

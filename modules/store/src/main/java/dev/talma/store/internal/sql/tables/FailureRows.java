@@ -36,6 +36,8 @@ public final class FailureRows {
           + "from talma_failure as f where (f.at, f.id) > (?, ?) and "
           + PARKED
           + " order by f.at, f.id limit ?";
+  private static final String OF_ONE_OWNER =
+      SELECT + "from talma_failure as f where f.type = ? and f.name = ? and " + PARKED;
   private static final String ONE = SELECT + "from talma_failure as f where f.id = ? and " + PARKED;
   private static final String COUNT = "select count(*) from talma_failure as f where " + PARKED;
   private static final String DISCARD =
@@ -105,6 +107,18 @@ public final class FailureRows {
     List<StoredFailure> found = new ArrayList<>();
     session.read(
         OF_OWNERS, ActorReadQueries.names(owners), row -> found.add(read(session.dialect, row)));
+    return found;
+  }
+
+  /// See `Store.parkedOf`.
+  public static List<StoredFailure> parkedOf(JdbcSession session, ActorId owner)
+      throws SQLException {
+    List<StoredFailure> found = new ArrayList<>();
+    session.read(
+        OF_ONE_OWNER,
+        row -> found.add(read(session.dialect, row)),
+        owner.type(),
+        ColumnText.write(owner.name()));
     return found;
   }
 
