@@ -86,7 +86,7 @@ class RejectionTest {
         case "tick" -> seen.add("tick");
         case "commit" -> {
           ctx.save(++balance);
-          var _ = ctx.stored();
+          ctx.stored();
           throw new NotFound();
         }
         case "forward" -> {
