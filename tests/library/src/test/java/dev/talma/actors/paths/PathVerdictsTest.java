@@ -1,10 +1,10 @@
 package dev.talma.actors.paths;
 
 import static dev.talma.actors.paths.ActorPlace.DURABLE;
-import static dev.talma.actors.paths.ActorStyle.STATEFUL;
+import static dev.talma.actors.paths.ActorStyle.SERVER;
 import static dev.talma.actors.paths.ExecutionPath.Caller.THREAD;
 import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
-import static dev.talma.actors.paths.KnownFault.FORWARDED_JOB_LOST;
+import static dev.talma.actors.paths.KnownFault.ANSWER_FROM_PLACEHOLDER;
 import static dev.talma.actors.paths.ValueKind.IMMUTABLE;
 import static dev.talma.actors.paths.Word.ask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Checks that [PathsTest] fails when it should.
 @ExtendWith(PathConverters.class)
 class PathVerdictsTest {
-  private static final ExecutionPath PATH = new ExecutionPath(STATEFUL, DURABLE, IMMUTABLE, THREAD);
+  private static final ExecutionPath PATH = new ExecutionPath(SERVER, DURABLE, IMMUTABLE, THREAD);
 
   private static PathVerdicts run(PathCase pathCase) {
     return new PathVerdicts(List.of(new PathCell(pathCase, PATH, Set.of())));
@@ -40,8 +40,8 @@ class PathVerdictsTest {
     assertEquals(
         List.of(
             "\"an addition\" sees \"ok [a]\" instead of \"ok []\"",
-            "  on [STATEFUL/DURABLE/IMMUTABLE/THREAD]",
-            "  repeat it with: ./talma test PathsTest -Dtalma.paths=an-addition:STATEFUL/DURABLE/IMMUTABLE/THREAD"),
+            "  on [SERVER/DURABLE/IMMUTABLE/THREAD]",
+            "  repeat it with: ./talma test PathsTest -Dtalma.paths=an-addition:SERVER/DURABLE/IMMUTABLE/THREAD"),
         run(addition().sees("ok []")).report().lines().toList());
   }
 
@@ -53,12 +53,12 @@ class PathVerdictsTest {
   @Test
   void knownFaultThatIsFixedFails() {
     expectFailure(
-        "remove that known fault", addition().sees("ok [a]").but(FORWARDED_JOB_LOST, "ok []"));
+        "remove that known fault", addition().sees("ok [a]").but(ANSWER_FROM_PLACEHOLDER, "ok []"));
   }
 
   @Test
   void knownFaultHidesNoOtherResult() {
-    expectFailure("sees \"ok [a]\"", addition().sees("ok [b]").but(FORWARDED_JOB_LOST, "ok []"));
+    expectFailure("sees \"ok [a]\"", addition().sees("ok [b]").but(ANSWER_FROM_PLACEHOLDER, "ok []"));
   }
 
   /// @param before runs before the step is refused on the durable path

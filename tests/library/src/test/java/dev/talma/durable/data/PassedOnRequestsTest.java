@@ -148,7 +148,7 @@ class PassedOnRequestsTest extends DataTestBase {
         });
     var end = owner.join().onExit();
     owner.join().stop();
-    Await.until("the owner waits for its child", PATIENCE, () -> worker.join().waiting() == 0);
+    Await.until("the owner waits for its child", PATIENCE, owner.join()::isEnding);
     finish.countDown();
     var _ = end.join();
     awaitBob();
