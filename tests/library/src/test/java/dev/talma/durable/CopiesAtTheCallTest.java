@@ -217,7 +217,7 @@ class CopiesAtTheCallTest {
 
   @Test
   @Tag("DU-65")
-  @SuppressWarnings("JdkObsolete") // a list of a class that a copy would not have
+  @SuppressWarnings("JdkObsolete") // a copy keeps that class
   void onlyAValueWithAnExactCopyIsCopied() {
     Queue<Object> seen = new ConcurrentLinkedQueue<>();
     Handler<Object> keeper = (message, _) -> seen.add(message);
@@ -225,10 +225,9 @@ class CopiesAtTheCallTest {
     List<Object> same =
         List.of(
             new Batch(List.of("tea")),
-            new Job(batch().items, () -> {}),
-            new Page<>(new ConcurrentLinkedQueue<>()),
-            new LinkedList<>(List.of("tea")));
-    List<Object> copied = List.of(batch().items, new Page<>(batch()), List.of(batch()));
+            new Job(List.of("tea"), () -> {}),
+            new Page<>(new ConcurrentLinkedQueue<>()));
+    List<Object> copied = List.of(batch().items, new Page<>(batch()), List.of(batch()), new Job(batch().items, () -> {}), new LinkedList<>(List.of("tea")));
     runIn(durableSenders, _ -> Stream.concat(same.stream(), copied.stream()).forEach(child::send));
     same.forEach(each -> assertSame(each, seen.remove()));
     for (Object each : copied) {

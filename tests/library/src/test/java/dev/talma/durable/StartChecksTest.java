@@ -1,5 +1,10 @@
 package dev.talma.durable;
 
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import dev.talma.store.Stores;
+import dev.talma.store.Rehearsal;
+import dev.talma.Request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,6 +67,8 @@ class StartChecksTest {
     }
   }
 
+  record Ping() implements Request<Ping, Integer> {}
+
   record Login(String name, @JsonIgnore String password) {}
 
   record User(String name, @JsonIgnore @Stored String passwordHash) {}
@@ -86,6 +93,26 @@ class StartChecksTest {
         assertTrue(text.contains(part), text);
       }
     }
+  }
+
+  @Test
+  @Tag("CC-8")
+  void rehearsalFailsIfAnIgnoredFieldWouldStopTheStart(@TempDir Path folder) {
+    Path file = folder.resolve("shop.db");
+    var other =
+        ActorType.statefulFrom("other", Ping.class, Integer.class, 0, (count, ping, ctx) -> {
+          ctx.reply(ping, count);
+          return count;
+        }).durable();
+    try (var system = ActorSystem.create("shop", s -> s.withStore(Stores.sqlite(file)).withTypes(other))) {
+      assertEquals(0, system.actor(other, "1").ask(new Ping())); // creates the tables
+    }
+    for (ActorType<?> each : typesThatStore(Login.class)) {
+      var report = Rehearsal.of(file, each).run();
+      assertEquals(1, report.exitCode(), each.name());
+      assertTrue(report.toString().contains("@Stored"), report::toString);
+    }
+    typesThatStore(User.class).forEach(it -> assertEquals(0, Rehearsal.of(file, it).run().exitCode()));
   }
 
   @Test

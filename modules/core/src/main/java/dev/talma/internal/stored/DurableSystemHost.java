@@ -1,5 +1,6 @@
 package dev.talma.internal.stored;
 
+import java.util.Collection;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
@@ -101,7 +102,14 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
 
   @Override
   public boolean hasOlderNodes() {
-    return system.extension().filter(it -> it.hasOlderNodes()).isPresent();
+    SystemStorage storage = system.storageIfAny();
+    return system.extension().filter(it -> it.hasOlderNodes()).isPresent()
+        || (storage != null && storage.hasOlderInstances());
+  }
+
+  @Override
+  public Collection<ActorType<?>> knownTypes() {
+    return system.registry().knownTypes();
   }
 
   @Override

@@ -1,5 +1,12 @@
 package dev.talma.actors.contract;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.AbstractList;
+import java.time.LocalDate;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,10 +29,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedInitialStateTest {
   record Cart(List<String> items, Prices prices) {}
 
-  /// A service that is made to be shared.
+  /// A shared service, with a cache and a field that changes.
   static final class Prices {
-    final AtomicInteger calls = new AtomicInteger();
-    int lastLookup;
+    private final Map<Integer, Integer> cache = new HashMap<>();
+    private int calls;
+
+    synchronized void lookUp() {
+      cache.put(++calls, cache.size());
+    }
+  }
+
+  record Holder(Object part) {}
+
+  static final class CartBean {
+    final List<String> items = new ArrayList<>();
+    final AtomicInteger version = new AtomicInteger();
   }
 
   enum Call implements Request<Call, String> {
@@ -45,7 +63,7 @@ class SharedInitialStateTest {
           Cart.class,
           () -> initial.get(),
           (cart, call, ctx) -> {
-            cart.prices.lastLookup = cart.prices.calls.incrementAndGet();
+            cart.prices.lookUp();
             Cart next =
                 call == Call.ADD_TO_COPY ? new Cart(new ArrayList<>(cart.items), prices) : cart;
             if (call != Call.READ) {
@@ -91,6 +109,59 @@ class SharedInitialStateTest {
     assertEquals("[tea]", ask("ada", Call.ADD_IN_PLACE));
     assertThrows(AskException.class, () -> ask("bob", Call.READ));
     assertEquals("[tea, tea]", ask("ada", Call.ADD_IN_PLACE));
+  }
+
+  private <S> ActorType<Call> sharing(Class<S> type, S constant, ToIntFunction<S> work) {
+    return ActorType.stateful(
+        "constant",
+        Call.class,
+        type,
+        () -> constant,
+        (state, call, ctx) -> {
+          ctx.reply(call, String.valueOf(work.applyAsInt(state)));
+          return state;
+        });
+  }
+
+  @Test
+  @Tag("N-17")
+  void constantBeanAsTheStateIsFound() {
+    var type =
+        sharing(
+            CartBean.class,
+            new CartBean(),
+            cart -> {
+              cart.items.add("tea");
+              return cart.version.incrementAndGet();
+            });
+    assertEquals("1", system.actor(type, "ada").ask(Call.ADD_IN_PLACE));
+    assertThrows(AskException.class, () -> system.actor(type, "bob").ask(Call.READ));
+  }
+
+  @Test
+  @Tag("N-17")
+  void concurrentMapsAndConstantViewsMayBeShared() {
+    Map<Integer, Integer> cache = new ConcurrentHashMap<>();
+    List<LocalDate> days =
+        new AbstractList<>() {
+          @Override
+          public LocalDate get(int index) {
+            return LocalDate.ofEpochDay(index);
+          }
+
+          @Override
+          public int size() {
+            return 3;
+          }
+        };
+    var type =
+        sharing(
+            Holder.class,
+            new Holder(List.of(cache, days, Map.of("a", 1).entrySet())),
+            _ -> cache.merge(0, 1, Integer::sum));
+    assertEquals(
+        List.of("1", "2", "3"),
+        Stream.of("ada", "bob", "ada").map(it -> system.actor(type, it).ask(Call.READ)).toList());
   }
 
   @ParameterizedTest

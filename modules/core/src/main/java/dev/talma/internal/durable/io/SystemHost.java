@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.io;
 
+import java.util.Collection;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
@@ -30,6 +31,9 @@ public interface SystemHost {
 
   /// {@return the type with a name; null if the system does not know it}
   @Nullable ActorType<?> type(String name);
+
+  /// {@return the types that the system knows so far}
+  Collection<ActorType<?>> knownTypes();
 
   /// Runs a task as soon as the system knows a type. The task must not wait.
   void whenKnown(String type, Runnable task);
