@@ -227,7 +227,13 @@ class CopiesAtTheCallTest {
             new Batch(List.of("tea")),
             new Job(List.of("tea"), () -> {}),
             new Page<>(new ConcurrentLinkedQueue<>()));
-    List<Object> copied = List.of(batch().items, new Page<>(batch()), List.of(batch()), new Job(batch().items, () -> {}), new LinkedList<>(List.of("tea")));
+    List<Object> copied =
+        List.of(
+            batch().items,
+            new Page<>(batch()),
+            List.of(batch()),
+            new Job(batch().items, () -> {}),
+            new LinkedList<>(List.of("tea")));
     runIn(durableSenders, _ -> Stream.concat(same.stream(), copied.stream()).forEach(child::send));
     same.forEach(each -> assertSame(each, seen.remove()));
     for (Object each : copied) {

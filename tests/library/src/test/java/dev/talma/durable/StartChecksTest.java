@@ -1,10 +1,5 @@
 package dev.talma.durable;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import dev.talma.store.Stores;
-import dev.talma.store.Rehearsal;
-import dev.talma.Request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,13 +8,18 @@ import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Request;
 import dev.talma.codec.Stored;
 import dev.talma.store.MemoryStore;
+import dev.talma.store.Rehearsal;
+import dev.talma.store.Stores;
 import dev.talma.support.LoggedErrors;
 import dev.talma.workflow.WorkflowType;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What the start of a system says about classes that the codec refuses.
 class StartChecksTest {
@@ -100,11 +100,18 @@ class StartChecksTest {
   void rehearsalFailsIfAnIgnoredFieldWouldStopTheStart(@TempDir Path folder) {
     Path file = folder.resolve("shop.db");
     var other =
-        ActorType.statefulFrom("other", Ping.class, Integer.class, 0, (count, ping, ctx) -> {
-          ctx.reply(ping, count);
-          return count;
-        }).durable();
-    try (var system = ActorSystem.create("shop", s -> s.withStore(Stores.sqlite(file)).withTypes(other))) {
+        ActorType.statefulFrom(
+                "other",
+                Ping.class,
+                Integer.class,
+                0,
+                (count, ping, ctx) -> {
+                  ctx.reply(ping, count);
+                  return count;
+                })
+            .durable();
+    try (var system =
+        ActorSystem.create("shop", s -> s.withStore(Stores.sqlite(file)).withTypes(other))) {
       assertEquals(0, system.actor(other, "1").ask(new Ping())); // creates the tables
     }
     for (ActorType<?> each : typesThatStore(Login.class)) {
@@ -112,7 +119,8 @@ class StartChecksTest {
       assertEquals(1, report.exitCode(), each.name());
       assertTrue(report.toString().contains("@Stored"), report::toString);
     }
-    typesThatStore(User.class).forEach(it -> assertEquals(0, Rehearsal.of(file, it).run().exitCode()));
+    typesThatStore(User.class)
+        .forEach(it -> assertEquals(0, Rehearsal.of(file, it).run().exitCode()));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.talma.internal.stored;
 
-import java.util.Collection;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
@@ -28,6 +27,7 @@ import dev.talma.observation.Problems;
 import dev.talma.plumbing.Companion;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;

@@ -45,19 +45,25 @@ class OlderInstanceTest extends Service {
     first.close();
     second.close();
 
-    sql("insert into talma_instance values (7, 'old (process 1)', '{other}', null, 0, now() + interval '1 hour')");
+    sql(
+        "insert into talma_instance values (7, 'old (process 1)', '{other}', null, 0, now() + interval '1 hour')");
     ActorSystem next = start("next", bags);
     assertThrows(AskException.class, () -> next.actor(bags, "ada").ask(WITH_NULL));
-    assertEquals(List.of(), sql("select body from talma_state where name = 'ada' and body is not null"));
+    assertEquals(
+        List.of(), sql("select body from talma_state where name = 'ada' and body is not null"));
     String why =
         assertThrows(
                 IllegalArgumentException.class,
-                () -> Storage.of(next).translator("bag").writeValues(Map.of("content", new Bag(List.of()))))
+                () ->
+                    Storage.of(next)
+                        .translator("bag")
+                        .writeValues(Map.of("content", new Bag(List.of()))))
             .getMessage();
     assertTrue(why.contains("Upgrade all nodes first"), why);
 
     sql("delete from talma_instance where id = 7");
-    Await.untilPasses(PATIENCE, () -> assertEquals(false, Storage.of(next).references().hasOlderNodes()));
+    Await.untilPasses(
+        PATIENCE, () -> assertEquals(false, Storage.of(next).references().hasOlderNodes()));
     assertEquals(2, next.actor(bags, "bob").ask(WITH_NULL));
   }
 }

@@ -1,6 +1,5 @@
 package dev.talma.internal.durable.io;
 
-import java.util.Collection;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
@@ -11,6 +10,7 @@ import dev.talma.jdbc.SetupAdvice;
 import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
