@@ -219,6 +219,7 @@ class ExactCopierTest {
 
   @Test
   @Tag("DU-65")
+  @SuppressWarnings("StreamToIterable") // the copy must not consume it
   void copyRunsNoCodeOfOtherClasses() {
     declareBeans();
     Lazy lazy = received(new Lazy(Stream.of("a")::iterator, new Cursor()));
