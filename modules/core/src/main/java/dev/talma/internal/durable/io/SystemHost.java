@@ -10,6 +10,7 @@ import dev.talma.jdbc.SetupAdvice;
 import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ public interface SystemHost {
 
   /// {@return the type with a name; null if the system does not know it}
   @Nullable ActorType<?> type(String name);
+
+  /// {@return the types that the system knows so far}
+  Collection<ActorType<?>> knownTypes();
 
   /// Runs a task as soon as the system knows a type. The task must not wait.
   void whenKnown(String type, Runnable task);
