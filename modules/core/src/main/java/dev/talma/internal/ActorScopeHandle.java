@@ -7,6 +7,7 @@ import dev.talma.ExitReason;
 import dev.talma.internal.stored.CommitWaits;
 import dev.talma.internal.support.ActorNames;
 import dev.talma.internal.support.Nanos;
+import dev.talma.plumbing.OutputGuard;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class ActorScopeHandle implements ActorScope {
   }
 
   private <M> ActorRef<M> start(@Nullable String name, Actor<M> actor) {
-    return cell.system.start(cell, name, actor, child -> {});
+    return cell.system.spawnIn(cell, name, actor);
   }
 
   @Override
@@ -49,6 +50,9 @@ final class ActorScopeHandle implements ActorScope {
 
   @Override
   public void close() {
+    if (!OutputGuard.current().allowsStop("ActorScope.close", this)) {
+      return;
+    }
     cell.requireOutside(); // throws before any actor stops
     if (ActorThreadLookup.currentCell() instanceof ActorRuntime<?> self) {
       try {

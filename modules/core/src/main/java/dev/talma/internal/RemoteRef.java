@@ -276,7 +276,7 @@ public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M>
   }
 
   @Override
-  public void kill() {
+  void killAtOnce() {
     if (ended == null) {
       route.carry(new SignalEnvelope.Call(RoutableEnvelope.Kind.KILL, null, this));
     }

@@ -6,6 +6,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
 import dev.talma.Restart;
+import dev.talma.plumbing.OutputGuard;
 import dev.talma.plumbing.SafeToString;
 import java.time.Duration;
 import java.util.List;
@@ -160,6 +161,9 @@ public abstract sealed class Registry<K, M> permits UniqueRegistry, DuplicateReg
   /// @param member the member that has the key
   /// @return whether the member had the key
   public final boolean unregister(K key, ActorRef<? super M> member) {
+    if (!OutputGuard.current().allowsCall("Registry.unregister")) {
+      return false;
+    }
     RegistryKey<K> place = RegistryKey.of(key);
     ActorRef<?> actor = resolve(member);
     RegistryTable<K, M> current = running();
@@ -170,6 +174,9 @@ public abstract sealed class Registry<K, M> permits UniqueRegistry, DuplicateReg
   ///
   /// @param member the member
   public final void unregister(ActorRef<? super M> member) {
+    if (!OutputGuard.current().allowsCall("Registry.unregister")) {
+      return;
+    }
     ActorRef<?> actor = resolve(member);
     RegistryTable<K, M> current = running();
     if (current != null) {
@@ -192,6 +199,7 @@ public abstract sealed class Registry<K, M> permits UniqueRegistry, DuplicateReg
   /// @throws ClassCastException if the value is of another type
   public final <V> V updateValue(
       K key, ActorRef<? super M> member, Class<V> type, UnaryOperator<V> change) {
+    OutputGuard.current().beforeCall("Registry.updateValue");
     Objects.requireNonNull(change, "change");
     ActorRef<?> actor = resolve(member);
     var entry = at(key).filter(each -> each.member.equals(actor)).findFirst().orElse(null);
@@ -402,6 +410,7 @@ public abstract sealed class Registry<K, M> permits UniqueRegistry, DuplicateReg
   /// @return an object that ends the subscription. The object has no effect after a later call of
   ///   this method with the same listener
   public final Cancellable listen(ActorRef<? super RegistryEvent<K, M>> listener) {
+    OutputGuard.current().beforeCall("Registry.listen");
     return listeners.add(Objects.requireNonNull(listener, "listener"));
   }
 

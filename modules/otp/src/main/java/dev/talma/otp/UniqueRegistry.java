@@ -1,6 +1,7 @@
 package dev.talma.otp;
 
 import dev.talma.ActorRef;
+import dev.talma.plumbing.OutputGuard;
 import dev.talma.plumbing.SafeToString;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,6 +64,7 @@ public final class UniqueRegistry<K, M> extends Registry<K, M> {
 
   /// {@return the other actor that has the key; null if the member has the key now}
   private @Nullable ActorRef<M> enter(K key, ActorRef<? super M> member, @Nullable Object value) {
+    OutputGuard.current().beforeCall("Registry.register");
     RegistryKey<K> place = RegistryKey.of(key);
     ActorRef<M> actor = resolveLiving(member);
     RegistryTable<K, M> current = requireRunning(member);
@@ -120,6 +122,7 @@ public final class UniqueRegistry<K, M> extends Registry<K, M> {
   /// @throws NotRegisteredException if the registry does not run. If the registry ends during the
   ///   start, the new actor is killed
   public <A extends ActorRef<? super M>> A start(K key, Supplier<? extends A> start) {
+    OutputGuard.current().beforeCall("UniqueRegistry.start");
     RegistryKey<K> place = RegistryKey.of(key);
     Objects.requireNonNull(start, "start");
     RegistryTable<K, M> current = reserve(place);

@@ -3,7 +3,9 @@ package dev.talma.workflow;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.durable.ActorId;
 import dev.talma.jdbc.Instances;
+import dev.talma.plumbing.OutputGuard;
 import dev.talma.workflow.internal.limit.LimitActor;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.LimitCommand;
@@ -137,7 +139,10 @@ public final class Limit {
   /// @param system the system, or a node of a cluster
   /// @throws IllegalStateException if the system has no limit with this name
   public void applyTo(ActorSystem system) {
-    Command.Answer _ = ask(system, new LimitCommand.ChangeLimit(rules));
+    var change = new LimitCommand.ChangeLimit(rules);
+    var limit = new ActorId(name(), LimitActor.NAME);
+    Command.Answer _ =
+        OutputGuard.current().once(system, limit, "", change, () -> ask(system, change));
   }
 
   /// {@return the status of the limit}

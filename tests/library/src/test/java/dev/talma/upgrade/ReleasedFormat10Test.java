@@ -22,13 +22,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Opens the [Lockers]. Each fact has a check, and a damage that the check has to notice.
+/// Opens the [Lockers] and the [Deposits]. Each fact has a check, and a damage that the check has to notice.
 @ParameterizedClass
 @MethodSource("databases")
 class ReleasedFormat10Test extends ReleasedDatabase {
   enum Fact {
     RECORD_IN_TIMEOUT("talma_timer", "message", "\"number\":7", "\"number\":8"),
     NULL_IN_LIST("talma_timer", "message", "\"key\",null", "\"key\""),
+    KEPT_REPLY("talma_entry", "body", "4711", "4712"),
+    KEPT_EXCEPTION("talma_entry", "body", "4242", "4243"),
+    KEPT_ANSWER_OF_HANDLE("talma_entry", "body", "\"NOT_STARTED\"", "\"ENDED\""),
     PROPERTY_OF_BEAN("talma_schema", "body", "Fee stores cents", "Fee lost"),
     OLDER_DATA_KEEP_VALUES("talma_schema", "body", "older data keep their values", "lost");
 
@@ -82,6 +85,14 @@ class ReleasedFormat10Test extends ReleasedDatabase {
         startAfter(HOUR, lockers.locker);
         advanceUntil(() -> assertEquals(1, lockers.timeouts.size()));
         assertEquals("Door[number=7] Notes[lines=[key, null]]", lockers.timeouts.getFirst());
+      }
+      case KEPT_REPLY, KEPT_EXCEPTION, KEPT_ANSWER_OF_HANDLE -> {
+        var deposits = new Deposits();
+        startAfter(MINUTE, deposits.bank, deposits.deposit.actors());
+        var open = deposits.deposit.on(system, "1");
+        open.deliver("1", "leave");
+        assertEquals(Deposits.OUTCOMES, open.result(PATIENCE));
+        assertEquals(List.of(), deposits.holds);
       }
       case PROPERTY_OF_BEAN -> {
         Converters.useJackson();

@@ -62,11 +62,16 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 rentals.station,
                 rentals.inspection,
                 new Bookings().booking.actors(),
+                new Deposits().bank,
+                new Deposits().deposit.actors(),
                 new Kiosks().seat,
                 Kiosks.TILL,
                 Kiosks.WISHES,
                 shipments.basket,
-                shipments.shipment.actors())
+                shipments.shipment.actors(),
+                new Lockers().locker)
+            .withIgnored(
+                "locker-fee", "locker-tenant") // need Jackson, or are unreadable on purpose
             .run();
 
     // From version-4 on, the store has the times of ends. By the real clock, they are long ago.

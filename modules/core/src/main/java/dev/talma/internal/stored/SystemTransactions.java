@@ -13,6 +13,7 @@ import dev.talma.durable.ValueType;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.support.ActorNames;
+import dev.talma.plumbing.OutputGuard;
 import dev.talma.plumbing.SafeToString;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,6 +40,9 @@ final class SystemTransactions implements Transactions {
 
   @Override
   public <M> void send(Connection connection, ActorType<M> type, String name, M message) {
+    if (!OutputGuard.current().allowsCall("Transactions.send")) {
+      return;
+    }
     try {
       insert(connection, type, name, message);
     } catch (SQLException failure) { // unchecked, because Spring commits after a checked exception

@@ -53,6 +53,9 @@ public record Step(
 
   static Step of(long number, Entry entry, Optional<String> key) {
     Encoded value = entry.value();
+    if (value.isKeptOutcome()) {
+      return ofKeptOutcome(number, entry);
+    }
     boolean isNote = entry.isNote() || Remains.isMark(value);
     boolean isOk =
         !value.isMark()
@@ -72,6 +75,20 @@ public record Step(
         entry.timing().filter(_ -> !isNote).map(Timing::attempts).orElse(0),
         failure.flatMap(Failure::trace),
         key);
+  }
+
+  private static Step ofKeptOutcome(long number, Entry entry) {
+    return new Step(
+        number,
+        "call",
+        entry.call().name(),
+        entry.value().type().equals(Encoded.REPLIED) ? "ok" : "failed",
+        entry.value().json(),
+        entry.timing().map(it -> Instant.ofEpochMilli(it.begin())),
+        entry.timing().map(Timing::millis),
+        0,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /// @param isStuck whether the workflow is stuck

@@ -16,10 +16,8 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,8 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the sorted loop and the repair of `docs/reference/deploys.md`.
-/// A reversed loop stands for the order of a `HashMap` in another JVM.
+/// Runs the loop of `docs/reference/deploys.md`. A sorted loop stands for the order of a `HashMap` in another JVM.
 class LoopOrderTest {
   enum Warehouse {
     NORTH,
@@ -46,11 +43,9 @@ class LoopOrderTest {
   private static final Order ORDER =
       new Order(List.of(new Line("tea", Warehouse.SOUTH), new Line("rice", Warehouse.NORTH)));
 
+  private static final List<String> NAMES = List.of("paid", "cancelled");
+
   private final List<String> effects = new CopyOnWriteArrayList<>();
-  private final Map<String, List<Warehouse>> recorded =
-      Map.of(
-          "paid", List.of(Warehouse.SOUTH, Warehouse.NORTH),
-          "cancelled", List.of(Warehouse.SOUTH, Warehouse.NORTH));
 
   private static WorkflowType<Order, Done> orders(BiConsumer<Order, Workflow> loop) {
     return WorkflowType.resilient(
@@ -81,27 +76,22 @@ class LoopOrderTest {
     }
   }
 
-  private void asRecorded(Order order, Workflow flow) {
-    SortedMap<Warehouse, List<Line>> groups =
-        order.lines().stream().collect(groupingBy(Line::warehouse, TreeMap::new, toList()));
-
-    SequencedSet<Warehouse> warehouses =
-        new LinkedHashSet<>(recorded.getOrDefault(flow.name(), List.of()));
-    warehouses.addAll(groups.keySet()); // the others follow in their sorted order
-    for (Warehouse warehouse : warehouses) {
-      reserve(warehouse, flow);
+  private void inOrder(Order order, Workflow flow) {
+    Map<Warehouse, List<Line>> groups = order.lines().stream().collect(groupingBy(Line::warehouse));
+    for (Warehouse warehouse : flow.inOrder(groups.keySet(), it -> "reserve in " + it)) {
+      reserve(warehouse, flow); // a step with the name "reserve in " + warehouse
     }
   }
 
   @Test
   @Tag("WF-45")
-  void errorNamesTheOrderOfALoopAndTheRecordedOrderRepairsIt(@TempDir Path folder) {
+  void errorNamesTheOrderOfALoopAndInOrderRepairsIt(@TempDir Path folder) {
     Path file = folder.resolve("shop.db");
     try (var deploys = new Deploys(() -> Stores.sqlite(file))) {
       var first =
           orders((order, flow) -> order.lines().forEach(it -> reserve(it.warehouse(), flow)));
       var system = deploys.deploy(first.actors());
-      recorded.keySet().forEach(name -> first.on(deploys.system(), name).start(ORDER));
+      NAMES.forEach(name -> first.on(deploys.system(), name).start(ORDER));
       system.settle();
 
       var second = orders(this::sorted);
@@ -116,15 +106,16 @@ class LoopOrderTest {
       second.on(system, "paid").deliver("paid", new Paid());
       second.on(system, "cancelled").cancel();
       system.settle();
-      for (String name : recorded.keySet()) {
+      for (String name : NAMES) {
         WorkflowStatus status = second.on(system, name).status();
         assertEquals(Phase.STUCK, status.phase());
         assertTrue(status.detail().contains("a HashMap with enum keys"), status::toString);
+        assertTrue(status.detail().contains("flow.inOrder"), status::toString);
         assertTrue(status.detail().endsWith("behind flow.changed"), status::toString);
       }
 
       effects.clear();
-      var third = orders(this::asRecorded);
+      var third = orders(this::inOrder);
       system = deploys.deploy(third.actors());
       system.settle();
       system.advance(Duration.ofMinutes(1)); // a stuck workflow tries the new code by itself

@@ -17,6 +17,10 @@ sealed interface Desk {
   /// Is sent outside of a step, and must not arrive.
   record Stray() implements Desk {}
 
+  /// Is asked with `askOnce`. Each one differs, so the desk rejects a repeated id, and the function notices
+  /// that a replay has sent it.
+  record Note(int number) implements Desk, Request<Desk, Integer> {}
+
   static ActorType<Desk> type(HistoryProgram shop) {
     return ActorType.of("desk", Desk.class, (String name) -> actor(shop, name))
         .withState(Integer.class)
@@ -41,11 +45,11 @@ sealed interface Desk {
                   take, shop.ledger.apply(key, place, Optional.empty(), shop.ledger.undos(place)));
               shop.judge.applied(place);
             }
-            // A crash can hide whether the first step has begun, and the function then counts as
-            // past it.
-            case Stray _ ->
-                shop.judge.require(
-                    !shop.trial.faults().isEmpty(), 3, "%s was sent outside of a step", place);
+            case Stray _ -> shop.judge.require(false, 3, "%s was sent outside of a step", place);
+            case Note note -> {
+              shop.judge.require(count == 0, 3, "%s has taken a second note", place);
+              ctx.reply(note, note.number);
+            }
             case GiveBack back -> {
               shop.ledger.undo(key, place);
               ctx.reply(back, 0);

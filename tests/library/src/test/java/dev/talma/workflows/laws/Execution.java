@@ -3,6 +3,8 @@ package dev.talma.workflows.laws;
 import static dev.talma.workflows.laws.Trait.*;
 
 import dev.talma.Backoff;
+import dev.talma.RequestFailedException;
+import dev.talma.durable.ReusedIdException;
 import dev.talma.workflow.Promise;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
@@ -15,6 +17,7 @@ import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -130,6 +133,13 @@ final class Execution {
           flow.system().actor(shop.desks, own.name + " stray").send(new Desk.Stray());
         }
       }
+      case Op.Plain.ERASE -> {
+        if (!shop.isRepaired()) {
+          erase();
+        }
+      }
+      case Op.Once(String name) -> once(name);
+      case Op.Loop(List<Step> items) -> (isDeployed ? inOrder(items) : items).forEach(this::step);
       case Op.Plain.FAIL -> {
         if (flow.now().isBefore(shop.repair)) {
           throw new WorkflowFailedException("sold out");
@@ -140,6 +150,33 @@ final class Execution {
           (isDeployed && (!isGuarded || flow.changed("deploy")) ? after : before)
               .forEach(this::perform);
     }
+  }
+
+  private void erase() {
+    boolean isErased = flow.system().erase(shop.desks, HistoryProgram.WITNESS);
+    shop.judge.require(!isErased, 3, "%s has erased an actor outside of a step", own.name);
+  }
+
+  /// Only a fault can lose an outcome before its commit, and so make the function ask again.
+  private void once(String name) {
+    var note = new Desk.Note(shop.notes.incrementAndGet());
+    int reply;
+    try {
+      reply = flow.system().actor(shop.desks, own.name + " " + name).askOnce(name, note);
+    } catch (RequestFailedException repeated) {
+      shop.judge.require(
+          !shop.trial.faults().isEmpty(), 3, "a replay of %s has sent %s again", own.name, name);
+      reply = (Integer) ((ReusedIdException) repeated.getCause()).firstReply().orElseThrow();
+    }
+    int first = own.replies.merge(name, reply, (earlier, _) -> earlier);
+    shop.judge.require(reply == first, 3, "%s of %s has had two replies", name, own.name);
+  }
+
+  /// Each execution has the items in another order, as each JVM has those of a `HashMap`.
+  private List<Step> inOrder(List<Step> items) {
+    List<Step> rotated = new ArrayList<>(items);
+    Collections.rotate(rotated, shop.loops.incrementAndGet());
+    return flow.inOrder(rotated, it -> it.is(UNDO_BEFORE) ? undoName(it) : it.name());
   }
 
   private Promise<String> child(String name) {

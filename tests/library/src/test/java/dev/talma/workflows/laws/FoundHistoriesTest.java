@@ -76,6 +76,18 @@ class FoundHistoriesTest {
   }
 
   @Test
+  void replaysRepeatNoCallOutsideOfAStep() {
+    Op deploy = replaced(List.of(once("fee")), List.of(SEND, ERASE, once("tax"), once("fee")));
+    holds(order(step("charge"), deploy, sleep(20), sleep(20)).after(4, DEPLOY));
+  }
+
+  @Test
+  void loopThatADeployInterruptsKeepsItsOrder() {
+    Op loop = loop(step("c", UNDO), step("b", UNDO, DOWN), step("a", UNDO));
+    holds(order(loop, sleep(20), FAIL).with(HELP).after(8, DEPLOY));
+  }
+
+  @Test
   void deadlineUndoesNothingAfterTheReturn() {
     holds(
         order(step("charge", UNDO), step("quote", ASYNC, DOWN), join(Way.ANY_OR_TIMER, "quote"))

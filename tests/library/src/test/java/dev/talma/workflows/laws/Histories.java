@@ -25,6 +25,7 @@ final class Histories {
   private final List<Verb> verbs;
   private final boolean hasChildren;
   private boolean hasDeploy;
+  private boolean hasLoop;
   private int names;
 
   private Histories(long seed) {
@@ -96,12 +97,17 @@ final class Histories {
       return new Op.Join(
           pick(List.of(Op.Way.values())),
           promises(earlier).stream().filter(_ -> chance(75)).toList());
-    } else if (dice < 62) {
+    } else if (dice < 55) {
       return step(earlier);
+    } else if (dice < 59) {
+      return Op.once("o" + ++names);
+    } else if (dice < 62) {
+      hasLoop = true;
+      return new Op.Loop(Stream.generate(() -> step(List.of())).limit(3).toList().reversed());
     } else if (dice < 72) {
       return Op.sleep(pick(List.of(0, 5, 20, 20, Execution.LONG_SLEEP)));
     } else if (dice < 76) {
-      return chance(75) ? Op.Plain.RECEIVE : Op.Plain.SEND;
+      return chance(70) ? Op.Plain.RECEIVE : pick(List.of(Op.Plain.SEND, Op.Plain.ERASE));
     } else if (dice < 82) {
       return Op.Plain.FAIL;
     } else if (dice < 86) {
@@ -161,7 +167,7 @@ final class Histories {
     Step b = step(List.of());
     Op pivot = Op.pivot("p" + ++names);
     boolean isGuarded = chance(40);
-    return switch (random.nextInt(8)) {
+    return switch (random.nextInt(10)) {
       case 0 -> new Op.Deploy(isGuarded, List.of(a), List.of(b, a));
       case 1 -> new Op.Deploy(isGuarded, List.of(a, b), List.of(b));
       case 2 -> new Op.Deploy(isGuarded, List.of(a), List.of(new Step(b.name(), a.traits(), "")));
@@ -169,6 +175,12 @@ final class Histories {
       case 4 ->
           Op.replaced(List.of(a, pivot, b), pick(List.of(List.of(a, b), List.of(pivot, a, b))));
       case 5 -> Op.replaced(List.of(a, b), List.of(a, pivot, b));
+      case 6 -> Op.replaced(List.of(a), List.of(pick(List.of(Op.Plain.SEND, Op.Plain.ERASE)), a));
+      case 7 -> {
+        Op first = Op.once("o" + ++names);
+        Op second = Op.once("o" + ++names);
+        yield Op.replaced(List.of(first, a), List.of(second, a, first));
+      }
       default ->
           Op.replaced(
               List.of(a),
@@ -193,7 +205,7 @@ final class Histories {
         actions.add(new Action(random.nextInt(3), Verb.CANCEL, child, ""));
       }
     }
-    if (hasDeploy || chance(15)) {
+    if (hasDeploy || hasLoop || chance(15)) {
       actions.add(
           random.nextInt(actions.size() + 1), new Action(pick(DELAYS), Verb.DEPLOY, "", ""));
     }

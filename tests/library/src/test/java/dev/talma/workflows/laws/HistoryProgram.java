@@ -23,6 +23,9 @@ final class HistoryProgram {
   private static final Limit NEW_BANK = Limit.of("new-bank").withMaxRunning(2);
   static final Limit ORDERS = Limit.of("orders").withMaxRunning(1);
 
+  /// The desk that a function tries to erase.
+  static final String WITNESS = "0 witness";
+
   final History history;
   final Trial trial;
   final Ledger ledger = new Ledger();
@@ -51,6 +54,8 @@ final class HistoryProgram {
   final Set<String> listeners = ConcurrentHashMap.newKeySet();
 
   final AtomicInteger orderBound = new AtomicInteger(1);
+  final AtomicInteger notes = new AtomicInteger();
+  final AtomicInteger loops = new AtomicInteger();
   volatile boolean isOver;
 
   HistoryProgram(History history, Trial trial) {
@@ -82,6 +87,9 @@ final class HistoryProgram {
     try {
       trial.start(database.store(), it -> it.withTypes(types().toArray(ActorType<?>[]::new)));
       var operator = new Operator(this, new Deployer(this, database));
+      if (Op.all(history.body()).anyMatch(Op.Plain.ERASE::equals)) {
+        int _ = trial.request(it -> it.actor(desks, WITNESS).askOnce("1", new Desk.Note(0)));
+      }
       for (String name : history.has(Option.CROWD) ? List.of("1", "2", "3") : List.of("1")) {
         trial.submit(system -> orders.on(system, name).start(""));
       }
@@ -98,10 +106,14 @@ final class HistoryProgram {
     List<ActorType<?>> types = new ArrayList<>();
     workflowTypes().forEach(it -> types.add(it.actors()));
     limits().forEach(it -> types.add(it.actors()));
-    if (uses(Trait.ASK) || Op.all(history.body()).anyMatch(Op.Plain.SEND::equals)) {
+    if (uses(Trait.ASK) || Op.all(history.body()).anyMatch(HistoryProgram::needsDesk)) {
       types.add(desks);
     }
     return types;
+  }
+
+  private static boolean needsDesk(Op op) {
+    return op == Op.Plain.SEND || op == Op.Plain.ERASE || op instanceof Op.Once;
   }
 
   List<WorkflowType<String, String>> workflowTypes() {
@@ -176,8 +188,14 @@ final class HistoryProgram {
 
   private Stream<Op.Deploy> unguarded() {
     return Op.all(history.body())
+        .map(op -> op instanceof Op.Loop loop ? asDeploy(loop) : op)
         .flatMap(op -> op instanceof Op.Deploy it && !it.isGuarded() ? Stream.of(it) : Stream.of())
         .filter(_ -> history.actions().stream().anyMatch(it -> it.verb() == Verb.DEPLOY));
+  }
+
+  /// The deploy changes the order of a loop that no journal has yet.
+  private static Op asDeploy(Op.Loop loop) {
+    return Op.replaced(List.copyOf(loop.steps()), List.copyOf(loop.steps().reversed()));
   }
 
   private static List<String> namesIn(List<Op> ops) {

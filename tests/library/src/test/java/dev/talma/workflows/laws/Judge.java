@@ -45,6 +45,9 @@ final class Judge {
 
     final AtomicInteger received = new AtomicInteger();
 
+    /// The first reply to each `askOnce` of the function.
+    final Map<String, Integer> replies = new ConcurrentHashMap<>();
+
     volatile boolean isPastPivot;
     volatile boolean hasUndone;
 

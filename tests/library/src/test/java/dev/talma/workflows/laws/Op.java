@@ -83,10 +83,28 @@ sealed interface Op {
     }
   }
 
+  /// Calls `askOnce` outside of a step.
+  record Once(String name) implements Op {
+    @Override
+    public String toString() {
+      return call("once", List.of(name));
+    }
+  }
+
+  /// Runs steps in this order until the deploy, and then gives them to `flow.inOrder` in any order.
+  record Loop(List<Step> steps) implements Op {
+    @Override
+    public String toString() {
+      return call("loop", steps);
+    }
+  }
+
   enum Plain implements Op {
     RECEIVE,
     /// Sends a message outside of a step until the repair.
     SEND,
+    /// Erases an actor outside of a step until the repair.
+    ERASE,
     /// Throws a `WorkflowFailedException` in the first run.
     FAIL
   }
@@ -129,6 +147,14 @@ sealed interface Op {
     return new Pivot(name);
   }
 
+  static Op once(String name) {
+    return new Once(name);
+  }
+
+  static Op loop(Step... steps) {
+    return new Loop(List.of(steps));
+  }
+
   static Op sleep(int seconds) {
     return new Sleep(seconds);
   }
@@ -158,6 +184,7 @@ sealed interface Op {
     return switch (op) {
       case Child child -> child.body;
       case Catch block -> block.body;
+      case Loop loop -> List.copyOf(loop.steps);
       case Deploy deploy -> Stream.concat(deploy.before.stream(), deploy.after.stream()).toList();
       default -> List.of();
     };

@@ -250,6 +250,13 @@ final class Operator {
       pause(false);
     } else if (detail.contains("the journal has") || detail.contains("Receipt")) {
       judge.require(!shop.isGreen, 6, "%s is stuck after a green rehearsal: %s", workflow, detail);
+      judge.require(
+          detail.contains("Receipt")
+              || Op.all(shop.history.body()).anyMatch(Op.Deploy.class::isInstance),
+          6,
+          "%s is stuck although its code has the same calls: %s",
+          workflow,
+          detail);
       shop.versions.put(workflow, !shop.isDeployed(workflow));
     }
     ask(workflow, WorkflowHandle::retry);

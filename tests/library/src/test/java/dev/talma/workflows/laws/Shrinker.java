@@ -66,6 +66,7 @@ final class Shrinker {
           Stream.concat(
               Stream.of(block.body()),
               smaller(block.body()).map(it -> List.of(new Op.Catch(block.isGreedy(), it))));
+      case Op.Loop loop -> Stream.of(List.copyOf(loop.steps()));
       case Op.Deploy deploy -> Stream.of(deploy.before(), deploy.after());
       default -> Stream.of();
     };

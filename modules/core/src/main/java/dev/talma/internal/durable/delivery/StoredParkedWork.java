@@ -4,6 +4,7 @@ import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
 import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.plumbing.OutputGuard;
 import dev.talma.spi.PlainText;
 import java.time.Instant;
 import java.util.List;
@@ -52,6 +53,9 @@ public record StoredParkedWork(Store store, SystemHost host) implements ParkedWo
 
   @Override
   public boolean retry(String id) {
+    if (!OutputGuard.current().allowsCall("ParkedWork.retry")) {
+      return false;
+    }
     return store
         .parked(Objects.requireNonNull(id, "id"))
         .map(work -> host.retry(work.owner(), id))
@@ -60,6 +64,9 @@ public record StoredParkedWork(Store store, SystemHost host) implements ParkedWo
 
   @Override
   public boolean discard(String id) {
+    if (!OutputGuard.current().allowsCall("ParkedWork.discard")) {
+      return false;
+    }
     Optional<StoredFailure> work = store.parked(Objects.requireNonNull(id, "id"));
     if (work.isPresent() && host.type(work.get().owner().type()) == null) {
       throw new IllegalStateException(

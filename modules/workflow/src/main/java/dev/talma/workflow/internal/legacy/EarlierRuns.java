@@ -14,22 +14,10 @@ import dev.talma.workflow.internal.run.LegacyReader;
 import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Replay;
 import dev.talma.workflow.internal.run.RunContext;
-import java.time.Instant;
 import java.util.Optional;
 
-/// What the calls of a restarted or forked workflow take over from its earlier runs.
+/// What the calls of a workflow take over from earlier runs, if release 12 has restarted or forked it.
 record EarlierRuns(Lineage lineage) implements LegacyReader.Reruns {
-  @Override
-  public String key(String firstKey) {
-    return lineage.keys().getOrDefault(firstKey, firstKey);
-  }
-
-  /// A fork keeps the name of its origin, so the names that the function derives from it stay, too.
-  @Override
-  public Optional<String> firstName() {
-    return lineage.past().map(Lineage.Past::name);
-  }
-
   @Override
   public boolean hasBegunAnyStep() {
     return !lineage.effects().isEmpty();
@@ -47,46 +35,16 @@ record EarlierRuns(Lineage lineage) implements LegacyReader.Reruns {
     return lineage.effects().containsKey(replay.nextKeyOf(call));
   }
 
-  @Override
-  public boolean hasSucceeded(String key) {
-    return lineage.hasSucceeded(key);
-  }
-
-  @Override
-  public Optional<Instant> firstUse(String key) {
-    return lineage.firstUse(key);
-  }
-
   /// An operator has said that the step stays rejected.
   @Override
   public Optional<Encoded> keptRejection(String key) {
     return lineage.refusal(key);
   }
 
-  /// Replaces an attempt whose key the external service may have forgotten.
-  @Override
-  public Optional<Encoded> keptResult(String key) {
-    return lineage.result(key);
-  }
-
-  @Override
-  public boolean hasPassed(Replay replay) {
-    return lineage.past().filter(it -> replay.made() < it.calls()).isPresent();
-  }
-
-  /// With another answer of `flow.changed`, the function could pay in a second way.
-  @Override
-  public Optional<Boolean> keptAnswer(Call change, Replay replay) {
-    return lineage
-        .past()
-        .filter(_ -> hasPassed(replay))
-        .map(it -> it.changes().contains(change.name()));
-  }
-
   @Override
   public boolean hadResultFor(RegisteredUndo undo, Replay replay) {
     String key = replay.keyOf(undo.call(), undo.occurrence());
-    boolean hasSucceeded = undo.call().kind() != Kind.START && hasSucceeded(key);
+    boolean hasSucceeded = undo.call().kind() != Kind.START && lineage.hasSucceeded(key);
     return lineage.basis(key).filter(it -> hasSucceeded || it.result().isPresent()).isPresent();
   }
 

@@ -13,7 +13,6 @@ import dev.talma.workflow.internal.run.RegisteredUndo;
 import dev.talma.workflow.internal.run.Rollback;
 import dev.talma.workflow.internal.run.UndoRegistry;
 import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,7 +61,7 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
     askAboutMissedSteps(missed.values().stream().anyMatch(Kind.START::begins));
     for (var left = new ArrayDeque<>(plan); !left.isEmpty(); ) {
       repeatStoredQuestions(plan);
-      RegisteredUndo undo = takeNext(left);
+      RegisteredUndo undo = rollback.takeNext(left);
       askAboutPivotOfChild(undo.place());
       askAboutRestartedChild(undo.place());
       if (hasAskedAboutRest || withOtherResults.contains(undo.place())) {
@@ -90,20 +89,6 @@ final class RollbackQuestions implements LegacyReader.RollbackChecks {
       ask(UndoChecks.questionAbout(missed));
       hasAskedAboutMissedSteps = true;
     }
-  }
-
-  /// An undo that the code has gained during the rollback follows those that the journal has.
-  private RegisteredUndo takeNext(Deque<RegisteredUndo> left) {
-    RegisteredUndo next =
-        calls.replay.isAtNewPlace()
-            ? left.getFirst()
-            : left.stream()
-                .filter(
-                    it -> calls.replay.shouldMakeCall(new Call(Kind.UNDO, it.name()), () -> false))
-                .findFirst()
-                .orElse(left.getFirst());
-    left.remove(next);
-    return next;
   }
 
   /// A question that an earlier run has asked at this place stays, whatever undos the code has now.

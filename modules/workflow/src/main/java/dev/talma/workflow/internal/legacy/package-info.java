@@ -1,5 +1,5 @@
-/// Reads what earlier runs and earlier releases have stored of a workflow, so that it continues: its
-/// restarts and forks, and the questions to an operator that release 12 has asked or promised. Begin at
+/// Reads what release 12 and earlier have stored of a workflow, so that it continues: its restarts and
+/// forks, and the questions to an operator that these releases have asked or promised. Begin at
 /// `LineageReader`. The package `run` knows this package only as its `LegacyReader`.
 ///
 /// An *earlier run* here is the workflow before its restart, or the origin of a fork. A *question* is

@@ -51,6 +51,12 @@ public record Encoded(String type, String json) {
   /// An operator has dropped a message, whose id stays known. The name is that of its entry.
   public static final Encoded DROPPED = new Encoded("!dropped", "null");
 
+  /// The mark of the reply to a call that the function has made outside of a step. The JSON is the reply.
+  public static final String REPLIED = "!replied";
+
+  /// The mark of the exception of such a call. The JSON has its class, fields and causes.
+  public static final String THREW = "!threw";
+
   /// The mark of a [Failure].
   public static final String FAILED = "!failed";
 
@@ -73,6 +79,11 @@ public record Encoded(String type, String json) {
   /// Whether this mark only says more about the end of a child.
   public boolean isRemainsOfChild() {
     return type.startsWith("!child-");
+  }
+
+  /// Whether this is the outcome of a call that the function has made outside of a step.
+  public boolean isKeptOutcome() {
+    return type.equals(REPLIED) || type.equals(THREW);
   }
 
   public boolean isFailure() {

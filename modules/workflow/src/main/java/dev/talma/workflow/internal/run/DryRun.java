@@ -10,6 +10,7 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.Origin;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.RunReport;
 import dev.talma.workflow.internal.model.WorkflowInbox;
@@ -25,7 +26,10 @@ import java.util.function.Function;
 /// [CallRecorder#stored] ends the execution at the first call without a stored result, so no step
 /// runs.
 public record DryRun<I, R>(
-    WorkflowRef<I, R> self, LocalRuns runs, Function<Progress, LegacyReader> legacy) {
+    WorkflowRef<I, R> self,
+    LocalRuns runs,
+    Function<Progress, Origin> origin,
+    Function<Progress, LegacyReader> legacy) {
 
   /// Throws the exception that would make the workflow stuck, or that the reader of a value would
   /// get.
@@ -43,7 +47,7 @@ public record DryRun<I, R>(
         next = each.next(next);
       }
       Progress state = stored.ofFunction().knowing(Entry.callsIn(journal), next);
-      replay(new RunStart(self, state, journal, runs, legacy.apply(state)));
+      replay(new RunStart(self, state, journal, runs, origin.apply(state), legacy.apply(state)));
       extras.checkpoints().values().forEach(this::readCheckpoint);
       for (Entry message : WorkflowInbox.unread(journal)) {
         self.type()

@@ -6,33 +6,28 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.type.WorkflowRef;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The only way from this package to the readers of what earlier releases have stored: restarted or
+/// The only way from this package to the readers of what release 12 and earlier have stored: restarted or
 /// forked runs, and questions to an operator. Each run has one such object, from the package `legacy`.
+/// Without such data, it answers with [Reruns#NONE] and [Checks#NONE].
 public interface LegacyReader {
   Reruns reruns();
 
-  /// {@return the names of the workflows whose place this one has taken, by forks or by starting over}
-  List<String> origins();
-
+  /// {@return the checks that the workflow's own data need}
   Checks checks(CallRecorder calls, UndoRegistry undos);
+
+  /// {@return the checks for a return or a rollback, when the children have ended} A new workflow can have
+  /// an old child, which passes its doubts on.
+  ///
+  /// @param own the result of [#checks]
+  Checks finalChecks(Checks own, CallRecorder calls, UndoRegistry undos);
 
   /// What a workflow has done before its restart or fork. `EarlierRuns` explains each answer.
   interface Reruns {
     Reruns NONE = new Reruns() {};
-
-    /// {@return the idempotency key that a call has now}
-    default String key(String firstKey) {
-      return firstKey;
-    }
-
-    default Optional<String> firstName() {
-      return Optional.empty();
-    }
 
     default boolean hasBegunAnyStep() {
       return false;
@@ -46,27 +41,7 @@ public interface LegacyReader {
       return false;
     }
 
-    default boolean hasSucceeded(String key) {
-      return false;
-    }
-
-    default Optional<Instant> firstUse(String key) {
-      return Optional.empty();
-    }
-
     default Optional<Encoded> keptRejection(String key) {
-      return Optional.empty();
-    }
-
-    default Optional<Encoded> keptResult(String key) {
-      return Optional.empty();
-    }
-
-    default boolean hasPassed(Replay replay) {
-      return false;
-    }
-
-    default Optional<Boolean> keptAnswer(Call change, Replay replay) {
       return Optional.empty();
     }
 
@@ -90,14 +65,20 @@ public interface LegacyReader {
 
   /// Stops for an operator where an earlier run or release could make an undo wrong, or could lose one.
   interface Checks {
-    void beforePivot(String name);
+    Checks NONE = new Checks() {};
 
-    void beforeDone();
+    default void beforePivot(String name) {}
+
+    default void beforeDone() {}
 
     /// {@return the same result, with the facts that the checks of a parent need}
-    End annotate(End done);
+    default End annotate(End done) {
+      return done;
+    }
 
-    RollbackChecks ofRollback(Rollback rollback);
+    default RollbackChecks ofRollback(Rollback rollback) {
+      return rollback::forEach;
+    }
   }
 
   /// The [Checks] of one rollback.

@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.run;
 
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Origin;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.List;
@@ -13,4 +14,5 @@ public record RunStart(
     Progress progress,
     List<Entry> journal,
     LocalRuns runs,
+    Origin origin,
     LegacyReader legacy) {}

@@ -8,7 +8,7 @@
 /// | a failure that the function catches | `FailedCallCompensator` |
 /// | an undo that finds nothing | `AttemptExecutor.foundNothing` |
 /// | a pivot (point of no return) | `WorkflowFacade.passPivot`, then `UndoRegistry` |
-/// | a message outside of a step | `MessageGuard` |
+/// | a message outside of a step | `MessageGuard`, then `KeptCalls` |
 /// | a cancellation | `CancellationScope` |
 /// | parallel steps and children | `ParallelPromise`, `OpenPromises`, `PromiseCoordinator`, `StartWorkflowCalls` |
 /// | the way of a result to the store | `RunContext`, then `Run` |
@@ -18,9 +18,8 @@
 /// that execution, from 1. A call that has failed or was cancelled stores a *mark* instead of a
 /// result.
 ///
-/// The calls of `reruns` and `checks` go to the `LegacyReader`. For a workflow that this release has
-/// started, and that is no fork, their answers are the default methods there, and `checks.forEach` is a
-/// plain loop.
+/// A fork gets its keys from its `Origin`. The calls of `reruns` and `checks` go to the `LegacyReader`,
+/// whose default methods answer them unless release 12 or earlier has left data.
 @NullMarked
 package dev.talma.workflow.internal.run;
 
