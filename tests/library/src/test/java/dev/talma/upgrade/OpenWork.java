@@ -132,7 +132,14 @@ final class OpenWork {
     parcels.refusesNotes = true;
     first.ask(new Parcel.Tell("fragile", system.actor(parcels.type, "told")));
     system.actor(parcels.type, "reminded").ask(new Parcel.Remind("late"));
-    Await.until("the notes are parked", PATIENCE, () -> system.parkedWork().count() == 2);
+    Await.until("the notes are parked", PATIENCE, () -> parkedNotes(system) == 2);
+  }
+
+  /// Other types have parked work, too.
+  private static long parkedNotes(ActorSystem system) {
+    return system.parkedWork().list(100).stream()
+        .filter(it -> it.receiver().type().equals("parcel"))
+        .count();
   }
 
   private void writeWaitingJobs(ActorSystem system) {
