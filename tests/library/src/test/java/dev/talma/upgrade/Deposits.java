@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A workflow that is stored from `version-10` on. Its journal has the outcomes of calls outside of a step,
-/// and the bank has forgotten these calls. Do not rename these types, classes and ids.
+/// and the bank is erased, so it would reject a repeat. Do not rename these types, classes and ids.
 final class Deposits {
   static final String OUTCOMES = "[4711, lacks 4242, Optional[4711], NOT_STARTED]";
 

@@ -31,7 +31,7 @@ class ReleasedFormat10Test extends ReleasedDatabase {
     NULL_IN_LIST("talma_timer", "message", "\"key\",null", "\"key\""),
     KEPT_REPLY("talma_entry", "body", "4711", "4712"),
     KEPT_EXCEPTION("talma_entry", "body", "4242", "4243"),
-    KEPT_ANSWER_OF_HANDLE("talma_entry", "body", "\"NOT_STARTED\"", "\"ENDED\""),
+    KEPT_ANSWER_OF_HANDLE("talma_entry", "body", "\"NOT_STARTED\"", "\"TOO_LATE\""),
     PROPERTY_OF_BEAN("talma_schema", "body", "Fee stores cents", "Fee lost"),
     OLDER_DATA_KEEP_VALUES("talma_schema", "body", "older data keep their values", "lost");
 

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A function calls other actors outside of a step, and is replayed. An erasure of the receiver stands for
-/// the end of its retention. In a cluster, the receivers are on another node than the workflow.
+/// A function calls other actors outside of a step, and is replayed. The receivers are erased before the
+/// replay, so only the journal has their answers. In a cluster, the receivers are on another node than the workflow.
 @ParameterizedClass
 @MethodSource("setups")
 class KeptCallsTest extends WorkflowTestBase {
@@ -115,7 +115,7 @@ class KeptCallsTest extends WorkflowTestBase {
         };
   }
 
-  /// {@return the result after a replay in a new system, whose receivers have forgotten everything}
+  /// {@return the result after a replay in a new system, whose receivers are erased}
   private String replay() {
     await(Phase.WAITING, "Approved");
     boolean _ = system().erase(wallets, receiver);
