@@ -27,6 +27,7 @@ import dev.talma.observation.Problems;
 import dev.talma.plumbing.Companion;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -101,7 +102,14 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
 
   @Override
   public boolean hasOlderNodes() {
-    return system.extension().filter(it -> it.hasOlderNodes()).isPresent();
+    SystemStorage storage = system.storageIfAny();
+    return system.extension().filter(it -> it.hasOlderNodes()).isPresent()
+        || (storage != null && storage.hasOlderInstances());
+  }
+
+  @Override
+  public Collection<ActorType<?>> knownTypes() {
+    return system.registry().knownTypes();
   }
 
   @Override
