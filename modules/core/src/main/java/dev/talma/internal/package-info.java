@@ -15,7 +15,7 @@
 /// |---|---|---|
 /// | one actor, and its references | [ActorCell] | `Actor*`, `AbstractActorRef`, `Adapter`, `Blueprint` |
 /// | the two styles | [HandlerCell], [LoopCell] | `Handler*`, `Loop*` |
-/// | life cycle and supervision | [LifecycleState] | `Lifecycle*`, `Crash*`, `Restart*`, `Kill*` |
+/// | life cycle and supervision | [LifecycleState] | `Lifecycle*`, `Crash*`, `Restart*`, `Rejection*`, `Kill*` |
 /// | children | [ChildrenContainer] | `Child*` |
 /// | monitors and links | [DeathWatch] | `DeathWatch*` |
 /// | messages and signals | [Envelope] | `Envelope`, `Message*`, `Signal*` |
@@ -24,7 +24,7 @@
 /// | timers | [Timer] | `Time*` |
 /// | streams and topics | [StreamOutlet] | `Stream*` |
 /// | named actors | [NamedActorInitializer] | `Named*`, `SharedStateCheck` |
-/// | durable actors | [EffectGate], [DurableEffectGate] | `Durable*`, `EffectGate` |
+/// | durable actors | [EffectGate], [DurableEffectGate] | `Durable*`, `EffectGate`, `StoredRequestAnswer`, `UndoLog` |
 /// | instances without a cluster | [InstanceFailoverMonitor] | `Instance*` |
 /// | other nodes | [ClusterGateway] | `Cluster*`, `RemoteRef` |
 /// | handoffs: the moves of named actors | [Handoff] | `Handoff*` |

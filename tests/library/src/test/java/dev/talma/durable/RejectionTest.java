@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The edges of a thrown rejection in a durable actor. The test of paths has the usual cases.
-@Tag("DU-66")
 class RejectionTest {
   @Rejection
   static class No extends RuntimeException {
@@ -154,6 +153,7 @@ class RejectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"handler", "handler in a loop"})
+  @Tag("DU-66")
   void actorBeginsAgainWithoutACrashOrALogLine(String style) {
     init = ctx -> ctx.onRestore(Integer.class, (Integer state) -> restored(state));
     start(style);
@@ -174,6 +174,7 @@ class RejectionTest {
   }
 
   @Test
+  @Tag("DU-66")
   void crashOfAHandlerInALoopSendsNothing() {
     start("handler in a loop");
     assertThrows(TargetStoppedException.class, () -> ask("crash"));
@@ -185,6 +186,7 @@ class RejectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"no", "stop"})
+  @Tag("DU-66")
   void cleanUpAfterARejectionStoresAndSendsNothing(String what) {
     cleanUp = _ -> other.send("flush");
     start("handler");
@@ -200,6 +202,7 @@ class RejectionTest {
     "timer, a timer without a key",
     "defer, a deferred reply"
   })
+  @Tag("DU-66")
   void lossOfWhatAMessageHasSetUpIsACrash(String what, String loss) {
     start("handler");
     var _ = actor.askAsync(new Do(what));
@@ -210,6 +213,7 @@ class RejectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"monitor", "timer"})
+  @Tag("DU-66")
   void restoreHookAnswersForMonitorsAndTimers(String what) {
     init = ctx -> ctx.onRestore(Integer.class, (Integer state) -> state);
     start("handler");
@@ -219,6 +223,7 @@ class RejectionTest {
   }
 
   @Test
+  @Tag("DU-66")
   void whatTheInitializationCodeSetsUpIsNoLoss() {
     init =
         ctx -> {
@@ -235,6 +240,7 @@ class RejectionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("DU-66")
   void rejectionsPostponeNoTimerOfTheInitializationCode(boolean hasKey) {
     init =
         ctx -> {
@@ -254,6 +260,7 @@ class RejectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"commit", "forward", "wrapped"})
+  @Tag("DU-66")
   void rejectionThatCannotBeTheWholeAnswerIsACrash(String what) {
     start("handler");
     assertThrows(TargetStoppedException.class, () -> ask(what));
@@ -262,6 +269,7 @@ class RejectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"send", "remind"})
+  @Tag("DU-66")
   void storedWorkIsParkedAtOnceAndWhole(String what) {
     start("handler");
     ask(what);
@@ -275,6 +283,7 @@ class RejectionTest {
   }
 
   @Test
+  @Tag("DU-66")
   void messageWithoutAnAskerGivesOneWarning() {
     start("handler");
     try (var log = new LoggedErrors(Level.WARN)) {
@@ -312,6 +321,7 @@ class RejectionTest {
   }
 
   @Test
+  @Tag("DU-66")
   void rollbackOfAMachineTakesBackItsEventsAndTimeouts() {
     start(
         ActorType.of("seat", Do.class, () -> GenStateMachine.actor(Seat::new))

@@ -100,6 +100,7 @@ final class ReleasedDataWriter {
         bookings.attempts.stream().map(Jobs.Attempt::toString).toList());
     new Kiosks().write(stores);
     new Lockers().write(stores);
+    new Vaults().write(stores);
     new Deposits().write(stores.get());
     Shipments shipments = new Shipments();
     shipments.write(stores, source);

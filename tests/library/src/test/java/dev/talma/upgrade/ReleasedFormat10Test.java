@@ -1,5 +1,6 @@
 package dev.talma.upgrade;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -32,6 +33,9 @@ class ReleasedFormat10Test extends ReleasedDatabase {
     KEPT_REPLY("talma_entry", "body", "4711", "4712"),
     KEPT_EXCEPTION("talma_entry", "body", "4242", "4243"),
     KEPT_ANSWER_OF_HANDLE("talma_entry", "body", "\"NOT_STARTED\"", "\"TOO_LATE\""),
+    FIELDS_OF_REJECTION("talma_reply", "failure", "codec.Fields", "codec.Lost"),
+    MARK_OF_COPY("talma_reply", "body", "\"copy\"", "\"lost\""),
+    MARKER_OF_DEFERRED_REQUEST("talma_failure", "status", "BEGUN", "FAILING"),
     PROPERTY_OF_BEAN("talma_schema", "body", "Fee stores cents", "Fee lost"),
     OLDER_DATA_KEEP_VALUES("talma_schema", "body", "older data keep their values", "lost");
 
@@ -47,7 +51,11 @@ class ReleasedFormat10Test extends ReleasedDatabase {
 
     String damage(boolean isPostgres) {
       return "update %s set %s = cast(%s as %s) where cast(%2$s as text) <> %3$s"
-          .formatted(table, column, replaced, isPostgres ? "json" : "text");
+          .formatted(table, column, replaced, isPostgres && isJson() ? "json" : "text");
+    }
+
+    private boolean isJson() {
+      return column.equals("body") || column.equals("message");
     }
   }
 
@@ -93,6 +101,28 @@ class ReleasedFormat10Test extends ReleasedDatabase {
         open.deliver("1", "leave");
         assertEquals(Deposits.OUTCOMES, open.result(PATIENCE));
         assertEquals(List.of(), deposits.holds);
+      }
+      case FIELDS_OF_REJECTION -> {
+        var vaults = new Vaults();
+        startAfter(MINUTE, vaults.type);
+        var ada = system.actor(vaults.type, "ada");
+        ada.ask(new Vaults.Add(100));
+        var again = assertThrows(AskException.class, () -> ada.askOnce("take", new Vaults.Take(7)));
+        assertEquals(7, assertInstanceOf(Vaults.TooFew.class, again.getCause()).missing);
+      }
+      case MARK_OF_COPY -> {
+        var vaults = new Vaults();
+        vaults.receivers = List.of("eve", "eve", "eve"); // only the third ask is new
+        startAfter(MINUTE, vaults.type);
+        system.actor(vaults.type, "ada").askOnce("share", new Vaults.Share());
+        assertEquals(3, system.actor(vaults.type, "eve").ask(new Vaults.Add(0)));
+      }
+      case MARKER_OF_DEFERRED_REQUEST -> {
+        var vaults = new Vaults();
+        startAfter(MINUTE, vaults.type);
+        system.actor(vaults.type, "kim").ask(new Vaults.Add(1));
+        assertTrue(
+            system.parkedWork().list(100).stream().anyMatch(it -> it.message().contains("Audit")));
       }
       case PROPERTY_OF_BEAN -> {
         Converters.useJackson();

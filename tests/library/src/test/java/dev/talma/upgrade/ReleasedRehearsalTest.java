@@ -69,6 +69,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 Kiosks.WISHES,
                 shipments.basket,
                 shipments.shipment.actors(),
+                new Vaults().type,
                 new Lockers().locker)
             .withIgnored(
                 "locker-fee", "locker-tenant") // need Jackson, or are unreadable on purpose

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Neither an upgrade nor a rollback repeats a payment of a killed attempt.
 @Tag("long")
-@Tag("DU-60")
 @Timeout(300)
 class RetriedTransferTest {
   @ParameterizedTest
   @ValueSource(strings = {"old new old", "new old new"})
+  @Tag("DU-60")
   void eachCreditIsBookedOnce(String releases, @TempDir Path folder)
       throws IOException, InterruptedException {
     String old = ReleasedCode.classPath(folder);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// When a step stops at the rejection of an actor, and when it keeps trying.
-@Tag("DU-67")
 class RejectedStepTest {
   @Rejection
   static final class NoFunds extends RuntimeException {
@@ -92,6 +91,7 @@ class RejectedStepTest {
   }
 
   @Test
+  @Tag("DU-67")
   void secondRejectionOfTheSameKeyFailsTheStepAndRunsItsUndo() {
     assertEquals(NoFunds.class.getName(), run(key -> pay("ann", "order-" + key)));
     assertEquals(2, attempts.get());
@@ -99,6 +99,7 @@ class RejectedStepTest {
   }
 
   @Test
+  @Tag("DU-67")
   void stepThatThrowsARejectionIsNotRetried() {
     assertEquals(
         NoFunds.class.getName(),
@@ -110,6 +111,7 @@ class RejectedStepTest {
   }
 
   @Test
+  @Tag("DU-67")
   void stepThatTriesOtherWalletsContinues() {
     assertEquals(
         "paid", run(key -> pay(attempts.get() < 4 ? "w" + attempts.get() % 2 : "rich", key)));
@@ -117,11 +119,13 @@ class RejectedStepTest {
   }
 
   @Test
+  @Tag("DU-67")
   void rejectionsOfABusinessIdAreRetried() {
     assertEquals("paid", run(_ -> pay(attempts.get() < 4 ? "ann" : "rich", "invoice-7")));
   }
 
   @Test
+  @Tag("DU-67")
   void anotherFailureBetweenTwoRejectionsEndsTheRow() {
     assertEquals(
         "paid",

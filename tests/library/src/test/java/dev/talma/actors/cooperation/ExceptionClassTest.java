@@ -45,8 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What an asker gets of an exception from another node, and as a stored answer.
 @Tag("gate")
-@Tag("C-68")
-@Tag("DU-17")
 @SuppressWarnings("serial") // no exception of this test is serialized
 class ExceptionClassTest {
   private static final String SECRET = "4711-secret";
@@ -212,6 +210,7 @@ class ExceptionClassTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"fields", "subclass", "checked", "jdk", "registered", "text", "cause"})
+  @Tag("C-68")
   void exceptionKeepsItsClassMessageAndCauses(String how) {
     Throwable original = failure(how);
     for (Throwable copy : copies(how)) {
@@ -222,6 +221,7 @@ class ExceptionClassTest {
   }
 
   @Test
+  @Tag("C-68")
   void exceptionKeepsItsFields() {
     for (Throwable copy : copies("subclass")) {
       assertTrue(assertInstanceOf(Overdrawn.class, copy).missing);
@@ -238,6 +238,7 @@ class ExceptionClassTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"fields", "crash"})
+  @Tag("C-68")
   void exceptionOfEachKindOfActorKeepsItsStackTrace(String how) {
     for (ActorRef<Account> account : remote) {
       var cause = assertInstanceOf(NoFunds.class, causeOf(() -> account.ask(new Pay(how))));
@@ -247,6 +248,7 @@ class ExceptionClassTest {
   }
 
   @Test
+  @Tag("C-68")
   void longMessageIsCutAndKeepsItsClass() {
     for (Throwable copy : copies("long")) {
       assertEquals(
@@ -255,6 +257,7 @@ class ExceptionClassTest {
   }
 
   @Test
+  @Tag("C-68")
   void exceptionOfALibraryIsAStandInWithKnownCauses() {
     List<Throwable> copies = copies("library");
     assertEquals(
@@ -271,6 +274,7 @@ class ExceptionClassTest {
     "Large, more than 64 kB",
     "Vanishes, another text"
   })
+  @Tag("C-68")
   void noValueIsMadeUp(String how, String reason) {
     try (var log = new LoggedErrors(Level.WARN)) {
       assertEquals(
@@ -284,6 +288,7 @@ class ExceptionClassTest {
   }
 
   @Test
+  @Tag("C-68")
   void monitorGetsTheClassOfACrash() {
     Actor<Account> crashing = Actor.handler(() -> ExceptionClassTest::handle);
     cluster.node(1).offer("crashing", Account.class, cluster.node(1).spawn(crashing));
@@ -300,11 +305,13 @@ class ExceptionClassTest {
   }
 
   @Test
+  @Tag("C-68")
   void exceptionInAFieldOfAMessageStaysARemoteCause() {
     assertInstanceOf(RemoteCause.class, remote.getFirst().ask(new Last()).failure());
   }
 
   @Test
+  @Tag("C-68")
   void registeredClassSurvivesAFunctionThatChangesItsMessage() {
     Stream.<Function<String, PortUnreachableException>>of(
             id -> new PortUnreachableException("No port " + id),
@@ -323,6 +330,7 @@ class ExceptionClassTest {
   }
 
   @Test
+  @Tag("C-68")
   void registrationThatWouldLoseSomethingIsRejected() {
     assertRejected("its field", SQLException.class);
     assertRejected("abstract", Abstract.class);

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Ada sends Bob a stored request for 30 coins, and Bob passes it on.
 @ParameterizedClass
 @MethodSource("setups")
-@Tag("DU-68")
 class PassedOnRequestsTest extends DataTestBase {
   private final Purses purses = new Purses(Style.FUNCTION);
   private final AtomicInteger jobs = new AtomicInteger();
@@ -85,6 +84,7 @@ class PassedOnRequestsTest extends DataTestBase {
 
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  @Tag("DU-68")
   void failureOfTheWorkerParksTheRequestForAnOperator(boolean saves, boolean crashes) {
     pay(
         saves,
@@ -108,6 +108,7 @@ class PassedOnRequestsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-68")
   void failureInAPoolParksTheRequest() {
     Actor<Add> worker =
         Actor.handler(() -> (job, ctx) -> ctx.fail(job, new IllegalStateException("no paper")));
@@ -117,6 +118,7 @@ class PassedOnRequestsTest extends DataTestBase {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("DU-68")
   void workerThatReturnsHasSucceeded(boolean replies) throws InterruptedException {
     var worker = new CompletableFuture<ActorRef<Add>>();
     pay(
@@ -135,6 +137,7 @@ class PassedOnRequestsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-68")
   void workerThatFinishesWhileItsOwnerStopsHasSucceeded() throws InterruptedException {
     var finish = new CountDownLatch(1);
     var worker = new CompletableFuture<ActorRef<Add>>();
@@ -157,6 +160,7 @@ class PassedOnRequestsTest extends DataTestBase {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("DU-68")
   void killOfTheProcessParksARequestThatIsStoredNowhereElse(boolean defers) {
     pay(
         false,
@@ -170,6 +174,7 @@ class PassedOnRequestsTest extends DataTestBase {
   }
 
   @Test
+  @Tag("DU-68")
   void requestThatTheHandlerHasSavedIsNotParked() {
     pay(true, (job, ctx) -> ctx.deferReply(job));
     assertNothingIsParkedAfterACrash();
@@ -177,6 +182,7 @@ class PassedOnRequestsTest extends DataTestBase {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("DU-68")
   void laterReplyCountsUnlessItIsRolledBack(boolean rollsBack) {
     var deferred = new CompletableFuture<ReplyTo<Integer>>();
     pay(false, (job, ctx) -> deferred.complete(ctx.deferReply(job)));

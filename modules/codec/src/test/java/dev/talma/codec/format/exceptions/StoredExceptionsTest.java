@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("C-68")
 class StoredExceptionsTest {
   /// Makes empty classes on demand, and records each class that it is asked to load.
   private static final class Application extends ClassLoader {
@@ -87,6 +86,7 @@ class StoredExceptionsTest {
         "dev.talma.AskTimeoutException",
         ""
       })
+  @Tag("C-68")
   void foreignNameLoadsNoClass(String name) throws ClassNotFoundException {
     Application loader = application();
     assertInstanceOf(RepeatedFailure.class, StoredExceptions.readAnswer(name + ": no"));
@@ -94,6 +94,7 @@ class StoredExceptionsTest {
   }
 
   @Test
+  @Tag("C-68")
   void exceptionInTheBasePackageOfAProtocolIsLoaded() throws ClassNotFoundException {
     Application loader = application();
     Throwable read = StoredExceptions.readAnswer("org.shop.errors.NoOrder: No order 7");
@@ -102,6 +103,7 @@ class StoredExceptionsTest {
   }
 
   @Test
+  @Tag("C-68")
   void noPackageOfTalmaIsAnApplication() throws IOException {
     try (Stream<Path> files = Files.find(Path.of(".."), 7, (it, _) -> isTopPackage(it))) {
       List<String> packages = files.map(it -> "dev.talma." + it.getFileName()).toList();
@@ -118,6 +120,7 @@ class StoredExceptionsTest {
   }
 
   @Test
+  @Tag("C-68")
   void textThatSaysAllIsStoredAsItIs() {
     var plain = new IllegalStateException("declined", new IOException());
     String text = plain + "; caused by " + plain.getCause();
@@ -133,6 +136,7 @@ class StoredExceptionsTest {
         "",
         "a: b\n\u0000"
       })
+  @Tag("C-68")
   void messageStaysText(String message) {
     var thrown = new IllegalStateException(message);
     Throwable read =
