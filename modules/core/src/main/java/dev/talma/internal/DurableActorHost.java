@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import java.util.function.Predicate;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.io.ActorHost;
@@ -13,6 +12,7 @@ import dev.talma.spi.Tracing.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The [ActorHost] through which a `DurableActor` reaches the cell of its actor.
 public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {

@@ -1,10 +1,10 @@
 package dev.talma.internal;
 
-import java.util.Objects;
 import dev.talma.spi.PlainText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
-import dev.talma.internal.work.DurableWork;
 import dev.talma.Request;
+import dev.talma.internal.work.DurableWork;
 import dev.talma.plumbing.SystemRequest;
 import java.util.Optional;
 
@@ -16,7 +16,12 @@ import java.util.Optional;
 /// @param idAtReceiver see [DurableWork.AskId#atReceiver()]
 /// @param <M> the type of the receiver's messages
 public record RepeatableRequest<M>(
-    String id, boolean repeated, M message, boolean nested, Optional<String> caller, Optional<String> idAtReceiver)
+    String id,
+    boolean repeated,
+    M message,
+    boolean nested,
+    Optional<String> caller,
+    Optional<String> idAtReceiver)
     implements SystemRequest<Object> {
 
   public static <M> RepeatableRequest<M> of(

@@ -27,7 +27,9 @@ class RetriedTransferTest {
     for (int i = 0; i < lastCredits.size(); i++) {
       Process attempt =
           JavaProcess.start(
-              releases.split(" ", -1)[i].equals("old") ? old : System.getProperty("java.class.path"),
+              releases.split(" ", -1)[i].equals("old")
+                  ? old
+                  : System.getProperty("java.class.path"),
               RetriedTransfer.class,
               ProcessBuilder.Redirect.INHERIT,
               folder.resolve("bank.db").toString(),

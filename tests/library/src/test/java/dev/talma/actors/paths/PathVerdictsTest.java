@@ -58,7 +58,8 @@ class PathVerdictsTest {
 
   @Test
   void knownFaultHidesNoOtherResult() {
-    expectFailure("sees \"ok [a]\"", addition().sees("ok [b]").but(ANSWER_FROM_PLACEHOLDER, "ok []"));
+    expectFailure(
+        "sees \"ok [a]\"", addition().sees("ok [b]").but(ANSWER_FROM_PLACEHOLDER, "ok []"));
   }
 
   /// @param before runs before the step is refused on the durable path

@@ -1,6 +1,5 @@
 package dev.talma.actors.paths;
 
-import dev.talma.durable.ParkedWork;
 import static dev.talma.actors.paths.ActorPlace.DURABLE;
 import static dev.talma.actors.paths.ActorPlace.NAMED;
 import static dev.talma.actors.paths.ActorPlace.REMOTE_DURABLE;
@@ -18,6 +17,7 @@ import static dev.talma.actors.paths.Word.tell;
 import dev.talma.Actor;
 import dev.talma.ReplyTo;
 import dev.talma.Stash;
+import dev.talma.durable.ParkedWork;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -129,7 +129,8 @@ final class ReplyCases {
     if (cell.path.isDurable()) {
       ParkedWork parked = cell.system().parkedWork();
       parked.list(1_000).stream()
-          .filter(it -> it.receiver().name().equals(cell.actor(cell.system(), PathCell.TWIN).name()))
+          .filter(
+              it -> it.receiver().name().equals(cell.actor(cell.system(), PathCell.TWIN).name()))
           .forEach(it -> parked.retry(it.id()));
     }
   }

@@ -61,8 +61,7 @@ class HarmlessRefusalsTest extends DataTestBase {
   @Test
   @Tag("DU-52")
   void askAfterASaveFromAnotherPlaceIsRejected() {
-    var ada =
-        ada(ctx -> ctx.save(credit(ctx, "bob", 0) + saveAndCredit(ctx)));
+    var ada = ada(ctx -> ctx.save(credit(ctx, "bob", 0) + saveAndCredit(ctx)));
     var failed = assertThrows(AskException.class, () -> ada.ask(new Add(30)));
     assertContains("has already saved", failed.getCause());
     assertEquals(List.of(100, 100), balances("ada", "bob"));
@@ -129,8 +128,7 @@ class HarmlessRefusalsTest extends DataTestBase {
           ctx.fail(credit, new IllegalStateException("over the limit"));
           return balance;
         });
-    var ada =
-        ada(ctx -> purses.of(ctx, "bob").send(new Add(30)));
+    var ada = ada(ctx -> purses.of(ctx, "bob").send(new Add(30)));
     ada.ask(new Add(30));
     Await.until("the credit is parked", PATIENCE, () -> system().parkedWork().count() == 1);
     var end = ada.onExit();

@@ -1,6 +1,5 @@
 package dev.talma.durable.data;
 
-import dev.talma.routing.Routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import dev.talma.durable.ParkedWork;
 import dev.talma.durable.data.Purses.Add;
 import dev.talma.durable.data.Purses.Style;
 import dev.talma.routing.Router;
+import dev.talma.routing.Routing;
 import dev.talma.testkit.Await;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -112,7 +112,9 @@ class PassedOnRequestsTest extends DataTestBase {
   void failureInAPoolParksTheRequest() {
     Actor<Add> worker =
         Actor.handler(() -> (job, ctx) -> ctx.fail(job, new IllegalStateException("no paper")));
-    pay(false, (job, ctx) -> ctx.forward(job, ctx.spawn(Router.pool(2, worker, Routing.roundRobin()))));
+    pay(
+        false,
+        (job, ctx) -> ctx.forward(job, ctx.spawn(Router.pool(2, worker, Routing.roundRobin()))));
     assertContains("no paper", awaitParked().error());
   }
 
@@ -164,9 +166,7 @@ class PassedOnRequestsTest extends DataTestBase {
   void killOfTheProcessParksARequestThatIsStoredNowhereElse(boolean defers) {
     pay(
         false,
-        defers
-            ? (job, ctx) -> ctx.deferReply(job)
-            : forwardTo((job, ctx) -> ctx.deferReply(job)));
+        defers ? (job, ctx) -> ctx.deferReply(job) : forwardTo((job, ctx) -> ctx.deferReply(job)));
     crash();
     awaitBob();
     assertContains("can no longer come", awaitParked().error());

@@ -54,7 +54,8 @@ public final class PassedOnRequests implements UnitOfWorkChangeSource {
     Optional<StoredFailure> marker =
         hasStored
             ? Optional.empty()
-            : Optional.of(StoredFailureFactory.marker(actor.id(), text(passed), actor.time().now()));
+            : Optional.of(
+                StoredFailureFactory.marker(actor.id(), text(passed), actor.time().now()));
     if (marker.isPresent() || !passed.isDeferred()) {
       open = LazyCollections.writable(open);
       open.put(work, marker);

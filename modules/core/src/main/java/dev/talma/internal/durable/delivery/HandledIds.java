@@ -1,6 +1,5 @@
 package dev.talma.internal.durable.delivery;
 
-import java.util.stream.Stream;
 import dev.talma.internal.durable.commit.CommitStateMachine;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.BlockingStoreReader;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Tells an actor which messages and requests it has handled. The latest ids are in memory. For

@@ -1,6 +1,5 @@
 package dev.talma.internal.durable.io;
 
-import java.util.function.Predicate;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.work.DurableActorWaitCondition;
@@ -8,6 +7,7 @@ import dev.talma.internal.work.DurableWork;
 import dev.talma.internal.work.StoredMessageTransport;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// What the packages of durability need of one actor. `toString` names the actor for errors.
 ///
