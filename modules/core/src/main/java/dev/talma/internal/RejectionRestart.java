@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import java.util.OptionalLong;
 import dev.talma.spi.PlainText;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lets a durable handler or loop begin again after a [rejection][Rejections], because Talma cannot
-/// reset its variables. That is no crash, so the next run must lack nothing that a message has set up.
+/// reset its variables. That counts as a crash only if the next run lacks something that a message has
+/// set up.
 ///
 /// The timers with a key keep running, and no code can change them until the next run takes messages.
 /// For example, the initialization code of an order sets the timer "expiry", and the payment cancels it.
@@ -24,21 +26,37 @@ final class RejectionRestart {
   /// The message that was rejected.
   final Envelope message;
 
-  /// When the timers without a key are due, by their [kinds][Timer#kind()].
+  /// The exception for the report of a crash; empty if the next run lacks nothing.
+  final Optional<Throwable> loss;
+
+  /// When the timers without a key are due, by their messages.
   private final Map<Object, Long> dueTimes = new HashMap<>();
+
+  /// The timers without a key that the initialization code has set, and that a message has cancelled.
+  private final List<Timer> cancelled;
 
   /// Whether the initialization code of the next run has begun.
   private boolean hasNextRun;
 
-  private RejectionRestart(Envelope message) {
+  private RejectionRestart(ActorResources has, Envelope message, Optional<Throwable> loss) {
     this.message = message;
+    this.loss = loss;
+    this.cancelled = has.timersOfStart.stream().filter(Timer::isCancelled).toList();
+    for (Timer timer : has.timers) {
+      if (!timer.hasKey()) {
+        dueTimes.merge(timer.message(), timer.nextDue(), (a, b) -> a - b < 0 ? a : b);
+      }
+    }
   }
 
   /// Remembers what the initialization code has set up, because it will do so again.
   static void onStarted(ActorRuntime<?> cell) {
     ActorResources has = cell.hasChildren() ? cell.resources() : cell.resourcesIfAny();
     if (has != null) {
+      List<Timer> cancelled = has.rejectionRestart == null ? List.of() : has.rejectionRestart.cancelled;
       has.rejectionRestart = null;
+      has.timersOfStart =
+          Stream.concat(cancelled.stream(), has.timers.stream().filter(it -> !it.hasKey())).toList();
       has.madeAtStart =
           Set.copyOf(Stream.concat(childrenOf(cell), restorable(cell).map(Tie::id)).toList());
     }
@@ -82,9 +100,10 @@ final class RejectionRestart {
   /// {@return something that a message has set up, and that the next run would lack}
   private static Optional<String> lossOf(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
-    if (has.hasDeferredCall()
-        || Objects.requireNonNull(DurableEffectGate.of(cell)).data().passedOn.hasDeferred()) {
+    if (has.hasDeferredCall() || DurableWorkDispatcher.hasDeferredRequest(cell)) {
       return Optional.of("a deferred reply");
+    } else if (has.hasReaders()) {
+      return Optional.of("the readers of its stream");
     } else if (has.asyncWorkOfMessages > 0) {
       return Optional.of("the work of a ctx.async");
     } else if (!childrenOf(cell).allMatch(has.madeAtStart::contains)) {
@@ -98,26 +117,17 @@ final class RejectionRestart {
   }
 
   /// Called when the rejected message is complete.
-  ///
-  /// @return the exception that ends the run: the rejection, or a crash if the next run would lack
-  ///   something
-  static Throwable begin(ActorRuntime<?> cell, Throwable rejection, Envelope message) {
-    Optional<String> loss = cell.runEndReason == null ? lossOf(cell) : Optional.empty();
-    if (loss.isPresent()) {
-      return new IllegalStateException(
-          PlainText.of(
-              "%s has rejected a %s with a %s. It has to begin again, because Talma cannot reset its variables, and so it loses %s. Reject with ctx.fail, or use ActorType.stateful"
-                  .formatted(
-                      cell, message.messageType(), rejection.getClass().getName(), loss.get())));
-    }
-    var restart = new RejectionRestart(message);
-    for (Timer timer : cell.resources().timers) {
-      if (!timer.hasKey()) {
-        restart.dueTimes.merge(timer.kind(), timer.nextDue(), (a, b) -> a - b < 0 ? a : b);
-      }
-    }
-    cell.resources().rejectionRestart = restart;
-    return rejection;
+  static void begin(ActorRuntime<?> cell, Throwable rejection, Envelope message) {
+    Optional<Throwable> loss =
+        lossOf(cell)
+            .map(
+                what ->
+                    new IllegalStateException(
+                        PlainText.of(
+                            "%s has rejected a %s with a %s. It has to begin again, because Talma cannot reset its variables, and so it loses %s. Reject with ctx.fail, or use ActorType.stateful"
+                                .formatted(
+                                    cell, message.messageType(), rejection.getClass().getName(), what))));
+    cell.resources().rejectionRestart = new RejectionRestart(cell.resources(), message, loss);
   }
 
   /// {@return the restart between a rejection and the first message of the next run; null if there is
@@ -145,13 +155,20 @@ final class RejectionRestart {
     }
   }
 
-  /// {@return the first delay of a timer without a key} If the initialization code sets such a timer again,
-  /// the timer keeps its time. Otherwise, frequent rejections would postpone a periodic flush forever.
-  static long firstDelay(ActorCell<?> cell, Object kind, long delayNanos) {
+  /// {@return the first delay of a timer without a key; empty if it stays cancelled} If the initialization
+  /// code sets a timer with an equal message again, that timer stays as it was. Otherwise, frequent
+  /// rejections would postpone a periodic flush forever.
+  static OptionalLong firstDelay(ActorCell<?> cell, Timer timer, long delayNanos) {
     RejectionRestart restart = of(cell);
-    Long due = restart != null && restart.hasNextRun ? restart.dueTimes.remove(kind) : null;
-    return due == null
-        ? delayNanos
-        : Math.clamp(due - cell.system.time().nanoTime(), 0, delayNanos);
+    if (restart == null || !restart.hasNextRun) {
+      return OptionalLong.of(delayNanos);
+    }
+    Long due = restart.dueTimes.remove(timer.message());
+    if (due != null) {
+      return OptionalLong.of(Math.clamp(due - cell.system.time().nanoTime(), 0, delayNanos));
+    }
+    return restart.cancelled.stream().anyMatch(it -> it.message().equals(timer.message()))
+        ? OptionalLong.empty()
+        : OptionalLong.of(delayNanos);
   }
 }

@@ -148,7 +148,8 @@ public final class Subscribers<E> {
     Running<E> present = hub.filter(each -> each.code.admits()).orElseGet(this::start);
     hub = Optional.of(present);
     var subscription = new Object();
-    current.put(to, subscription);
+    Object former = current.put(to, subscription);
+    BehaviourContext.of(ctx).onRollback(() -> current.compute(to, (_, _) -> former));
     Runnable onLeave =
         () -> {
           if (current.remove(to, subscription)) {

@@ -1,5 +1,9 @@
 package dev.talma.durable;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import dev.talma.Stash;
+import dev.talma.Cancellable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -53,6 +57,8 @@ class RejectionTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final List<String> seen = new CopyOnWriteArrayList<>();
+  private final CountDownLatch blocked = new CountDownLatch(1);
+  private Cancellable expiry;
   private TestSystem system;
   private ActorRef<Do> actor;
   private ActorRef<String> other;
@@ -70,7 +76,7 @@ class RejectionTest {
     }
 
     @Override
-    public void handle(Do message, Context<Do> ctx) {
+    public void handle(Do message, Context<Do> ctx) throws InterruptedException {
       switch (message.what) {
         case "add" -> ctx.save(++balance);
         case "monitor" -> ctx.monitor(other, _ -> new Do("down"));
@@ -80,6 +86,16 @@ class RejectionTest {
           var _ = ctx.deferReply(message);
           return;
         }
+        case "cancel" -> expiry.cancel();
+        case "key" -> ctx.timers().start("key", new Do("stashed"), MINUTE);
+        case "stashed" -> {
+          if (seen.isEmpty()) {
+            Stash.of(ctx, 1).stash();
+          }
+          seen.add("stashed");
+          return;
+        }
+        case "block" -> blocked.await();
         case "remind" -> ctx.remind("later", MINUTE, new Do("no"));
         case "send" -> ctx.self().send(new Do("no"));
         case "tick" -> seen.add("tick");
@@ -204,9 +220,12 @@ class RejectionTest {
   })
   @Tag("DU-66")
   void lossOfWhatAMessageHasSetUpIsACrash(String what, String loss) {
+    init = ctx -> ctx.timers().start("key", new Do("tick"), MINUTE.dividedBy(2));
     start("handler");
     var _ = actor.askAsync(new Do(what));
     assertRejected("no");
+    system.advanceThrough(MINUTE.dividedBy(2));
+    assertEquals(List.of("tick"), seen);
     Throwable crash = system.crashes().expect(IllegalStateException.class).cause();
     assertTrue(crash.getMessage().contains("it loses " + loss + "."), crash::getMessage);
   }
@@ -256,6 +275,45 @@ class RejectionTest {
       system.advanceThrough(Duration.ofSeconds(25));
     }
     assertEquals(List.of("tick", "tick"), seen);
+  }
+
+  @Test
+  @Tag("DU-66")
+  void cancelledTimerWithoutAKeyDoesNotComeBack() {
+    init = ctx -> expiry = ctx.schedule(new Do("tick"), MINUTE);
+    start("handler");
+    ask("cancel");
+    assertRejected("no");
+    assertRejected("no");
+    system.advanceThrough(MINUTE.multipliedBy(2));
+    assertEquals(List.of(), seen);
+  }
+
+  @Test
+  @Tag("DU-66")
+  void messageOfATimerOnHoldIsKept() {
+    start("handler");
+    ask("key");
+    system.advanceThrough(MINUTE);
+    assertRejected("no");
+    assertEquals(List.of("stashed", "stashed"), seen);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"handler", "handler in a loop"})
+  @Tag("DU-66")
+  void actorThatWasAskedToStopStillHandlesItsBacklog(String style) {
+    var self = new CompletableFuture<ActorRef<Do>>();
+    init = ctx -> self.complete(ctx.self());
+    start(style);
+    actor.send(new Do("block"));
+    actor.send(new Do("no"));
+    var added = actor.askAsync(new Do("add"));
+    var end = actor.onExit();
+    self.join().stop();
+    blocked.countDown();
+    assertEquals(1, added.join());
+    assertFalse(end.join() instanceof ExitReason.Crashed);
   }
 
   @ParameterizedTest

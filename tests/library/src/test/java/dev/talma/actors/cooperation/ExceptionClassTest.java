@@ -1,5 +1,6 @@
 package dev.talma.actors.cooperation;
 
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -55,6 +56,7 @@ class ExceptionClassTest {
     final long missing;
     private final List<Line> lines = List.of(new Line(SECRET, LocalDate.EPOCH));
     final String note = null;
+    final Optional<String> advice = Optional.empty();
     final transient Thread thrower = Thread.currentThread();
 
     NoFunds(long missing) {
@@ -229,6 +231,7 @@ class ExceptionClassTest {
       assertEquals(7, base.missing);
       assertEquals(new NoFunds(7).lines, base.lines);
       assertNull(base.note);
+      assertEquals(Optional.empty(), base.advice);
       assertNull(base.thrower);
     }
     for (Throwable copy : copies("cause")) {

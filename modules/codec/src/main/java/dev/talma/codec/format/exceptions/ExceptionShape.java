@@ -34,7 +34,8 @@ final class ExceptionShape {
   /// The entry for the argument of `Throwable(String)`, if `getMessage()` returns another text.
   private static final String DETAIL = "Throwable.detailMessage";
 
-  private static final String NULL = "null";
+  /// The value of a field that is null. JSON's null is also that of an empty `Optional`.
+  private static final String NULL = "";
 
   /// The value of a field that repeats the cause, as Kotlin's `override val cause` does.
   private static final String CAUSE = "\"cause\"";
@@ -174,6 +175,7 @@ final class ExceptionShape {
           && !Objects.equals(ThrowableCodec.said(made, made::getMessage), parts.message())) {
         throw new Misfit("its getMessage() would return another text");
       }
+      String _ = made.toString(); // may read a transient field
       return Optional.of(made);
     } catch (Throwable unreadable) {
       warn(unreadable);
@@ -217,8 +219,8 @@ final class ExceptionShape {
   private void warn(Throwable why) {
     if (!hasWarned.getAndSet(true)) {
       LOG.warn(
-          "A {} loses its class on another node and as a stored answer, because {}. If the asker does"
-              + " not need a field, make it transient",
+          "A {} loses its class on another node and as a stored answer, because {}. Make only those"
+              + " fields transient that neither the asker nor the text of the exception needs",
           type.getName(),
           PlainText.of(
               why instanceof Misfit
