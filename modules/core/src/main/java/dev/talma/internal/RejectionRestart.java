@@ -69,7 +69,7 @@ final class RejectionRestart {
 
   private static Stream<Object> childrenOf(ActorRuntime<?> cell) {
     return cell.childList().stream()
-        .filter(it -> !HandoffUnmovableChecks.isOwnChild(it))
+        .filter(it -> !HandoffUnmovableChecks.isOwnChild(it) && !(it instanceof Adapter))
         .map(it -> it.id);
   }
 
