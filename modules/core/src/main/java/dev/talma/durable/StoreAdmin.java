@@ -95,6 +95,14 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param limit the greatest number of items
   List<StoredFailure> parkedAfter(String after, int limit);
 
+  /// {@return the parked work that one actor owns, such as the messages that it has sent} By default,
+  /// this method reads all parked work.
+  ///
+  /// @param owner the actor
+  default List<StoredFailure> parkedOf(ActorId owner) {
+    return parkedAfter("", Integer.MAX_VALUE).stream().filter(it -> it.owner().equals(owner)).toList();
+  }
+
   /// {@return the parked work with an id; empty if there is none}
   ///
   /// @param id the id

@@ -112,6 +112,7 @@ final class ReplyCases {
             .sees("ok")
             .but(RETRY, "ok peer:job"),
         new PathCase("a job is forwarded to a worker that does not reply")
+            .only(path -> !path.is(TRIAL)) // which reports the child
             .on("go", actor -> actor.twin().send(ask("job")))
             .on(
                 "job",

@@ -183,6 +183,11 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMark
   }
 
   @Override
+  public List<StoredFailure> parkedOf(ActorId owner) {
+    return list("list parked work", session -> FailureRows.parkedOf(session, owner));
+  }
+
+  @Override
   public List<StoredFailure> parkedAfter(String after, int limit) {
     Instant time = parked(after).map(StoredFailure::time).orElse(Instant.MIN);
     return list(

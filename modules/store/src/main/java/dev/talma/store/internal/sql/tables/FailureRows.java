@@ -110,7 +110,7 @@ public final class FailureRows {
     return found;
   }
 
-  /// See `Store.parkedOf`.
+  /// See `StoreAdmin.parkedOf`.
   public static List<StoredFailure> parkedOf(JdbcSession session, ActorId owner)
       throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
