@@ -185,10 +185,13 @@ class ClassesTest {
         }
     }
 
+    @KnownAs("Purse") data class CopiedPurse(val coins: Cents, val earned: Cents = coins, val level: Int = 1)
+
     @Test
-    fun `an init block may move a stored value but must not erase it`() {
+    fun `a default may copy a stored value but an init block must not change it`() {
         assertFails("stored value of coins") { throughStore(Purse(Cents(120)), SplitPurse::class.java) }
-        assertEquals(Cents(120), (throughStore(Purse(Cents(120)), MovedPurse::class.java) as MovedPurse).earned)
+        assertFails("stored value of coins") { throughStore(Purse(Cents(120)), MovedPurse::class.java) }
+        assertEquals(Cents(120), (throughStore(Purse(Cents(120)), CopiedPurse::class.java) as CopiedPurse).earned)
     }
 
     object Shared {

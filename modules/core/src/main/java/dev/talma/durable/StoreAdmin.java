@@ -100,7 +100,9 @@ public interface StoreAdmin extends AutoCloseable {
   ///
   /// @param owner the actor
   default List<StoredFailure> parkedOf(ActorId owner) {
-    return parkedAfter("", Integer.MAX_VALUE).stream().filter(it -> it.owner().equals(owner)).toList();
+    return parkedAfter("", Integer.MAX_VALUE).stream()
+        .filter(it -> it.owner().equals(owner))
+        .toList();
   }
 
   /// {@return the parked work with an id; empty if there is none}

@@ -164,9 +164,11 @@ class ReleasedFormat9Test extends ReleasedDatabase {
 
   private void repeatedRequestGetsTheFirstFailure() {
     ActorRef<Till> till = northTill();
-    assertMessage(
-        "IllegalStateException: no change; caused by java.io.IOException: jammed",
-        assertThrows(AskException.class, () -> till.askOnce("refund 1", new Kiosks.Refund())));
+    var failed =
+        assertThrows(AskException.class, () -> till.askOnce("refund 1", new Kiosks.Refund()));
+    Throwable first = assertInstanceOf(IllegalStateException.class, failed.getCause());
+    assertEquals("no change", first.getMessage());
+    assertEquals("jammed", assertInstanceOf(IOException.class, first.getCause()).getMessage());
   }
 
   private void findDoesNotLeaveOutTheStateWithoutKeys() {

@@ -1,5 +1,6 @@
 package dev.talma.workflows;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorType;
@@ -9,10 +10,12 @@ import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.ParkedWork;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
 import dev.talma.workflow.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +29,17 @@ abstract class ActorCallsTestBase extends WorkflowTestBase {
   /// @param counts whether the actor gets a new state
   record Act(boolean counts) implements Event, Request<Event, Done> {}
 
-  record Ended(Outcome<String> outcome) implements Event {}
+  /// Holds up the next workflow that has decided to send its outcome, before its commit.
+  static final AtomicReference<Gate> BEFORE_OUTCOME = new AtomicReference<>();
+
+  record Ended(Outcome<String> outcome) implements Event {
+    Ended {
+      Gate gate = outcome.result().isPresent() ? BEFORE_OUTCOME.getAndSet(null) : null;
+      if (gate != null) {
+        assertDoesNotThrow(gate::pass);
+      }
+    }
+  }
 
   final List<String> outcomes = new CopyOnWriteArrayList<>();
   private volatile Consumer<Context<Event>> handler = _ -> {};

@@ -20,6 +20,7 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
@@ -241,6 +242,42 @@ class KeptCallsTest extends WorkflowTestBase {
     job().retry();
     assertEquals("mailtext", mail.result(PATIENCE));
     assertEquals("delivered", replay());
+  }
+
+  @Test
+  @Tag("WF-51")
+  void resultOfAStepIsStoredBeforeARequestThatContainsIt() {
+    startWith(
+        flow -> {
+          step(flow, "quote");
+          return wallet(flow).askOnce("fee", new Debit(SLOW));
+        });
+    gate.awaitArrivals(1);
+    crash();
+    gate.open();
+    advanceUntil("the fee is paid", () -> job().status().phase() == Phase.WAITING);
+    assertEquals(List.of("quote"), effects.stream().filter("quote"::equals).toList());
+  }
+
+  @Test
+  @Tag("WF-51")
+  void failureThatEscapesAfterACancellationMakesTheWorkflowStuck() {
+    startWith(
+        flow -> {
+          try {
+            return flow.receive(Approved.class);
+          } catch (WorkflowCancelledException cancelled) {
+            signal(flow, "1");
+            throw cancelled;
+          }
+        });
+    await(Phase.WAITING, "Approved");
+    job().cancel();
+    await(Phase.STUCK, "NotDeliveredException");
+    var mail = mails.on(system(), receiver).start("hello");
+    job().retry();
+    assertEquals("mailtext", mail.result(PATIENCE));
+    await(Phase.CANCELLED, "");
   }
 
   @Test

@@ -9,10 +9,12 @@ import dev.talma.Context;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -54,6 +56,24 @@ class LivesTest extends ActorCallsTestBase {
     assertEquals(List.of(), outcomes);
     assertEquals(List.of(), system().names(riders, "", 9));
     assertNothingParked();
+  }
+
+  @Test
+  @Tag("WF-44")
+  void outcomeWhoseCommitFollowsTheErasureDoesNotStoreTheActorAgain() {
+    inActor(this::ride);
+    awaitDelivery();
+    Gate gate = Gate.closed("the outcome", PATIENCE);
+    BEFORE_OUTCOME.set(gate);
+    var end = CompletableFuture.runAsync(() -> job().deliver("end", new Note("arrived")));
+    gate.awaitArrivals(1);
+    assertTrue(system().erase(riders, "ada"));
+    gate.open();
+    end.join();
+    assertEquals("arrived", job().result(LONG));
+    awaitDelivery("1");
+    assertEquals(List.of(), outcomes);
+    assertEquals(List.of(), system().names(riders, "", 9));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.AskException;
 import dev.talma.Context;
 import dev.talma.Handler;
@@ -13,6 +14,7 @@ import dev.talma.ReplyTo;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.data.Purses.Add;
 import dev.talma.durable.data.Purses.Style;
+import dev.talma.observation.ActorSnapshot;
 import dev.talma.routing.Router;
 import dev.talma.routing.Routing;
 import dev.talma.testkit.Await;
@@ -144,16 +146,24 @@ class PassedOnRequestsTest extends DataTestBase {
     var finish = new CountDownLatch(1);
     var worker = new CompletableFuture<ActorRef<Add>>();
     var owner = new CompletableFuture<ActorRef<Add>>();
+    var node = new CompletableFuture<ActorSystem>();
     pay(
         false,
         (job, ctx) -> {
           owner.complete(ctx.self());
+          node.complete(ctx.system());
           worker.complete(ctx.spawn(Actor.handler(() -> (_, _) -> finish.await())));
           ctx.forward(job, worker.join());
         });
     var end = owner.join().onExit();
     owner.join().stop();
-    Await.until("the owner waits for its child", PATIENCE, owner.join()::isEnding);
+    Await.until(
+        "the owner waits for its child",
+        PATIENCE,
+        () ->
+            node.join().snapshot().children().stream()
+                .flatMap(it -> it.children().stream())
+                .anyMatch(it -> it.state() == ActorSnapshot.State.STOPPING));
     finish.countDown();
     var _ = end.join();
     awaitBob();
@@ -171,6 +181,20 @@ class PassedOnRequestsTest extends DataTestBase {
     awaitBob();
     assertContains("can no longer come", awaitParked().error());
     assertEquals(1, jobs.get());
+  }
+
+  @Test
+  @Tag("DU-68")
+  void saveOfAnEqualStateDoesNotCountAsStoringTheRequest() {
+    pay(
+        false,
+        (job, ctx) -> {
+          var _ = ctx.deferReply(job);
+          ctx.save(ctx.saved(Integer.class).orElseThrow());
+        });
+    crash();
+    awaitBob();
+    assertContains("can no longer come", awaitParked().error());
   }
 
   @Test

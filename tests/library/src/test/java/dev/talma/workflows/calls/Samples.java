@@ -108,7 +108,8 @@ final class Samples {
     groups.register(new Ping(), node.spawn(idle));
     Stream.of(ActorOwner.class, ActorSystem.class, Cluster.class)
         .forEach(it -> objects.put(it, node));
-    Stream.<Class<?>>of(Registry.class, UniqueRegistry.class).forEach(it -> objects.put(it, registry));
+    Stream.<Class<?>>of(Registry.class, UniqueRegistry.class)
+        .forEach(it -> objects.put(it, registry));
     Stream.of(Object.class, Request.class).forEach(it -> objects.put(it, new Ping()));
     objects.put(DuplicateRegistry.class, groups);
     objects.put(RegistryLock.class, registry.lock("held"));

@@ -1,17 +1,24 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.Done;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.internal.durable.commit.UnitOfWork;
 import dev.talma.internal.durable.io.BlockingStoreReader;
+import dev.talma.internal.durable.io.StoredExceptionFormat;
+import dev.talma.internal.work.StoredMessageTransport;
 import dev.talma.jdbc.ActorLookups;
 import dev.talma.plumbing.Life;
+import dev.talma.remote.AskFailure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Knows the [Life] of a durable actor. A life gets its id only when the actor first asks for it, so
@@ -82,6 +89,36 @@ public final class LifeTracker {
   public boolean isErased(Life life) {
     return lookups.isPresent()
         && reader.read(_ -> lookups.get().erasures(life.actor())) > life.erasures();
+  }
+
+  /// {@return a transport that drops a message if the actor of a life was erased} An erasure deletes
+  /// the stored messages to its actor, but not one whose commit is still on its way.
+  public StoredMessageTransport unlessErased(Life life, StoredMessageTransport transport) {
+    if (lookups.isEmpty()) {
+      return transport;
+    }
+    return new StoredMessageTransport() {
+      @Override
+      public void send(Header header, Object message, boolean isCast, Consumer<Object> onAnswer) {
+        long count;
+        try {
+          count = reader.readInAnyThread(_ -> lookups.get().erasures(life.actor())).join();
+        } catch (CompletionException noAnswer) {
+          onAnswer.accept(new AskFailure.NotSent(actor, StoredExceptionFormat.text(noAnswer)));
+          return;
+        }
+        if (count > life.erasures()) {
+          onAnswer.accept(Done.DONE);
+        } else {
+          transport.send(header, message, isCast, onAnswer);
+        }
+      }
+
+      @Override
+      public void probe(MessageId id, Consumer<Object> onAnswer) {
+        transport.probe(id, onAnswer);
+      }
+    };
   }
 
   /// Whether an earlier unit of work has left a state in the store.

@@ -30,8 +30,26 @@ interface UnitOfWorkChangeSource {
     /// Whether the program has changed anything that is stored, in the parts that have ended so
     /// far.
     boolean hasEffects() {
-      return unit.state != null
-          || unit.journal != null
+      return unit.state != null || hasOtherEffects();
+    }
+
+    /// As [#hasEffects()], but a state that equals the stored one is no change.
+    boolean hasNews() {
+      return (unit.state != null && !unit.repeatsState) || hasOtherEffects();
+    }
+
+    /// Whether a handler has deferred or forwarded a stored request.
+    boolean passesOn() {
+      for (DurableWork work : own) {
+        if (work instanceof DurableWork.Message message && message.passedOn != null) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    private boolean hasOtherEffects() {
+      return unit.journal != null
           || unit.events != null
           || unit.rows != null
           || !unit.sent.isEmpty()

@@ -10,6 +10,7 @@ import dev.talma.jdbc.DirectReads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /// Reads the store for one actor, which blocks meanwhile. The exceptions are those of
@@ -58,6 +59,11 @@ public final class BlockingStoreReader {
 
   public <T> T read(Function<Store, T> call) {
     return committer.answerTo(writer.insist(id, call));
+  }
+
+  /// As [#read], but does not block, so any thread may call this.
+  public <T> CompletableFuture<T> readInAnyThread(Function<Store, T> call) {
+    return writer.insist(id, call);
   }
 
   /// {@return for each id of a message or request what the store has on it}
