@@ -369,6 +369,21 @@ tests:
               summary: "A wrong clock delays the reminders of a"
               runbook: docs/reference/problems.md#wrong_clock
       - {alertname: ClockIsWrong, eval_time: 28m}
+  - name: "TypeIsUnmovable: at once, and until the problem ends"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="unmovable",system="a"}'
+        values: '0 0 1x4 0x30'
+    alert_rule_test:
+      - {alertname: TypeIsUnmovable, eval_time: 1m}
+      - alertname: TypeIsUnmovable
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {kind: unmovable, system: a, severity: ticket}
+            exp_annotations:
+              summary: "A move would lose a monitor, a subscription or a timer in a"
+              runbook: docs/reference/problems.md#unmovable
+      - {alertname: TypeIsUnmovable, eval_time: 28m}
   - name: "ChildTypeIsUnknown: a blip, then a lasting problem"
     interval: 1m
     input_series:

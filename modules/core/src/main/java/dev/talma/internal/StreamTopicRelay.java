@@ -35,7 +35,10 @@ public final class StreamTopicRelay<M> implements Consumer<M> {
   }
 
   /// {@return what the child calls with each message for the actor of this context}
+  ///
+  /// @throws IllegalStateException if a move would end the subscription: see [HandoffRestoreCheck]
   public static <M> Consumer<M> to(Context<M> ctx) {
+    HandoffRestoreCheck.check(ActorThreadLookup.currentCell(), "a subscription");
     return ctx instanceof ActorContext<M> own
             && own.cell.blueprint.bound().filter(it -> it.overflow() == Overflow.BLOCK).isPresent()
         ? new StreamTopicRelay<>(own.cell)

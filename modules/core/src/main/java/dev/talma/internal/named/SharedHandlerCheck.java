@@ -4,7 +4,7 @@ import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.ActorRuntime;
-import dev.talma.internal.HandoffRefusal;
+import dev.talma.internal.Refusals;
 import java.lang.constant.Constable;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
@@ -122,7 +122,7 @@ public final class SharedHandlerCheck {
     List<Integer> hashes = watch.hashes;
     for (int i = 0; i < hashes.size(); i++) {
       if (hash(fields.get(i), handler) != hashes.get(i)) {
-        throw HandoffRefusal.keepingSavedState(
+        throw Refusals.refuse(
             cell,
             "One object of %s is the handler of several actors, and its field %s has changed. So %s does not continue, because these actors would overwrite each other's state. Let the factory create a new handler each time"
                 .formatted(handler.getClass().getName(), fields.get(i).getName(), cell));

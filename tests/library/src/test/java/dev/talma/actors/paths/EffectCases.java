@@ -6,8 +6,6 @@ import static dev.talma.actors.paths.IntendedDifference.ENDS_AT_A_MOVE;
 import static dev.talma.actors.paths.IntendedDifference.NOT_STORED;
 import static dev.talma.actors.paths.IntendedDifference.RESTART_INSTEAD_OF_RESUME;
 import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
-import static dev.talma.actors.paths.KnownFault.TIMER_LOST_AT_A_MOVE;
-import static dev.talma.actors.paths.KnownFault.WATCH_LOST_AT_A_MOVE;
 import static dev.talma.actors.paths.PathCase.ROWS;
 import static dev.talma.actors.paths.PathCase.SOON;
 import static dev.talma.actors.paths.Word.ask;
@@ -219,8 +217,7 @@ final class EffectCases {
 
   private static EffectPair timerWithoutKey(String call, PathCase.Code code, String ticks) {
     return timer(call, code, ticks)
-        .both(it -> it.orRefused(ExecutionPath::canMove))
-        .lost(TIMER_LOST_AT_A_MOVE);
+        .both(it -> it.orRefused(ExecutionPath::canMove));
   }
 
   private static List<EffectPair> watches() {
@@ -243,7 +240,7 @@ final class EffectCases {
                 "[signal]")
             .both(it -> it.only(ExecutionPath::isOtp)),
         new EffectPair("ctx.unlink", actor -> actor.ctx.unlink(actor.peer()))
-            .both(it -> it.only(path -> !path.isMoved() && !path.is(TRIAL, RESTARTED)))
+            .both(it -> it.only(path -> !path.isMoved() && !path.is(TRIAL, RESTARTED)).orReported())
             .after(trapAndLink)
             .shownBy(client -> client.stopPeer().read(), "[]", "[Shutdown]"),
         new EffectPair(
@@ -254,8 +251,7 @@ final class EffectCases {
                 client -> client.act(cell -> cell.adapter.send("adapted")).read(),
                 "[adapted]",
                 "[]")
-            .lostAfterThrow(RESTART_INSTEAD_OF_RESUME)
-            .lost(WATCH_LOST_AT_A_MOVE),
+            .lostAfterThrow(RESTART_INSTEAD_OF_RESUME),
         new EffectPair(
                 "onExit",
                 actor -> {
@@ -270,8 +266,7 @@ final class EffectCases {
     return new EffectPair(call, code)
         .both(it -> it.only(path -> !path.is(RESTARTED)).orRefused(ExecutionPath::canMove))
         .shownBy(client -> client.stopPeer().read(), state, "[]")
-        .lostAfterThrow(RESTART_INSTEAD_OF_RESUME)
-        .lost(WATCH_LOST_AT_A_MOVE);
+        .lostAfterThrow(RESTART_INSTEAD_OF_RESUME);
   }
 
   private static List<EffectPair> children() {

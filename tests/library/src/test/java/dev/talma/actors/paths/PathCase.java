@@ -53,6 +53,7 @@ final class PathCase {
   Supervision supervision = Supervision.resume();
   boolean hasStoredData;
   Predicate<ExecutionPath> mayRefuse = _ -> false;
+  boolean mayBeReported;
   String observation = "";
   private Predicate<ExecutionPath> fits = _ -> true;
   private boolean hasEachKind;
@@ -142,6 +143,12 @@ final class PathCase {
   PathCase orRefused(Predicate<ExecutionPath> paths) {
     mayRefuse = paths;
     return this;
+  }
+
+  /// As [#orRefused] on the paths that can move, where Talma may also report the type as a problem.
+  PathCase orReported() {
+    mayBeReported = true;
+    return orRefused(ExecutionPath::canMove);
   }
 
   /// Says what the paths of a deviation see instead. If several apply, the last one counts.

@@ -113,12 +113,12 @@ final class PathSystems implements AutoCloseable {
     return types.get(typeNameOf(cell));
   }
 
-  /// A type costs more than many actors, so cells share their types. But a failed trial and the check
-  /// for a shared initial state concern a whole type, so a cell that expects them gets its own.
+  /// A type costs more than many actors, so cells share their types. But a failed trial, a report and the
+  /// check for a shared initial state concern a whole type, so a cell that expects them gets its own.
   private static String typeNameOf(PathCell cell) {
     ExecutionPath path = cell.path;
     if (cell.pathCase.mayRefuse.test(path)
-        && (path.is(ActorPlace.TRIAL) || (path.is(ActorPlace.DURABLE) && path.hasMutableState()))) {
+        && (cell.pathCase.mayBeReported || path.is(ActorPlace.TRIAL) || (path.is(ActorPlace.DURABLE) && path.hasMutableState()))) {
       return cell.id;
     }
     return path.style() + "-" + path.place() + (cell.pathCase.hasStoredData ? "-data" : "");
@@ -213,9 +213,22 @@ final class PathSystems implements AutoCloseable {
   public void close() {
     if (cluster != null) {
       cluster.nodes().forEach(cluster::crash);
-      cluster.close();
+      closeCluster();
     } else if (local != null) {
       local.close();
+    }
+  }
+
+  /// Fails if a node has reported an actor whose case expects no report.
+  private void closeCluster() {
+    try {
+      cluster.close();
+    } catch (IllegalStateException reports) {
+      List<PathCell> reported =
+          PathCell.ID.matcher(reports.getMessage()).results().map(it -> cellOf(it.group())).toList();
+      if (reported.isEmpty() || !reported.stream().allMatch(it -> it.pathCase.mayBeReported)) {
+        throw new AssertionError("Reported: " + reported, reports);
+      }
     }
   }
 }

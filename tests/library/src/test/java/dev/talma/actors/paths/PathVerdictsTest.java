@@ -1,10 +1,10 @@
 package dev.talma.actors.paths;
 
-import static dev.talma.actors.paths.ActorPlace.DURABLE;
+import static dev.talma.actors.paths.ActorPlace.MOVED_DURABLE;
 import static dev.talma.actors.paths.ActorStyle.SERVER;
 import static dev.talma.actors.paths.ExecutionPath.Caller.THREAD;
 import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
-import static dev.talma.actors.paths.KnownFault.ANSWER_FROM_PLACEHOLDER;
+import static dev.talma.actors.paths.KnownFault.LOST_AFTER_A_REPORT;
 import static dev.talma.actors.paths.ValueKind.IMMUTABLE;
 import static dev.talma.actors.paths.Word.ask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Checks that [PathsTest] fails when it should.
 @ExtendWith(PathConverters.class)
 class PathVerdictsTest {
-  private static final ExecutionPath PATH = new ExecutionPath(SERVER, DURABLE, IMMUTABLE, THREAD);
+  private static final ExecutionPath PATH = new ExecutionPath(SERVER, MOVED_DURABLE, IMMUTABLE, THREAD);
 
   private static PathVerdicts run(PathCase pathCase) {
     return new PathVerdicts(List.of(new PathCell(pathCase, PATH, Set.of())));
@@ -40,8 +40,8 @@ class PathVerdictsTest {
     assertEquals(
         List.of(
             "\"an addition\" sees \"ok [a]\" instead of \"ok []\"",
-            "  on [SERVER/DURABLE/IMMUTABLE/THREAD]",
-            "  repeat it with: ./talma test PathsTest -Dtalma.paths=an-addition:SERVER/DURABLE/IMMUTABLE/THREAD"),
+            "  on [SERVER/MOVED_DURABLE/IMMUTABLE/THREAD]",
+            "  repeat it with: ./talma test PathsTest -Dtalma.paths=an-addition:SERVER/MOVED_DURABLE/IMMUTABLE/THREAD"),
         run(addition().sees("ok []")).report().lines().toList());
   }
 
@@ -53,13 +53,13 @@ class PathVerdictsTest {
   @Test
   void knownFaultThatIsFixedFails() {
     expectFailure(
-        "remove that known fault", addition().sees("ok [a]").but(ANSWER_FROM_PLACEHOLDER, "ok []"));
+        "remove that known fault", addition().sees("ok [a]").but(LOST_AFTER_A_REPORT, "ok []"));
   }
 
   @Test
   void knownFaultHidesNoOtherResult() {
     expectFailure(
-        "sees \"ok [a]\"", addition().sees("ok [b]").but(ANSWER_FROM_PLACEHOLDER, "ok []"));
+        "sees \"ok [a]\"", addition().sees("ok [b]").but(LOST_AFTER_A_REPORT, "ok []"));
   }
 
   /// @param before runs before the step is refused on the durable path

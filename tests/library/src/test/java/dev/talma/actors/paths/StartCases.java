@@ -3,8 +3,6 @@ package dev.talma.actors.paths;
 import static dev.talma.actors.paths.ActorStyle.LOOP;
 import static dev.talma.actors.paths.ActorStyle.MACHINE;
 import static dev.talma.actors.paths.IntendedDifference.STORED_STATE;
-import static dev.talma.actors.paths.KnownFault.ANSWER_FROM_PLACEHOLDER;
-import static dev.talma.actors.paths.KnownFault.FAILED_FIRST_EVENT_DROPS_STATE;
 import static dev.talma.actors.paths.PathCase.thenThrows;
 import static dev.talma.actors.paths.Word.ask;
 
@@ -80,8 +78,25 @@ final class StartCases {
                   actor.addOnce("loaded");
                 })
             .client(client -> client.wake().waitAMinute().read())
-            .sees("[loaded]")
-            .but(ANSWER_FROM_PLACEHOLDER, "[]"),
+            .sees("[loaded]"),
+        new PathCase("the first event rejects")
+            .only(path -> path.isNamed() && path.isOtp())
+            .start(actor -> actor.next = "load")
+            .on(
+                "load",
+                actor -> {
+                  if (!actor.cell.hasFailed.getAndSet(true)) {
+                    throw new RejectionCases.Declined(1);
+                  }
+                  actor.addOnce("loaded");
+                })
+            .client(client -> client.wake().waitAMinute().read())
+            .sees("[loaded]"),
+        new PathCase("a message reads the saved state")
+            .only(path -> !path.is(MACHINE))
+            .on("saved", actor -> actor.reply = actor.ctx.saved(Bag.class).orElseThrow())
+            .client(client -> client.ask("a").ask("b").ask("saved"))
+            .sees("ok ok [a, b]"),
         new PathCase("the first event of a later start throws")
             .supervised(Restart.always())
             .start(actor -> actor.next = "load")
@@ -93,8 +108,7 @@ final class StartCases {
                   }
                 })
             .client(client -> client.ask("a").wake().read())
-            .sees("ok [a]")
-            .but(FAILED_FIRST_EVENT_DROPS_STATE, "ok []"));
+            .sees("ok [a]"));
   }
 
   /// The actor moves again while it waits for its restart.

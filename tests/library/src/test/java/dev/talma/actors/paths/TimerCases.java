@@ -1,5 +1,7 @@
 package dev.talma.actors.paths;
 
+import static dev.talma.actors.paths.Word.ask;
+import static dev.talma.actors.paths.KnownFault.LOST_AFTER_A_REPORT;
 import static dev.talma.actors.paths.ActorPlace.MOVED_DURABLE;
 import static dev.talma.actors.paths.ActorPlace.RESTARTED;
 import static dev.talma.actors.paths.ActorStyle.MACHINE;
@@ -7,10 +9,6 @@ import static dev.talma.actors.paths.IntendedDifference.NEW_START;
 import static dev.talma.actors.paths.IntendedDifference.NOT_STORED;
 import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
 import static dev.talma.actors.paths.IntendedDifference.STORED_TIMEOUT;
-import static dev.talma.actors.paths.KnownFault.CANCELLED_IDLE_TIMEOUT_RETURNS;
-import static dev.talma.actors.paths.KnownFault.CANCELLED_TIMEOUT_RETURNS;
-import static dev.talma.actors.paths.KnownFault.REJECTION_SPLITS_A_MESSAGE;
-import static dev.talma.actors.paths.KnownFault.TIMER_LOST_AT_A_MOVE;
 import static dev.talma.actors.paths.PathCase.LATER;
 import static dev.talma.actors.paths.PathCase.SOON;
 import static dev.talma.actors.paths.PathCase.thenThrows;
@@ -41,8 +39,7 @@ final class TimerCases {
             .on("pay", actor -> actor.cancelDeadline("expired"))
             .client(client -> client.ask("pay").read().waitAMinute().read())
             .sees("ok [] []")
-            .but(NEW_START, path -> !path.is(MACHINE), "ok [] [expired]")
-            .but(CANCELLED_TIMEOUT_RETURNS, "ok [] [expired]"),
+            .but(NEW_START, path -> !path.is(MACHINE), "ok [] [expired]"),
         new PathCase("a timer without a key follows a change")
             .on(
                 "hold",
@@ -53,10 +50,8 @@ final class TimerCases {
             .client(client -> client.ask("hold").waitAMinute().read())
             .sees("ok [held, free]")
             .orRefused(ExecutionPath::canMove)
-            .but(NOT_STORED, "ok [held]")
-            .but(TIMER_LOST_AT_A_MOVE, "ok [held]"),
+            .but(NOT_STORED, "ok [held]"),
         new PathCase("a timer without a key follows the reply")
-            .only(path -> !path.isDurable())
             .on(
                 "hold",
                 actor -> {
@@ -66,8 +61,39 @@ final class TimerCases {
                 })
             .client(client -> client.ask("hold").waitAMinute().read())
             .sees("ok [held, free]")
+            .orReported()
+            .but(NOT_STORED, "ok [held]")
+            .but(LOST_AFTER_A_REPORT, path -> !path.isDurable(), "ok [held]"),
+        new PathCase("a timer without a key follows an ask")
+            .on(
+                "hold",
+                actor -> {
+                  actor.peer().ask(ask("debit"));
+                  actor.add("held");
+                  actor.ctx.schedule(tell("free"), SOON);
+                })
+            .client(client -> client.ask("hold").waitAMinute().read())
+            .sees("ok [held, free] peer:debit")
+            .orReported()
+            .but(NOT_STORED, "ok [held] peer:debit")
+            .but(LOST_AFTER_A_REPORT, "ok [held] peer:debit"),
+        new PathCase("a handler catches the exceptions of a timer without a key")
+            .on("hold", TimerCases::holdDespiteExceptions)
+            .client(client -> client.ask("a").ask("hold").waitAMinute().read())
+            .sees("ok ok [a, held, free] peer:held")
             .orRefused(ExecutionPath::canMove)
-            .but(REJECTION_SPLITS_A_MESSAGE, "ok []"),
+            .but(NOT_STORED, "ok ok [a, held] peer:held"),
+        new PathCase("a poll of the start sets its next timer")
+            .only(path -> !path.startsAgain())
+            .start(actor -> actor.ctx.schedule(tell("poll"), SOON))
+            .on(
+                "poll",
+                actor -> {
+                  actor.add("poll");
+                  actor.ctx.schedule(tell("poll"), SOON.multipliedBy(4));
+                })
+            .client(client -> client.read().waitAMinute().waitAMinute().read())
+            .sees("[] [poll, poll]"),
         new PathCase("a later deadline replaces an earlier one")
             .on("hold", actor -> actor.setDeadline("free", SOON))
             .on("extend", actor -> actor.setDeadline("free", LATER))
@@ -102,16 +128,25 @@ final class TimerCases {
             .sees("ok [idle]")
             .but(NOT_STORED, "ok []"),
         new PathCase("a message cancels the idle timeout of the start")
-            .only(path -> path.isOtp() && !path.is(MOVED_DURABLE))
+            .only(ExecutionPath::isOtp)
             .start(actor -> actor.idleTimeout = SOON)
             .client(client -> client.ask("a").waitAMinute().read())
-            .sees("ok [a]")
-            .but(CANCELLED_IDLE_TIMEOUT_RETURNS, "ok [a, idle]"),
+            .sees("ok [a]"),
         new PathCase("a reminder comes")
             .on("hold", actor -> actor.ctx.remind("key", SOON, tell("free")))
             .client(client -> client.ask("hold").waitAMinute().read())
             .sees("ok [free]")
             .orRefused(path -> !path.isDurable()));
+  }
+
+  private static void holdDespiteExceptions(Invocation actor) {
+    try {
+      actor.ctx.schedule(tell("free"), SOON);
+    } catch (IllegalStateException _) {
+      // as a fallback that only logs
+    }
+    actor.add("held");
+    actor.peer().send(tell("held"));
   }
 
   private static void startTimer(Invocation actor) {

@@ -1,5 +1,11 @@
 package dev.talma.cluster.moves;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Optional;
+import dev.talma.durable.ActorId;
+import dev.talma.Supervision;
+import dev.talma.ExitReason;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -168,6 +174,81 @@ class FirstEventsTest {
         left = actor.ask(new Sell());
       }
       assertEquals(List.of(99, 2), List.of(left, loads.get()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  @Tag("GS-32")
+  void serverThatResumesWaitsForItsLoadAndStoresNoPlaceholder(boolean isDurable, boolean hasHook) {
+    var loads = new AtomicInteger();
+    class Flaky extends Stock {
+      @Override
+      protected InitResult<Integer> init() {
+        if (hasHook) {
+          ctx().onRestore(Integer.class, (Integer stock) -> stock);
+        }
+        return super.init();
+      }
+
+      @Override
+      protected CastResult<Integer> handleContinue(Shop load, Integer stock) {
+        if (loads.incrementAndGet() < 3) {
+          throw new IllegalStateException("the warehouse is down");
+        }
+        return noReply(100);
+      }
+
+      @Override
+      protected void terminate(ExitReason reason, Integer stock) {
+        ctx().save(stock);
+      }
+    }
+    var inMemory =
+        ActorType.of(
+                "flaky",
+                Shop.class,
+                () -> GenServer.<Shop>actor(Flaky::new).supervised(Supervision.resume()))
+            .withState(Integer.class);
+    var store = new MemoryStore();
+    try (var system =
+        TestSystem.create(
+            "shop",
+            s -> s.toleratingCrashes().withVirtualTime().withSystem(it -> it.withStore(store)))) {
+      var actor = system.actor(isDurable ? inMemory.durable() : inMemory, "1");
+      var sale = actor.askAsync(new Sell(), Duration.ofHours(1));
+      system.settle();
+      assertEquals(List.of(1, false), List.of(loads.get(), sale.isDone()));
+      assertEquals(Optional.empty(), store.state(new ActorId("flaky", "1")));
+
+      system.advanceThrough(Duration.ofMinutes(1));
+      assertEquals(List.of(99, 3), List.of(sale.join(), loads.get()));
+    }
+  }
+
+  @Test
+  @Tag("C-73")
+  void timeoutOfInitThatCannotMoveFailsTheStart() {
+    record Unsendable() {}
+    class Waiting extends GenStateMachine<Shop, String, Integer> {
+      @Override
+      protected MachineInit<String, Integer> init() {
+        return ok("open", 0, stateTimeout(Duration.ofHours(1), new Unsendable()));
+      }
+
+      @Override
+      protected Transition<String, Integer> handleEvent(
+          Event<Shop> event, String phase, Integer stock) {
+        return keepStateAndData();
+      }
+    }
+    var type =
+        ActorType.of("waiting", Shop.class, () -> GenServer.<Shop>actor(Waiting::new))
+            .withGenericState(StateAndData.class, String.class, Integer.class);
+    try (var system = TestSystem.create("shop", s -> s.toleratingCrashes())) {
+      var actor = system.actor(TestActors.moving(type), "1");
+      var failure = assertThrows(AskException.class, () -> actor.ask(new Sell()));
+      assertTrue(failure.getMessage().contains("and lose a timeout"), failure::getMessage);
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.talma.cluster.moves;
 
+import dev.talma.testkit.TestSystem;
+import dev.talma.testkit.TestActors;
+import dev.talma.observation.Problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -108,8 +111,12 @@ class RejectedTimersTest {
     }
 
     @Override
+    protected CastResult<Integer> handleInfo(Cart price, Integer items) {
+      return handleContinue(price, items);
+    }
+
+    @Override
     protected CallResult<Integer> handleCall(Request<Cart, ?> add, Integer items) {
-      ctx().schedule(new Price(), HOUR);
       return reply((Add) add, -1, -1);
     }
   }
@@ -142,6 +149,9 @@ class RejectedTimersTest {
                     types.add(
                         type(style + "-" + name, () -> code.get().supervised(it))
                             .withState(Integer.class))));
+    styles.forEach(
+        (style, code) ->
+            types.add(type(style + "-durable", code).withState(Integer.class).durable()));
     try (var cluster = new Deploys(1, types)) {
       for (var type : types) {
         ActorRef<Cart> cart = cluster.caller().actor(type, "1");
@@ -178,17 +188,17 @@ class RejectedTimersTest {
 
   @Test
   @Tag("C-74")
-  void timerIsAllowedIfTheStartSchedulesItsClassOrNoStateMovesInMemory() {
-    Actor<Cart> polling =
+  void timerIsAllowedWithOnRestoreInAPollOfTheStartAndWithoutAState() {
+    Actor<Cart> restoring =
         (mailbox, ctx) -> {
-          ctx.schedule(new Price(), HOUR);
+          ctx.onRestore(Integer.class, (Integer items) -> items);
           loop().run(mailbox, ctx);
         };
     List<ActorType<Cart>> types =
         List.of(
-            type("polling", () -> polling).withState(Integer.class),
+            type("restoring", () -> restoring).withState(Integer.class),
             type("server", () -> GenServer.actor(Polling::new)).withState(Integer.class),
-            type("durable", this::loop).withState(Integer.class).durable(),
+            type("durable", () -> restoring).withState(Integer.class).durable(),
             type("plain", this::loop),
             type("empty", this::loop).withConstantInitialState());
     try (var cluster = new Deploys(1, types)) {
@@ -196,6 +206,8 @@ class RejectedTimersTest {
         assertEquals(-1, cluster.caller().actor(type, "1").ask(new Add(-1)), type::name);
       }
       assertEquals(-1, cluster.caller().spawn(loop()).ask(new Add(-1)));
+      cluster.time.advance(HOUR);
+      assertEquals(-1, cluster.caller().actor(types.get(1), "1").ask(new Add(-1)));
     }
   }
 
@@ -206,7 +218,7 @@ class RejectedTimersTest {
 
   @Test
   @Tag("C-74")
-  void keyThatCannotMoveAndAnotherConstantOfAnEnumAreRejected() {
+  void keyThatCannotMoveAndAConstantThatTheStartSchedulesAreRejected() {
     Supplier<Actor<Cart>> code =
         () ->
             Actor.<Cart, Integer>stateful(
@@ -218,9 +230,8 @@ class RejectedTimersTest {
                 (items, message, ctx) -> {
                   Add add = (Add) message;
                   switch (add.items()) {
-                    case 1 -> ctx.schedule(Cue.REFRESH, HOUR);
                     case 2 -> ctx.timers().start(List.of("seat", 7), Cue.RELEASE, HOUR);
-                    case 3 -> ctx.schedule(Cue.RELEASE, HOUR);
+                    case 3 -> ctx.schedule(Cue.REFRESH, HOUR);
                     default -> ctx.timers().start(new Object(), Cue.RELEASE, HOUR);
                   }
                   ctx.reply(add, add.items());
@@ -229,12 +240,51 @@ class RejectedTimersTest {
     ActorType<Cart> type = type("seat", code).withState(Integer.class);
     try (var cluster = new Deploys(1, List.of(type))) {
       ActorRef<Cart> seat = cluster.caller().actor(type, "1");
-      assertEquals(1, seat.ask(new Add(1)));
       assertEquals(2, seat.ask(new Add(2)));
       String constant = assertThrows(AskException.class, () -> seat.ask(new Add(3))).getMessage();
       assertTrue(constant.contains("a timer without a key"), constant);
       String key = assertThrows(AskException.class, () -> seat.ask(new Add(4))).getMessage();
       assertTrue(key.contains("whose key is a java.lang.Object"), key);
     }
+  }
+
+  private static ActorType<Cart> confirmingFirst() {
+    return ActorType.stateful(
+        "seat",
+        Cart.class,
+        Integer.class,
+        () -> 0,
+        (held, message, ctx) -> {
+          ctx.reply((Add) message, held);
+          ctx.schedule(new Expire(), HOUR);
+          return held + 1;
+        });
+  }
+
+  @Test
+  @Tag("C-74")
+  void callAfterAReplySucceedsAndIsReportedUntilTheClusterCloses() {
+    ActorType<Cart> type = confirmingFirst();
+    var cluster = new Deploys(1, List.of(type));
+    ActorRef<Cart> seat = cluster.caller().actor(type, "1");
+    assertEquals(List.of(0, 1), List.of(seat.ask(new Add(1)), seat.ask(new Add(1))));
+
+    Problem problem = cluster.oldest().problems().now().getFirst();
+    assertEquals(List.of(Problem.Kind.UNMOVABLE, "seat"), List.of(problem.kind(), problem.subject()));
+    assertEquals(1, log.all("[problem unmovable]").size());
+    cluster.roll();
+    assertEquals(
+        problem.detail(), assertThrows(IllegalStateException.class, cluster::close).getMessage());
+  }
+
+  @Test
+  @Tag("C-74")
+  void callAfterAReplyFailsATestOfMovesAfterItsMessage() {
+    var system = TestSystem.create("shop");
+    assertEquals(0, system.actor(TestActors.moving(confirmingFirst()), "1").ask(new Add(1)));
+
+    system.settle();
+    String failure = assertThrows(AssertionError.class, system::close).getMessage();
+    assertTrue(failure.contains("a timer without a key"), failure);
   }
 }

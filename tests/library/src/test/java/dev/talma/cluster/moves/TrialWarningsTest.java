@@ -71,7 +71,7 @@ class TrialWarningsTest {
   void subscriptionOfAMessageIsALoss() {
     var actor = begin(_ -> {}, this::subscribe);
     var failure = assertThrows(TalmaException.class, () -> actor.ask(new Read()));
-    assertTrue(failure.toString().contains("would lose a subscription"), failure::toString);
+    assertTrue(failure.toString().contains("and lose a subscription"), failure::toString);
   }
 
   @ParameterizedTest

@@ -59,6 +59,7 @@ public final class MessageFrameCodec {
   private static final int GENERIC_STATE = 15;
   private static final int NAME_QUERY = 16;
   private static final int REUSED_ID = 17;
+  private static final int FULL = 18;
 
   private static final int HAS_SENDER = 1;
   private static final int HAS_ASK_ID = 2;
@@ -310,6 +311,10 @@ public final class MessageFrameCodec {
         target(out, target);
         out.u8(busy ? 1 : 0);
       }
+      case NodeMessage.Full(boolean isFull) -> {
+        out.u8(FULL);
+        out.u8(isFull ? 1 : 0);
+      }
       case NodeMessage.OfDetour(Detour detour) -> {
         out.u8(DETOUR);
         link.codec().write(detour, Detour.class, out, link.refCodec());
@@ -403,6 +408,7 @@ public final class MessageFrameCodec {
                   target(link, in),
                   (ExitReason) link.codec().read(in, ExitReason.class, link.refCodec())));
       case BUSY -> nodeMessage(new NodeMessage.Busy(target(link, in), in.u8() != 0));
+      case FULL -> nodeMessage(new NodeMessage.Full(in.u8() != 0));
       case ANSWER -> new Arrival.OfAnswer(in.varlong(), in);
       case REUSED_ID -> new Arrival.OfReusedId(in.varlong(), in.text(), in);
       case FAILURE ->

@@ -198,6 +198,7 @@ final class InboundFrameHandler {
       case NodeMessage.Unwatch(RemoteTarget.Single unnamed, _) ->
           exportedActors.end(unnamed, link.peer());
       case NodeMessage.Busy(RemoteTarget target, boolean busy) -> link.busy(target, busy);
+      case NodeMessage.Full(boolean isFull) -> router.onFull(link, isFull);
       case NodeMessage.Ended(RemoteTarget.Named named, ExitReason reason) ->
           router.watches().heard(named, link.peer(), reason);
       case NodeMessage.Ended(RemoteTarget.Single unnamed, ExitReason reason) ->

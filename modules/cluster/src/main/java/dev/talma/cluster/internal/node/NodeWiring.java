@@ -18,6 +18,7 @@ import dev.talma.cluster.internal.coordination.MembershipBackend;
 import dev.talma.cluster.internal.coordination.MemoryViewStore;
 import dev.talma.cluster.internal.coordination.NamedLeases;
 import dev.talma.cluster.internal.link.InboundFlowControl;
+import dev.talma.cluster.internal.link.MessageSizes;
 import dev.talma.cluster.internal.link.NodeLog;
 import dev.talma.cluster.internal.link.PeerLink;
 import dev.talma.cluster.internal.link.PeerLinks;
@@ -188,6 +189,7 @@ final class NodeWiring {
             dispatcher,
             links,
             driver,
+            new MessageSizes(schema, systemMessageTypes),
             settings.leaveTimeout());
     this.resolver =
         new NodeRefResolver(id, settings.clusterName(), gateway, exportedActors, router);

@@ -88,7 +88,7 @@ public final class FrameSender {
         + " bytes for each node";
   }
 
-  Outbound outbound() {
+  public Outbound outbound() {
     return outbound;
   }
 }

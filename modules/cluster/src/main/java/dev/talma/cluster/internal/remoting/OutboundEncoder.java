@@ -377,6 +377,13 @@ public final class OutboundEncoder {
     return link.isPresent();
   }
 
+  /// Sends a [NodeMessage.Full] to a node, if that node knows it.
+  public void tellFull(PeerLink link, boolean isFull) {
+    if (link.channel().version() >= NodeMessage.Full.SINCE_VERSION) {
+      sendSurely(link, frame(link, new NodeMessage.Full(isFull)));
+    }
+  }
+
   private Session.Frame frame(PeerLink link, NodeMessage nodeMessage) {
     byte[] bytes = MessageFrameCodec.nodeMessage(link, nodeMessage);
     return switch (nodeMessage) {
@@ -391,6 +398,7 @@ public final class OutboundEncoder {
           NodeMessage.Watch _,
           NodeMessage.Unwatch _,
           NodeMessage.Busy _,
+          NodeMessage.Full _,
           NodeMessage.AskMoved _ ->
           new HousekeepingFrame(bytes);
     };

@@ -65,18 +65,7 @@ public final class SenderBackPressure {
       encoder.await(encoded);
       return true;
     }
-    long now = System.nanoTime();
-    if (end == 0) {
-      long nanos = outbound().patience().toNanos();
-      end =
-          now
-              + envelope
-                  .ask()
-                  .map(PendingReply::nanosLeft)
-                  .map(a -> Math.min(a, nanos))
-                  .orElse(nanos);
-    }
-    if (now - end <= 0 && isWorthIt()) {
+    if (patienceLeft() >= 0 && isWorthIt()) {
       Gateway.prepareToBlock();
       LockSupport.parkNanos(this, PAUSE_NANOS);
       requireNotInterrupted();
@@ -84,6 +73,46 @@ public final class SenderBackPressure {
     }
     giveUp(why);
     return false;
+  }
+
+  /// A wait for an event after which the sender tries again.
+  public interface Wait {
+    /// {@return false if the time is over first}
+    boolean await(long nanos) throws InterruptedException;
+  }
+
+  /// As [#pause], but waits for an event.
+  ///
+  /// @param isPatient whether the sender waits as long as it takes, unless it is an asker whose time is over
+  public boolean await(Wait wait, boolean isPatient, String why) {
+    long nanos =
+        isPatient
+            ? envelope.ask().map(PendingReply::nanosLeft).orElse(Long.MAX_VALUE)
+            : patienceLeft();
+    if (nanos > 0 && isWorthIt()) {
+      Gateway.prepareToBlock();
+      try {
+        if (wait.await(nanos)) {
+          end = isPatient ? 0 : end; // the patience for an ordinary full queue begins afterwards
+          return true;
+        }
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        requireNotInterrupted();
+      }
+    }
+    giveUp(why);
+    return false;
+  }
+
+  /// The first call begins the time for which the sender waits.
+  private long patienceLeft() {
+    long now = System.nanoTime();
+    if (end == 0) {
+      long nanos = outbound().patience().toNanos();
+      end = now + envelope.ask().map(it -> Math.min(it.nanosLeft(), nanos)).orElse(nanos);
+    }
+    return end - now;
   }
 
   /// Called after a wait.
@@ -97,7 +126,7 @@ public final class SenderBackPressure {
   }
 
   private void giveUp(String why) {
-    if (OutboundEncoder.isAbandoned(envelope)) {
+    if (envelope.ask().filter(it -> !it.isOpen() || it.nanosLeft() <= 0).isPresent()) {
       OutboundEncoder.abandoned(envelope, ref);
     } else if (outbound().whenFull() == Outbound.WhenFull.DROP || !FrameSender.mayWait()) {
       envelope.reportUndeliverable(ref, DeadLetter.Reason.OVERFLOW, new AskFailure.Full(ref));

@@ -7,6 +7,7 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.link.NodeLog;
 import dev.talma.cluster.internal.link.PeerLink;
 import dev.talma.cluster.internal.link.StartFailure;
+import dev.talma.cluster.internal.remoting.OutboundEncoder;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
@@ -19,6 +20,11 @@ public sealed interface ShardEnvelope {
 
   /// {@return whether this envelope starts the actor if the actor does not run}
   boolean starts();
+
+  /// {@return whether this is a request whose asker has stopped waiting}
+  default boolean isAbandoned() {
+    return false;
+  }
 
   /// Delivers this envelope to its actor, which runs on this node. A state is dropped, because the
   /// actor has started without it. {@return false if the actor has ended meanwhile}
@@ -45,8 +51,18 @@ public sealed interface ShardEnvelope {
   /// A message or a signal.
   ///
   /// @param source the node of the sender
-  record OfMessage(NamedRoute to, RoutableEnvelope envelope, NodeId source)
+  /// @param weight the bytes with which it counts for the [WaitingMessageLimit]; 0 if it does not count
+  record OfMessage(NamedRoute to, RoutableEnvelope envelope, NodeId source, int weight)
       implements ShardEnvelope {
+    public OfMessage(NamedRoute to, RoutableEnvelope envelope, NodeId source) {
+      this(to, envelope, source, 0);
+    }
+
+    @Override
+    public boolean isAbandoned() {
+      return OutboundEncoder.isAbandoned(envelope);
+    }
+
     @Override
     public boolean starts() {
       return starts(envelope.kind());

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The messages and signals for named actors that wait on this node for a way to their owner node.
@@ -79,6 +80,30 @@ final class UnroutedMessageBuffer {
               return queue;
             })
         != null;
+  }
+
+  void forEach(Consumer<? super ShardEnvelope.OfMessage> action) {
+    queues.values().forEach(queue -> queue.forEach(action));
+  }
+
+  /// Removes the requests whose askers have left. Only the thread of the driver calls this. {@return these
+  /// requests}
+  List<ShardEnvelope> removeAbandoned() {
+    List<ShardEnvelope> abandoned = new ArrayList<>();
+    for (RemoteTarget.Named target : queues.keySet()) {
+      long stamp = driver.readLock();
+      try {
+        queues.computeIfPresent(
+            target,
+            (_, queue) -> {
+              queue.removeIf(it -> it.isAbandoned() && abandoned.add(it));
+              return queue.isEmpty() ? null : queue;
+            });
+      } finally {
+        driver.unlockRead(stamp);
+      }
+    }
+    return abandoned;
   }
 
   // --- taking messages back
