@@ -83,7 +83,7 @@ public record DurableActorHost(ActorRuntime<?> cell) implements ActorHost {
   @Override
   public boolean hasWaiting(Predicate<DurableWork> matches) {
     return waiting(Integer.MAX_VALUE).stream().anyMatch(matches)
-        || cell.inbox.has(it -> it.work() instanceof DurableWork work && matches.test(work));
+        || cell.inbox.has(it -> Optional.ofNullable(it.work()).filter(matches).isPresent());
   }
 
   @Override

@@ -20,7 +20,6 @@ import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.lang.ref.WeakReference;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,7 +67,7 @@ class OutageBacklogTest {
   private PGSimpleDataSource source;
   private Nodes nodes;
 
-  private Cluster start(int count) throws SQLException {
+  private Cluster start(int count) throws Exception {
     Outbound limits =
         Outbound.defaults().withFrames(MAX_MESSAGES).withBytes(1_000_000).withPatience(MOMENT);
     source = TestPostgres.newDatabase("");
@@ -78,13 +77,13 @@ class OutageBacklogTest {
   }
 
   @AfterEach
-  void close() throws SQLException {
+  void close() throws Exception {
     gate.open();
     allowConnections(source, true);
     nodes.close();
   }
 
-  private void beginOutage(int count) throws SQLException {
+  private void beginOutage(int count) throws Exception {
     allowConnections(source, false);
     Await.until(
         "no node has a lease",
@@ -116,7 +115,7 @@ class OutageBacklogTest {
         .toList();
   }
 
-  private void assertOnlyTheseHaveALine(List<ActorRef<Writer>> all, int sent) throws SQLException {
+  private void assertOnlyTheseHaveALine(List<ActorRef<Writer>> all, int sent) throws Exception {
     allowConnections(source, true);
     for (int i = 0; i <= sent; i++) {
       ActorRef<Writer> writer = all.get(i);
@@ -127,7 +126,7 @@ class OutageBacklogTest {
 
   @ParameterizedTest
   @CsvSource({"1, 100", "100000, 10"})
-  void threadIsRefusedAtTheLimitOfAllNames(int length, int accepted) throws SQLException {
+  void threadIsRefusedAtTheLimitOfAllNames(int length, int accepted) throws Exception {
     List<ActorRef<Writer>> all = writersOn(start(1), 2 * MAX_MESSAGES);
     beginOutage(1);
 
@@ -137,7 +136,7 @@ class OutageBacklogTest {
   }
 
   @Test
-  void ownerNodeHoldsTheSendersOfAnotherNodeBack() throws SQLException {
+  void ownerNodeHoldsTheSendersOfAnotherNodeBack() throws Exception {
     start(2);
     List<ActorRef<Writer>> all = writersOn(nodes.get(1), 20 * MAX_MESSAGES);
     beginOutage(2);
@@ -149,7 +148,7 @@ class OutageBacklogTest {
   }
 
   @Test
-  void mailboxOfAnActorThatIsPausedInAMessageCounts() throws SQLException {
+  void mailboxOfAnActorThatIsPausedInAMessageCounts() throws Exception {
     ActorRef<Writer> writer = start(1).actor(writers, "main");
     writer.send(new Pause());
     gate.awaitArrivals(1);
@@ -165,7 +164,7 @@ class OutageBacklogTest {
   }
 
   @Test
-  void actorWaitsUntilTheOutageEnds() throws SQLException {
+  void actorWaitsUntilTheOutageEnds() throws Exception {
     Cluster node = start(1);
     ActorRef<Writer> writer = node.actor(writers, "main");
     var sent = new AtomicInteger();
@@ -193,7 +192,7 @@ class OutageBacklogTest {
   }
 
   @Test
-  void requestWhoseAskerHasLeftIsFreedAndMakesRoom() throws SQLException {
+  void requestWhoseAskerHasLeftIsFreedAndMakesRoom() throws Exception {
     Cluster node = start(1);
     List<ActorRef<Writer>> all = writersOn(node, 2 * MAX_MESSAGES);
     beginOutage(1);

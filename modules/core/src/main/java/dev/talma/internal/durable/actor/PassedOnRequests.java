@@ -152,13 +152,16 @@ public final class PassedOnRequests implements UnitOfWorkChangeSource {
 
   /// {@return why the work has failed; null if it has succeeded, or was only cut off}
   private static @Nullable Throwable failureIn(PassedOnRequest passed) {
-    return switch (passed.outcome()) {
+    if (!(passed.outcome() instanceof AskFailure failure)) {
+      return null;
+    }
+    return switch (failure) {
       case AskFailure.Failed(Throwable cause) -> cause;
       case AskFailure.Stopped(_, ExitReason.Crashed(Throwable cause)) -> cause;
       case AskFailure.NoProcess(_, ExitReason.Crashed(Throwable cause)) -> cause;
       case AskFailure.Full _, AskFailure.Refused _, AskFailure.NotUnderstood _ ->
-          ((AskFailure) passed.outcome()).exception(passed.request(), "its worker", Duration.ZERO);
-      case null, default -> null;
+          failure.exception(passed.request(), "its worker", Duration.ZERO);
+      default -> null;
     };
   }
 
