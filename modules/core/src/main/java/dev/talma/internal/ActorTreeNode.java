@@ -1,5 +1,7 @@
 package dev.talma.internal;
 
+import java.util.function.Predicate;
+import java.util.ArrayList;
 import dev.talma.Supervision;
 import dev.talma.admin.LogSubject;
 import dev.talma.internal.support.ActorNames;
@@ -99,6 +101,20 @@ public abstract sealed class ActorTreeNode<M> extends AbstractActorRef<M> permit
     if (!CHILDREN.compareAndSet(this, ChildrenContainer.CLOSED_AND_EMPTY, null)) {
       children().reopen();
     }
+  }
+
+  /// {@return the actors below this one, level by level} An actor that fails the test is left out with
+  /// all actors below it. There is no recursion, because the tree may be deeper than the stack.
+  final List<ActorRuntime<?>> descendants(Predicate<ActorRuntime<?>> test) {
+    List<ActorRuntime<?>> all = new ArrayList<>();
+    for (int i = -1; i < all.size(); i++) {
+      for (ActorCell<?> child : (i < 0 ? this : all.get(i)).childList()) {
+        if (child instanceof ActorRuntime<?> actor && test.test(actor)) {
+          all.add(actor);
+        }
+      }
+    }
+    return all;
   }
 
   public final List<ActorCell<?>> childList() {

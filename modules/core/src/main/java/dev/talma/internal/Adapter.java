@@ -156,7 +156,9 @@ public final class Adapter<T> extends HandlerCell<T> {
               + ", and both have different types of reply; let it make a request with the same type"
               + " of reply");
     }
-    return new AskEnvelope(made, from.sender, ask.pending);
+    var adapted = new AskEnvelope(made, from.sender, ask.pending);
+    adapted.isLate = ask.isLate;
+    return adapted;
   }
 
   // --- envelopes
@@ -204,6 +206,11 @@ public final class Adapter<T> extends HandlerCell<T> {
     @Override
     public boolean isCounted() {
       return origin.isCounted();
+    }
+
+    @Override
+    final boolean isAccepted() {
+      return origin.isAccepted();
     }
 
     @Override
@@ -268,6 +275,7 @@ public final class Adapter<T> extends HandlerCell<T> {
 
     AdaptedRequest(AskEnvelope origin, Adapter<?> adapter) {
       super(origin.message, origin.sender, origin.pending);
+      this.isLate = origin.isLate;
       this.adapter = adapter;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A request with its pending ask. The actor that takes the request must reply, defer the reply,
 /// forward the request, or release the ask with an [AskFailure]. So each ask gets an outcome.
-public class AskEnvelope extends Envelope {
+public class AskEnvelope extends MarkableEnvelope {
   private static final VarHandle DUTY;
 
   static {
@@ -45,6 +45,7 @@ public class AskEnvelope extends Envelope {
   AskEnvelope(Object message, @Nullable ActorRef<?> sender, PendingAsk pending) {
     super(message, sender);
     this.pending = pending;
+    this.isLate = pending.system.shutdown.work.createsLate();
   }
 
   /// A request to the behaviour that the actor is built on, see [dev.talma.plumbing.SystemMessage].

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.support.Nanos;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.observe.RuntimeLog;
@@ -20,19 +21,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: any thread.
 public final class DurableTypeServices {
-  /// The value of [SystemSettings#shutdownTimeout()] until the program sets one. Its identity tells
-  /// it from an equal timeout that the program has set.
-  public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
-
-  /// The least time that a drain leaves to the actors. They store where their work has stopped.
-  private static final Duration LAST_COMMITS = Duration.ofSeconds(2);
+  /// The longest drain of a killed system, in which no step can deliver its outcome any more.
+  private static final Duration AFTER_KILL = Duration.ofSeconds(2);
 
   private final LocalSystem system;
   private final Map<String, Companion> byType = new ConcurrentHashMap<>();
 
-  /// Completes with the time that the drain has taken; null before the shutdown.
+  /// Completes when no work runs; null before the shutdown.
   @GuardedBy("this")
-  private @Nullable CompletableFuture<Duration> drain;
+  private @Nullable CompletableFuture<Void> drain;
 
   DurableTypeServices(LocalSystem system) {
     this.system = system;
@@ -68,67 +65,44 @@ public final class DurableTypeServices {
   }
 
   private Companion checked(String type, Companion companion) {
-    if (timeoutOf(companion).compareTo(companion.stopTimeout()) < 0) {
-      RuntimeLog.logStopTimeoutCut(type, companion.stopTimeout(), timeoutOf(companion));
+    Duration timeout = system.settings().shutdownTimeout();
+    if (system.shutdown.deadline.isSet && timeout.compareTo(companion.stopTimeout()) < 0) {
+      RuntimeLog.logStopTimeoutCut(type, companion.stopTimeout(), timeout);
     }
     return companion;
   }
 
-  @SuppressWarnings("ReferenceEquality") // see the constant
-  boolean isTimeoutSet() {
-    return system.settings().shutdownTimeout() != DEFAULT_SHUTDOWN_TIMEOUT;
-  }
-
   private Duration timeoutOf(Companion companion) {
-    Duration own = companion.stopTimeout();
-    if (system.root().isKilled()) {
-      return shorter(own, LAST_COMMITS); // no step can deliver its outcome any more
-    }
-    return isTimeoutSet() ? shorter(own, system.settings().shutdownTimeout()) : own;
+    long nanos = system.shutdown.deadline.forSteps(Nanos.of(companion.stopTimeout()));
+    return Duration.ofNanos(system.root().isKilled() ? Math.min(nanos, Nanos.of(AFTER_KILL)) : nanos);
   }
 
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) <= 0 ? one : other;
-  }
-
-  /// Waits until the companions have finished their work, or the thread is interrupted. A second
-  /// call waits for the first one.
+  /// Waits until the companions have finished their work, or the thread is interrupted.
   ///
   /// @param beforeWait runs if the work has not finished at once
-  /// @return how long the system may then wait for its actors. A shutdown timeout that the program
-  ///   has set covers both waits
-  Duration drain(Runnable beforeWait) {
-    Duration timeout = system.settings().shutdownTimeout();
+  void drain(Runnable beforeWait) {
     if (byType.isEmpty() || Thread.currentThread().isInterrupted()) {
-      return timeout;
+      return;
     }
     try {
-      CompletableFuture<Duration> begun = begin();
+      CompletableFuture<Void> begun = begin();
       if (!begun.isDone()) {
         beforeWait.run();
       }
-      Duration rest = timeout.minus(begun.get());
-      if (isTimeoutSet()) {
-        return rest.compareTo(LAST_COMMITS) > 0 ? rest : shorter(timeout, LAST_COMMITS);
-      }
+      begun.get();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException _) {
       // the stop of the actors ends the work of a companion that has failed
     }
-    return timeout;
   }
 
-  private synchronized CompletableFuture<Duration> begin() {
-    if (drain == null) {
-      long begin = System.nanoTime();
-      CompletableFuture<?>[] all =
-          byType.values().stream()
-              .map(each -> each.drain(timeoutOf(each)))
-              .toArray(CompletableFuture<?>[]::new);
-      drain =
-          CompletableFuture.allOf(all).thenApply(_ -> Duration.ofNanos(System.nanoTime() - begin));
-    }
+  private synchronized CompletableFuture<Void> begin() {
+    drain =
+        CompletableFuture.allOf(
+            byType.values().stream()
+                .map(each -> each.drain(timeoutOf(each)))
+                .toArray(CompletableFuture<?>[]::new));
     return drain;
   }
 }

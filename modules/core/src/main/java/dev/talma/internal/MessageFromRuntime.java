@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A message that the runtime creates for a signal, a timer or an event. The counters ignore such a
 /// message, and a full mailbox accepts it.
-public class MessageFromRuntime extends Envelope {
+public class MessageFromRuntime extends MarkableEnvelope {
   private final Trace trace;
 
   public MessageFromRuntime(Object message, @Nullable ActorRef<?> sender, Trace trace) {

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.plumbing.ActorRole;
 import java.util.OptionalLong;
 import dev.talma.spi.PlainText;
 import java.util.HashMap;
@@ -85,7 +86,7 @@ final class RejectionRestart {
                 .map(it -> new Tie("a timer without a key", it.kind())),
             has.eventSubscriptions().map(it -> new Tie("a subscription", it)),
             cell.childList().stream()
-                .filter(ShutdownStreamFlush::isTopicSubscriber)
+                .filter(it -> it.blueprint.role() == ActorRole.TOPIC_SUBSCRIBER)
                 .map(it -> new Tie("a subscription", it.id)),
             has.adapterTypes().map(it -> new Tie("an adapter", List.of(it))),
             has.openAsks().stream()

@@ -21,18 +21,15 @@ final class ShutdownOvertime {
   /// The default stop timeout. With a longer one, the program says that an actor needs its time.
   private static final Duration USUAL_STOP_TIMEOUT = Duration.ofSeconds(5);
 
-  /// A stop timeout of this length means "no limit", which is the default of a supervisor.
-  private static final Duration UNLIMITED = Duration.ofDays(36_500);
-
   private ShutdownOvertime() {}
 
   /// Called by the thread that shuts the system down, when the shutdown timeout is over.
   static void give(LocalSystem system) throws InterruptedException {
-    ShutdownOrder order = system.plannedShutdown();
+    ShutdownOrder order = system.shutdown.order;
     if (order == null
         || !order.hasKilled
-        || system.companions.isTimeoutSet()
-        || hasActorThatNeedsItsTime(order.top)) {
+        || system.shutdown.deadline.isSet
+        || order.top.descendants(_ -> true).stream().anyMatch(ShutdownOvertime::needsItsTime)) {
       return;
     }
     long end = System.nanoTime() + NANOS;
@@ -54,7 +51,7 @@ final class ShutdownOvertime {
       for (ActorCell<?> child : owner.childList().reversed()) {
         if (child.hasOrder() || child.isEnding()) {
           owners.add(child);
-        } else if (!child.stopTimeout().isZero() && ShutdownStreamFlush.stage(child) < 0) {
+        } else if (!child.stopTimeout().isZero() && !child.blueprint.role().isStreamStage()) {
           waiting.add(child);
         }
       }
@@ -62,23 +59,12 @@ final class ShutdownOvertime {
     return waiting;
   }
 
-  private static boolean hasActorThatNeedsItsTime(ActorCell<?> top) {
-    Deque<ActorCell<?>> left = new ArrayDeque<>(top.childList());
-    for (ActorCell<?> actor = left.poll(); actor != null; actor = left.poll()) {
-      if (needsItsTime(actor)) {
-        return true;
-      }
-      left.addAll(actor.childList());
-    }
-    return false;
-  }
-
   /// A supervisor has no limit of its own, so only the stop timeouts of its children count. An actor
   /// without a limit that is stopping, and has not come to its children yet, is still working.
   private static boolean needsItsTime(ActorCell<?> actor) {
     Duration timeout = actor.stopTimeout();
     boolean leavesLimitToChildren =
-        timeout.compareTo(UNLIMITED) >= 0
+        timeout.compareTo(ShutdownDeadline.UNLIMITED) >= 0
             && actor.hasChildren()
             && (!actor.hasOrder() || actor.children().isClosed());
     return timeout.compareTo(USUAL_STOP_TIMEOUT) > 0

@@ -29,7 +29,7 @@
 /// | other nodes | [ClusterGateway] | `Cluster*`, `RemoteRef` |
 /// | handoffs: the moves of named actors | [Handoff] | `Handoff*` |
 /// | the system | [LocalSystem] | `LocalSystem`, `System*`, `ClassInitializer` |
-/// | shutdown | [ShutdownWaiter], [ShutdownOrder] | `Shutdown*` |
+/// | shutdown | [ShutdownSequence], [ShutdownDeadline] | `Shutdown*` |
 /// | metrics and traces | [Telemetry] | `Telemetry*` |
 /// | messages between nodes | [RuntimeProtocol] | `RuntimeProtocol`, `*Probe`, `CastDelivery`, `Delivery`, `InboxFilled`, `MovedTime*`, `RepeatableRequest`, `RetryParked`, `TopicMessages`, `WakeUp` |
 ///

@@ -39,7 +39,7 @@ public interface Companion {
   /// Lets the running work finish, and begins no other work. `close()` waits for that before it
   /// stops any actor. In a cluster, the actors move to other nodes meanwhile. The call must not block.
   ///
-  /// @param timeout the [#stopTimeout()], or a shorter [shutdown
+  /// @param timeout the [#stopTimeout()], or the part of a [shutdown
   ///   timeout][dev.talma.SystemSettings#withShutdownTimeout] that the program has set
   /// @return completes when no work runs; at the latest after the timeout
   CompletableFuture<?> drain(Duration timeout);

@@ -546,14 +546,8 @@ final class NodeWiring {
     views.updateReport(report -> report.withDrains(true));
   }
 
-  /// See [GracefulLeave#leave()].
-  void leave() {
-    new GracefulLeave(id, settings, this).leave();
-  }
-
-  /// See [GracefulLeave#moveStatesAway].
-  void moveStatesAway(BooleanSupplier isSettled) {
-    new GracefulLeave(id, settings, this).moveStatesAway(isSettled);
+  GracefulLeave gracefulLeave() {
+    return new GracefulLeave(id, settings, this);
   }
 
   String closedNow() {

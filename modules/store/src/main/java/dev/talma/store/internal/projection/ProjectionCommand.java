@@ -1,5 +1,6 @@
 package dev.talma.store.internal.projection;
 
+import dev.talma.plumbing.ActorRole;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.store.Projection;
@@ -7,6 +8,7 @@ import java.util.Optional;
 
 /// The messages of the actors of a [Projection]. They go to other nodes, so their names must stay.
 @KnownAs("dev.talma.store.ProjectionCommand")
+@ActorRole.Is(ActorRole.SERVICE)
 public sealed interface ProjectionCommand {
 
   // --- for the driver

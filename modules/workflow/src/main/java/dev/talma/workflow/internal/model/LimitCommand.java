@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.model;
 
+import dev.talma.plumbing.ActorRole;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
@@ -13,6 +14,7 @@ import java.util.Optional;
 /// The messages of a `LimitActor`. They are stored, and go to other nodes, so their names must
 /// stay.
 @KnownAs("dev.talma.workflow.LimitCommand")
+@ActorRole.Is(ActorRole.SERVICE)
 public sealed interface LimitCommand extends Pinned, InternalCommand {
   /// Stands for a step or a workflow that wants a permit.
   ///

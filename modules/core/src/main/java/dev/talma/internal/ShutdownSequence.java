@@ -1,0 +1,176 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.stored.SystemStorage;
+import dev.talma.internal.support.Nanos;
+import dev.talma.remote.Extension;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/// The phases of a shutdown, for `close()`, a node and the exit hook. `docs/reference/shutdown.md` has
+/// them as a table. A phase gets its time from the [ShutdownDeadline].
+///
+/// *Threading*: any thread. The first caller of [#close()] runs the phases.
+final class ShutdownSequence {
+  /// @param atExit what the exit hook does. It cancels nothing, because a hook of the program runs at
+  ///   the same time, and may still need the actors (CL-7)
+  private record Phase(Runnable atClose, Runnable atExit) {
+    Phase(Runnable atClose) {
+      this(atClose, () -> {});
+    }
+  }
+
+  private List<Phase> phases() {
+    return List.of(
+        new Phase(this::finishSteps),
+        new Phase(this::finishAcceptedWork, this::awaitWorkAtExit),
+        new Phase(this::finishJobs),
+        new Phase(this::moveActors, () -> system.extension().ifPresent(Extension::onJvmExit)),
+        new Phase(this::flushStreams),
+        new Phase(this::stopActors),
+        new Phase(this::closeStore));
+  }
+
+  private final LocalSystem system;
+  private final AtomicBoolean hasBegun = new AtomicBoolean();
+  private final Thread hook;
+  final ShutdownDeadline deadline;
+  final ShutdownAcceptedWork work;
+  final ShutdownLosses losses;
+  final ShutdownJobDrain jobs = new ShutdownJobDrain();
+  final ShutdownExitCallers exitCallers = new ShutdownExitCallers();
+
+  /// Whether the exit hook has begun.
+  volatile boolean isJvmExiting;
+
+  /// Null until `close()` has reached the streams. It stays null after a mere `terminate()`.
+  volatile @Nullable ShutdownOrder order;
+
+  ShutdownSequence(LocalSystem system) {
+    this.system = system;
+    this.deadline = new ShutdownDeadline(system.settings(), System::nanoTime);
+    this.work = new ShutdownAcceptedWork(system);
+    this.losses = new ShutdownLosses(system);
+    this.hook = new Thread(null, this::onJvmExit, "talma-exit", 0, false);
+  }
+
+  void close() {
+    exitCallers.watch(system.root());
+    if (hasBegun.getAndSet(true)) {
+      ShutdownWaiter.await(system.root(), Nanos.MAX);
+      closeStore();
+      return;
+    }
+    deadline.begin();
+    try {
+      phases().forEach(phase -> phase.atClose.run());
+    } catch (RuntimeException | Error failure) {
+      system.root().killHere(); // other callers wait for the end
+      throw failure;
+    }
+    losses.report();
+  }
+
+  private void onJvmExit() {
+    isJvmExiting = true;
+    exitCallers.watch(system.root());
+    phases().forEach(phase -> phase.atExit.run());
+  }
+
+  void setHook(boolean isWanted) {
+    try {
+      if (isWanted) {
+        Runtime.getRuntime().addShutdownHook(hook);
+      } else {
+        boolean _ = Runtime.getRuntime().removeShutdownHook(hook);
+      }
+    } catch (IllegalStateException _) {
+      // The JVM is exiting. A new system belongs to a hook, and a running hook ends with its system.
+    }
+  }
+
+  private void finishSteps() {
+    system.companions.drain(() -> system.extension().ifPresent(Extension::beginMoves));
+  }
+
+  private void finishAcceptedWork() {
+    if (!losses.isAllowed) {
+      work.begin(/* includesNamed= */ !movesWork(), /* marks= */ true);
+      new ShutdownWorkDrain(system, work, deadline).awaitAccepted(losses);
+    }
+  }
+
+  /// Marks nothing, because a later `close()` accepts the work that arrives until then.
+  private void awaitWorkAtExit() {
+    var ofHook = new ShutdownAcceptedWork(system);
+    ofHook.begin(/* includesNamed= */ true, /* marks= */ false);
+    var time = new ShutdownDeadline(system.settings(), System::nanoTime);
+    new ShutdownWorkDrain(system, ofHook, time).awaitOnePeriod(() -> !hasBegun.get());
+  }
+
+  private void finishJobs() {
+    if (!movesWork()) {
+      jobs.await(system, deadline.forJobs());
+    }
+  }
+
+  private boolean movesWork() {
+    return system.extension().filter(Extension::hasSuccessor).isPresent();
+  }
+
+  private void moveActors() {
+    if (system.extension().isPresent()) {
+      deadline.pauseDuring(system.extension().get()::leaveCluster);
+      losses.watch(ShutdownLosses.busyOf(system.top().descendants(ShutdownAcceptedWork::concerns)), false);
+      jobs.await(system, deadline.forJobs()); // those of actors that could not move
+    }
+  }
+
+  private void flushStreams() {
+    var planned = new ShutdownOrder(system.top(), deadline.left());
+    planned.streamFlush.flush(); // while named receivers can still start
+    planned.shutdownStartPolicy.isOpen = !system.isClosing();
+    order = planned;
+  }
+
+  private void stopActors() {
+    system.stopActors();
+    ShutdownOrder planned = order;
+    ShutdownWaiter.await(system.root(), planned == null ? deadline.left() : planned.left());
+  }
+
+  private void closeStore() {
+    system.endReports(); // the JVM may end before the root scope calls back
+    SystemStorage storage = system.storageIfAny();
+    if (storage != null) {
+      storage.awaitClosedOrGiveUp(deadline.forStore());
+    }
+  }
+
+  /// {@return the nanoseconds for which an owner waits for a child that it stops}
+  long timeFor(ActorCell<?> child) {
+    ShutdownOrder planned = order;
+    return deadline.stopTimeoutOf(child) + (planned == null ? 0 : planned.restarts.spent());
+  }
+
+  /// Stops the spawned actors in the usual order, while a node keeps waiting for its moves.
+  void stopSpawned() throws InterruptedException {
+    long end = System.nanoTime() + Nanos.of(system.settings().shutdownTimeout());
+    for (ActorCell<?> actor : system.top().childList().reversed()) {
+      if (!actor.isNamed && !actor.blueprint.role().isStreamStage()) {
+        long left = Math.max(0, end - System.nanoTime());
+        var time = Duration.ofNanos(actor.isScope() ? left : Math.min(left, timeFor(actor)));
+        actor.stopAtOnce(ExitReason.shutdown());
+        if (!actor.awaitTermination(time)) {
+          if (!actor.stopTimeout().isZero()) {
+            RuntimeLog.logKill(actor, time, actor.describeActivity());
+          }
+          actor.killHere();
+        }
+      }
+    }
+  }
+}
