@@ -15,9 +15,15 @@ public class MarkableEnvelope extends Envelope {
 
   /// Sends and asks are marked at their creation, because a commit may push them on another thread. The
   /// outcome of a `ctx.ask` or a `ctx.async` has the mark of that call. All others are marked now.
-  final void onPushInShutdown(ShutdownAcceptedWork work) {
+  final void onPushInShutdown(ActorCell<?> target) {
+    ShutdownAcceptedWork work = target.system.shutdown.work;
     if (this instanceof SignalEnvelope.WatchDown || this instanceof SignalEnvelope.AskEnded) {
-      work.hasCaused.compareAndSet(false, isAccepted());
+      if (isAccepted()) {
+        work.hasCaused.set(true);
+        if (this instanceof SignalEnvelope.WatchDown down) {
+          target.system.shutdown.losses.onDown(target, down);
+        }
+      }
     } else if (!(this instanceof AskEnvelope || this instanceof WithCause)) {
       isLate = work.createsLate();
     }

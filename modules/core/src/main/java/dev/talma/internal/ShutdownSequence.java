@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// The phases of a shutdown, for `close()`, a node and the exit hook. `docs/reference/shutdown.md` has
+/// The phases of a shutdown, for `close()`, a node and the exit hook. `docs/reference/deploys.md` has
 /// them as a table. A phase gets its time from the [ShutdownDeadline].
 ///
 /// *Threading*: any thread. The first caller of [#close()] runs the phases.
@@ -64,10 +64,11 @@ final class ShutdownSequence {
       closeStore();
       return;
     }
-    deadline.begin();
     try {
+      deadline.begin();
       phases().forEach(phase -> phase.atClose.run());
     } catch (RuntimeException | Error failure) {
+      hasBegun.set(false); // after a stack overflow, even the kill can fail
       system.root().killHere(); // other callers wait for the end
       throw failure;
     }
@@ -124,7 +125,9 @@ final class ShutdownSequence {
   private void moveActors() {
     if (system.extension().isPresent()) {
       deadline.pauseDuring(system.extension().get()::leaveCluster);
-      losses.watch(ShutdownLosses.busyOf(system.top().descendants(ShutdownAcceptedWork::concerns)), false);
+      if (!ShutdownLosses.busyOf(system.top().descendants(ShutdownAcceptedWork::concerns)).isEmpty()) {
+        losses.watch();
+      }
       jobs.await(system, deadline.forJobs()); // those of actors that could not move
     }
   }

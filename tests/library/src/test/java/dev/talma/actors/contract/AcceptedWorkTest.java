@@ -2,8 +2,10 @@ package dev.talma.actors.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.UnfinishedWorkException;
 import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -218,6 +220,7 @@ class AcceptedWorkTest {
                     }))
             .send("begin");
         Await.until("the work has begun", () -> release.getCount() == 0);
+        assertThrows(UnfinishedWorkException.class, system::close);
       }
       log.awaitLine(
           "WARN The system shop stops its actors, although 0 messages and 2 tasks are unfinished");
@@ -319,6 +322,7 @@ class AcceptedWorkTest {
                 seen.add("flushed");
               });
       system.spawn(Style.HANDLER.<String>of((_, _) -> forever())).send("hang");
+      assertThrows(UnfinishedWorkException.class, system::close);
     }
     assertEquals(List.of("flushed"), seen);
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.UnfinishedWorkException;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -129,7 +130,7 @@ class SystemCloseTest extends StyledContract {
     ActorSystem impatient = impatient(Duration.ofMillis(50));
     Gate gate = Gate.closed("stuck");
     ActorRef<Cue> stuck = stuck(impatient, gate);
-    impatient.close();
+    assertThrows(UnfinishedWorkException.class, impatient::close);
     assertTrue(impatient.isTerminated());
     assertFalse(stuck.isAlive());
     assertEquals(List.of(), journal.of("stuck cleans up"));

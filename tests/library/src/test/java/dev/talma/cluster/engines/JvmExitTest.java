@@ -3,6 +3,9 @@ package dev.talma.cluster.engines;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.CompletableFuture;
+import dev.talma.TaskResult;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
@@ -33,8 +36,11 @@ class JvmExitTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final int CARTS = 20;
 
-  /// A cart that gets this number begins work which never ends.
-  private static final int ENDLESS = 13;
+  /// A cart that gets this number begins work, which adds 100 items after [#RELEASE].
+  private static final int SLOW = 13;
+
+  private static final CountDownLatch RELEASE = new CountDownLatch(1);
+  private static final CompletableFuture<Boolean> SUCCEEDED = new CompletableFuture<>();
 
   record Add(int more) implements Request<Add, Integer> {}
 
@@ -45,14 +51,19 @@ class JvmExitTest {
           Integer.class,
           () -> 0,
           (sum, add, ctx) -> {
-            if (add.more() == ENDLESS) {
-              ctx.async(() -> new CountDownLatch(1).await(1, TimeUnit.DAYS), _ -> new Add(0));
+            if (add.more() == SLOW) {
+              ctx.async(
+                  () -> RELEASE.await(1, TimeUnit.DAYS),
+                  result -> {
+                    SUCCEEDED.complete(result instanceof TaskResult.Success);
+                    return new Add(100);
+                  });
             }
             ctx.reply(add, sum + add.more());
             return sum + add.more();
           });
 
-  private static Cluster join(String name, String url) {
+  private static Cluster join(String name, String url, Duration leaveTimeout) {
     var database = new PGSimpleDataSource();
     database.setUrl(url);
     database.setUser("postgres");
@@ -61,7 +72,7 @@ class JvmExitTest {
             c.withNode(name)
                 .withBind("127.0.0.1", 0)
                 .withTiming(Timing.wan())
-                .withPostgres(database)
+                .withLeaveTimeout(leaveTimeout).withPostgres(database)
                 .withTypes(CART));
   }
 
@@ -74,7 +85,7 @@ class JvmExitTest {
   /// Its hook asks all carts when they have left this node, and does not close the node.
   static final class Node {
     public static void main(String[] args) throws InterruptedException {
-      Cluster node = join("leaves", args[0]);
+      Cluster node = join("leaves", args[0], LONG);
       Runnable hook =
           () -> {
             Await.until(
@@ -88,6 +99,50 @@ class JvmExitTest {
       Runtime.getRuntime().addShutdownHook(new Thread(hook));
       IO.println(node.awaitMembers(2, LONG) ? "joined" : "alone");
       new CountDownLatch(1).await();
+    }
+  }
+
+  /// Its hook releases the work of a cart only when Talma's hook has ended.
+  static final class BusyNode {
+    private static boolean runsExitHook() {
+      return Thread.getAllStackTraces().keySet().stream().anyMatch(it -> it.getName().equals("talma-exit"));
+    }
+
+    public static void main(String[] args) throws InterruptedException {
+      Cluster node = join("leaves", args[0], Duration.ofSeconds(1));
+      assertTrue(node.awaitMembers(2, LONG));
+      ActorRef<Add> cart =
+          IntStream.range(0, 1_000)
+              .mapToObj(it -> "c" + it)
+              .filter(it -> node.owner(CART, it).filter(at -> at.id().equals(node.id())).isPresent())
+              .map(it -> node.actor(CART, it))
+              .findFirst()
+              .orElseThrow();
+      assertEquals(SLOW, cart.ask(new Add(SLOW), LONG));
+      Runnable hook =
+          () -> {
+            Await.until("Talma's hook runs", LONG, BusyNode::runsExitHook);
+            Await.until("Talma's hook has ended", LONG, () -> !runsExitHook());
+            int before = cart.ask(new Add(0), LONG);
+            RELEASE.countDown();
+            IO.println(before + " items, then " + SUCCEEDED.join() + " and " + cart.ask(new Add(0), LONG));
+          };
+      Runtime.getRuntime().addShutdownHook(new Thread(hook));
+      System.exit(0);
+    }
+  }
+
+  @Test
+  @Tag("CL-7")
+  void exitHookCancelsNoWorkAndTheBusyActorKeepsAnswering() throws Exception {
+    String url = TestPostgres.newDatabase("").getUrl();
+    try (Cluster _ = join("stays", url, LONG)) {
+      Process other = JavaProcess.start(BusyNode.class, ProcessBuilder.Redirect.DISCARD, url);
+      try (BufferedReader out = other.inputReader()) {
+        assertEquals("13 items, then true and 113", out.readLine());
+      } finally {
+        other.destroyForcibly();
+      }
     }
   }
 
@@ -127,14 +182,14 @@ class JvmExitTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {7, ENDLESS})
+  @Test
   @Tag("CL-7")
-  void statesMoveAtASigtermAndAHookOfTheProgramCanStillAsk(int items) throws Exception {
+  void statesMoveAtASigtermAndAHookOfTheProgramCanStillAsk() throws Exception {
+    int items = 7;
     PGSimpleDataSource source = TestPostgres.newDatabase("");
     String url = source.getUrl();
     Process other = JavaProcess.start(Node.class, ProcessBuilder.Redirect.DISCARD, url);
-    try (Cluster stays = join("stays", url);
+    try (Cluster stays = join("stays", url, LONG);
         BufferedReader out = other.inputReader()) {
       assertEquals("joined", out.readLine());
       assertTrue(stays.awaitMembers(2, LONG));

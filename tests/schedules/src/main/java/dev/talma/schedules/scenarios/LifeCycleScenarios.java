@@ -29,6 +29,8 @@ import static dev.talma.schedules.scenarios.Ending.KILL;
 import static dev.talma.schedules.scenarios.Ending.NONE;
 import static dev.talma.schedules.scenarios.Ending.STOP;
 
+import dev.talma.UnfinishedWorkException;
+import dev.talma.ActorSystem;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorScope;
@@ -290,11 +292,21 @@ public final class LifeCycleScenarios {
           await(() -> runs.get() >= 2);
         }
         case ESCALATION -> await(() -> runs.get() >= 2);
-        case SHUTDOWN -> race.system.close();
+        case SHUTDOWN -> closeAllowingLoss(race.system);
       }
       checkNoneAlive(children, "a child outlives its owner");
       settle();
       check(runs.get() <= 2, "one run has caused two restarts", runs);
+      closeAllowingLoss(race.system);
+    }
+  }
+
+  /// A timeout of a moment may end a child in its message.
+  private static void closeAllowingLoss(ActorSystem system) {
+    try {
+      system.close();
+    } catch (UnfinishedWorkException _) {
+      check(system.isTerminated(), "CL-8: close() has thrown before the end of the system");
     }
   }
 

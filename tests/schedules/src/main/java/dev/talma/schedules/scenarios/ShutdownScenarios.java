@@ -11,6 +11,7 @@ import static dev.talma.schedules.scenarios.Choices.choose;
 import static dev.talma.schedules.scenarios.Choices.jitter;
 import static dev.talma.schedules.scenarios.Choices.maybe;
 
+import java.util.concurrent.locks.LockSupport;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.otp.Task;
@@ -59,6 +60,40 @@ public final class ShutdownScenarios {
       jitter();
     }
     check(seen.size() == 2, "close() has cut accepted work", seen);
+  }
+
+  /// The first period is over at once, so the shutdown has to find the accepted messages between those of
+  /// a feed, while the actors take them. The last stage would stop first.
+  @Scenario(promises = "CL-6", seeds = 1_500)
+  public static void closeFindsAcceptedWorkBesideAFeed() throws Exception {
+    Queue<Num> seen = log();
+    Duration stop = Duration.ofNanos(choose(2, 50_000));
+    try (var race = new Race(s -> s.withStopTimeout(stop).withShutdownTimeout(Duration.ofSeconds(1)))) {
+      List<ActorRef<Msg>> last = new ArrayList<>();
+      Actors.Body forward =
+          (message, _) -> {
+            LockSupport.parkNanos(30_000);
+            if (message instanceof Num) {
+              last.getFirst().send(message);
+            }
+          };
+      ActorRef<Msg> first = race.system.spawn(actor(forward));
+      last.add(race.system.spawn(actor(recording(seen))));
+      race.fork(
+          () -> {
+            for (int i = 0; i < 6; i++) {
+              LockSupport.parkNanos(20_000);
+              first.send(new Note(i));
+            }
+          });
+      for (int n = 0; n < 3; n++) {
+        first.send(new Num(0, n));
+      }
+      jitter();
+      race.system.close();
+      race.join();
+    }
+    check(seen.size() == 3, "close() has missed accepted work", seen);
   }
 
   private static boolean passOn(Msg message, ActorRef<Msg> next) {
