@@ -1,7 +1,5 @@
 package dev.talma.internal;
 
-import java.util.function.Predicate;
-import java.util.ArrayList;
 import dev.talma.Supervision;
 import dev.talma.admin.LogSubject;
 import dev.talma.internal.support.ActorNames;
@@ -10,8 +8,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// An actor as a node of its system's tree: its name, its owner and its children.

@@ -1,10 +1,10 @@
 package dev.talma.internal;
 
-import dev.talma.internal.support.Nanos;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Nanos;
 import dev.talma.jdbc.Pinned;
 import dev.talma.plumbing.Companion;
 import java.time.Duration;
@@ -74,7 +74,8 @@ public final class DurableTypeServices {
 
   private Duration timeoutOf(Companion companion) {
     long nanos = system.shutdown.deadline.forSteps(Nanos.of(companion.stopTimeout()));
-    return Duration.ofNanos(system.root().isKilled() ? Math.min(nanos, Nanos.of(AFTER_KILL)) : nanos);
+    return Duration.ofNanos(
+        system.root().isKilled() ? Math.min(nanos, Nanos.of(AFTER_KILL)) : nanos);
   }
 
   /// Waits until the companions have finished their work, or the thread is interrupted.

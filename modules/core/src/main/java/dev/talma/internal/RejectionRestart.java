@@ -1,13 +1,12 @@
 package dev.talma.internal;
 
 import dev.talma.plumbing.ActorRole;
-import java.util.OptionalLong;
 import dev.talma.spi.PlainText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +53,12 @@ final class RejectionRestart {
   static void onStarted(ActorRuntime<?> cell) {
     ActorResources has = cell.hasChildren() ? cell.resources() : cell.resourcesIfAny();
     if (has != null) {
-      List<Timer> cancelled = has.rejectionRestart == null ? List.of() : has.rejectionRestart.cancelled;
+      List<Timer> cancelled =
+          has.rejectionRestart == null ? List.of() : has.rejectionRestart.cancelled;
       has.rejectionRestart = null;
       has.timersOfStart =
-          Stream.concat(cancelled.stream(), has.timers.stream().filter(it -> !it.hasKey())).toList();
+          Stream.concat(cancelled.stream(), has.timers.stream().filter(it -> !it.hasKey()))
+              .toList();
       has.madeAtStart =
           Set.copyOf(Stream.concat(childrenOf(cell), restorable(cell).map(Tie::id)).toList());
     }
@@ -127,7 +128,10 @@ final class RejectionRestart {
                         PlainText.of(
                             "%s has rejected a %s with a %s. It has to begin again, because Talma cannot reset its variables, and so it loses %s. Reject with ctx.fail, or use ActorType.stateful"
                                 .formatted(
-                                    cell, message.messageType(), rejection.getClass().getName(), what))));
+                                    cell,
+                                    message.messageType(),
+                                    rejection.getClass().getName(),
+                                    what))));
     cell.resources().rejectionRestart = new RejectionRestart(cell.resources(), message, loss);
   }
 

@@ -60,13 +60,16 @@ public final class ShutdownDeadline {
 
   /// {@return the first wait for work, and the time between two looks at the backlog}
   long period() {
-    return Math.clamp(isSet ? left() - stopTimeout : Nanos.MAX, 0, Math.min(5 * SECOND, stopTimeout));
+    return Math.clamp(
+        isSet ? left() - stopTimeout : Nanos.MAX, 0, Math.min(5 * SECOND, stopTimeout));
   }
 
   /// Leaves a whole stop timeout for the clean-ups. For example, the work gets 60 s of two minutes if an
   /// exporter has a stop timeout of 60 s.
   long forAcceptedWork(long longestStopTimeout) {
-    return isSet ? Math.max(period(), left() - Math.max(stopTimeout, longestStopTimeout)) : Nanos.MAX;
+    return isSet
+        ? Math.max(period(), left() - Math.max(stopTimeout, longestStopTimeout))
+        : Nanos.MAX;
   }
 
   long forJobs() {

@@ -18,14 +18,16 @@ final class ShutdownJobDrain {
   private record Job(ActorCell<?> actor, Envelope message) {
     /// A job in a receive may be waiting for its stop.
     boolean runs() {
-      return actor.state() == ActorSnapshot.State.RUNNING && ((ActorRuntime<?>) actor).current == message;
+      return actor.state() == ActorSnapshot.State.RUNNING
+          && ((ActorRuntime<?>) actor).current == message;
     }
   }
 
   /// Waits for the jobs that run now. Kills a job at its stop timeout, so that it stays in the store.
   void await(LocalSystem system, long nanos) {
     List<Job> jobs = new ArrayList<>();
-    for (ActorCell<?> cell : system.isClosing() ? List.<ActorCell<?>>of() : system.top().childList()) {
+    for (ActorCell<?> cell :
+        system.isClosing() ? List.<ActorCell<?>>of() : system.top().childList()) {
       if (((ActorRuntime<?>) cell).current instanceof Envelope message
           && DurableWorkDispatcher.isJob(cell, message)) {
         jobs.add(new Job(cell, message));
@@ -40,9 +42,12 @@ final class ShutdownJobDrain {
           ShutdownWaiter.poll(
               this,
               () -> !job.runs(),
-              () -> Math.max(System.nanoTime() - begin, system.time().nanoTime() - beginOnClock) >= most);
+              () ->
+                  Math.max(System.nanoTime() - begin, system.time().nanoTime() - beginOnClock)
+                      >= most);
     }
-    List<ActorCell<?>> late = jobs.stream().filter(Job::runs).<ActorCell<?>>map(Job::actor).toList();
+    List<ActorCell<?>> late =
+        jobs.stream().filter(Job::runs).<ActorCell<?>>map(Job::actor).toList();
     if (!late.isEmpty() && !Thread.currentThread().isInterrupted()) { // that kills all actors
       RuntimeLog.logKillAll(late, "their stop timeout");
       late.forEach(ActorCell::killHere);

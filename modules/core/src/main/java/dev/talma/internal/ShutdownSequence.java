@@ -89,7 +89,8 @@ final class ShutdownSequence {
         boolean _ = Runtime.getRuntime().removeShutdownHook(hook);
       }
     } catch (IllegalStateException _) {
-      // The JVM is exiting. A new system belongs to a hook, and a running hook ends with its system.
+      // The JVM is exiting. A new system belongs to a hook, and a running hook ends with its
+      // system.
     }
   }
 
@@ -125,7 +126,8 @@ final class ShutdownSequence {
   private void moveActors() {
     if (system.extension().isPresent()) {
       deadline.pauseDuring(system.extension().get()::leaveCluster);
-      if (!ShutdownLosses.busyOf(system.top().descendants(ShutdownAcceptedWork::concerns)).isEmpty()) {
+      if (!ShutdownLosses.busyOf(system.top().descendants(ShutdownAcceptedWork::concerns))
+          .isEmpty()) {
         losses.watch();
       }
       jobs.await(system, deadline.forJobs()); // those of actors that could not move

@@ -21,7 +21,13 @@ class ShutdownDeadlineTest {
       long stopTimeout, long longestStop, long steps, long work, long jobs, long moves, long stop) {
     static Needs of(Random random) {
       return new Needs(
-          1 + any(random), any(random), any(random), any(random), any(random), any(random), any(random));
+          1 + any(random),
+          any(random),
+          any(random),
+          any(random),
+          any(random),
+          any(random),
+          any(random));
     }
   }
 

@@ -36,7 +36,8 @@ class ActorRolesTest {
         (host.isAnnotatedWith(ROLE) ? declared : undeclared).add(host.getName());
       }
     }
-    assertTrue(declared.contains("dev.talma.workflow.internal.run.ParallelCode"), "the search fails");
+    assertTrue(
+        declared.contains("dev.talma.workflow.internal.run.ParallelCode"), "the search fails");
     assertEquals(new TreeSet<>(OF_PROGRAM), undeclared, "add @ActorRole.Is to the top-level class");
   }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.talma.UnfinishedWorkException;
 import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -15,6 +14,7 @@ import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Restart;
 import dev.talma.TaskResult;
+import dev.talma.UnfinishedWorkException;
 import dev.talma.otp.Task;
 import dev.talma.otp.TaskSupervisor;
 import dev.talma.support.LoggedErrors;

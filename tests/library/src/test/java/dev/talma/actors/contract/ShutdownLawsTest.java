@@ -139,7 +139,8 @@ class ShutdownLawsTest {
       case FEED, FEED_WITH_ASYNC ->
           Thread.startVirtualThread(
               () -> {
-                while (!TaskResult.of(() -> sink.awaitTermination(Duration.ofMillis(2))).orThrow()) {
+                while (!TaskResult.of(() -> sink.awaitTermination(Duration.ofMillis(2)))
+                    .orThrow()) {
                   sink.send("reading");
                 }
               });
@@ -162,7 +163,8 @@ class ShutdownLawsTest {
                   }));
       case SESSION ->
           system
-              .spawn(Actor.of(String.class, (mailbox, _) -> mailbox.forEach(_ -> mailbox.poll(AGES))))
+              .spawn(
+                  Actor.of(String.class, (mailbox, _) -> mailbox.forEach(_ -> mailbox.poll(AGES))))
               .send("open");
       case OPEN_ASK -> {
         ActorRef<Never> silent = system.spawn(Style.HANDLER.of((it, ctx) -> ctx.deferReply(it)));
@@ -258,14 +260,17 @@ class ShutdownLawsTest {
     try (ActorSystem killed = system(AGES);
         ActorSystem impatient = system(AGES);
         ActorSystem terminated = system(AGES);
-        TestSystem test = TestSystem.create("test", t -> t.withSystem(s -> s.withStopTimeout(STOP)))) {
+        TestSystem test =
+            TestSystem.create("test", t -> t.withSystem(s -> s.withStopTimeout(STOP)))) {
       work.start(killed, STOP).kill();
       work.start(impatient, Duration.ZERO);
       work.start(terminated, STOP);
       terminated.terminate();
       work.start(test, STOP);
       List.of(killed, impatient, terminated, test).forEach(ActorSystem::close);
-      assertTrue(List.of(killed, impatient, terminated, test).stream().allMatch(ActorSystem::isTerminated));
+      assertTrue(
+          List.of(killed, impatient, terminated, test).stream()
+              .allMatch(ActorSystem::isTerminated));
     }
   }
 
@@ -277,7 +282,8 @@ class ShutdownLawsTest {
     ActorType<String> converters =
         ActorType.of("converter", String.class, () -> Style.HANDLER.of((_, _) -> work(200)));
     var cluster =
-        DevelopmentCluster.start(1, c -> c.withTypes(converters).withSystem(s -> s.withStopTimeout(STOP)));
+        DevelopmentCluster.start(
+            1, c -> c.withTypes(converters).withSystem(s -> s.withStopTimeout(STOP)));
     ActorSystem node = cluster.node(0);
     IntStream.range(0, 1_000).forEach(_ -> node.actor(converters, "a").send("file"));
     var thrown = assertThrows(UnfinishedWorkException.class, cluster::close);

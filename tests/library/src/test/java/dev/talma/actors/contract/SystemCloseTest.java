@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.talma.UnfinishedWorkException;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.NoProcessException;
 import dev.talma.SystemClosedException;
+import dev.talma.UnfinishedWorkException;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;
 import java.time.Duration;

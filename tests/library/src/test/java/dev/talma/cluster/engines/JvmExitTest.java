@@ -3,14 +3,12 @@ package dev.talma.cluster.engines;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.CompletableFuture;
-import dev.talma.TaskResult;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.TaskResult;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.support.JavaProcess;
@@ -19,11 +17,13 @@ import dev.talma.testkit.Await;
 import java.io.BufferedReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,7 +72,8 @@ class JvmExitTest {
             c.withNode(name)
                 .withBind("127.0.0.1", 0)
                 .withTiming(Timing.wan())
-                .withLeaveTimeout(leaveTimeout).withPostgres(database)
+                .withLeaveTimeout(leaveTimeout)
+                .withPostgres(database)
                 .withTypes(CART));
   }
 
@@ -105,7 +106,8 @@ class JvmExitTest {
   /// Its hook releases the work of a cart only when Talma's hook has ended.
   static final class BusyNode {
     private static boolean runsExitHook() {
-      return Thread.getAllStackTraces().keySet().stream().anyMatch(it -> it.getName().equals("talma-exit"));
+      return Thread.getAllStackTraces().keySet().stream()
+          .anyMatch(it -> it.getName().equals("talma-exit"));
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -114,7 +116,8 @@ class JvmExitTest {
       ActorRef<Add> cart =
           IntStream.range(0, 1_000)
               .mapToObj(it -> "c" + it)
-              .filter(it -> node.owner(CART, it).filter(at -> at.id().equals(node.id())).isPresent())
+              .filter(
+                  it -> node.owner(CART, it).filter(at -> at.id().equals(node.id())).isPresent())
               .map(it -> node.actor(CART, it))
               .findFirst()
               .orElseThrow();
@@ -125,7 +128,8 @@ class JvmExitTest {
             Await.until("Talma's hook has ended", LONG, () -> !runsExitHook());
             int before = cart.ask(new Add(0), LONG);
             RELEASE.countDown();
-            IO.println(before + " items, then " + SUCCEEDED.join() + " and " + cart.ask(new Add(0), LONG));
+            IO.println(
+                before + " items, then " + SUCCEEDED.join() + " and " + cart.ask(new Add(0), LONG));
           };
       Runtime.getRuntime().addShutdownHook(new Thread(hook));
       System.exit(0);

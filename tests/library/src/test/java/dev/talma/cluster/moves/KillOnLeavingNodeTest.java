@@ -63,8 +63,13 @@ class KillOnLeavingNodeTest {
           PATIENCE,
           () ->
               others.stream()
-                  .allMatch(it -> it.owner(carts, name).filter(o -> !o.id().equals(leaves.id())).isPresent()));
-      Cluster killer = others.stream().filter(it -> owns(it, name) == isFromOwner).findFirst().orElseThrow();
+                  .allMatch(
+                      it ->
+                          it.owner(carts, name)
+                              .filter(o -> !o.id().equals(leaves.id()))
+                              .isPresent()));
+      Cluster killer =
+          others.stream().filter(it -> owns(it, name) == isFromOwner).findFirst().orElseThrow();
       killer.actor(carts, name).kill();
 
       closed.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);

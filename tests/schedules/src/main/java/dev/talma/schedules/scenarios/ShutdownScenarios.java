@@ -11,7 +11,6 @@ import static dev.talma.schedules.scenarios.Choices.choose;
 import static dev.talma.schedules.scenarios.Choices.jitter;
 import static dev.talma.schedules.scenarios.Choices.maybe;
 
-import java.util.concurrent.locks.LockSupport;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.otp.Task;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
 
 /// A shutdown or a stop comes while accepted work is on its way.
 public final class ShutdownScenarios {
@@ -68,7 +68,8 @@ public final class ShutdownScenarios {
   public static void closeFindsAcceptedWorkBesideAFeed() throws Exception {
     Queue<Num> seen = log();
     Duration stop = Duration.ofNanos(choose(2, 50_000));
-    try (var race = new Race(s -> s.withStopTimeout(stop).withShutdownTimeout(Duration.ofSeconds(1)))) {
+    try (var race =
+        new Race(s -> s.withStopTimeout(stop).withShutdownTimeout(Duration.ofSeconds(1)))) {
       List<ActorRef<Msg>> last = new ArrayList<>();
       Actors.Body forward =
           (message, _) -> {

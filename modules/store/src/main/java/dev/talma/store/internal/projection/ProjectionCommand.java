@@ -1,8 +1,8 @@
 package dev.talma.store.internal.projection;
 
-import dev.talma.plumbing.ActorRole;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
+import dev.talma.plumbing.ActorRole;
 import dev.talma.store.Projection;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.talma.workflow.internal.model;
 
-import dev.talma.plumbing.ActorRole;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.jdbc.Pinned;
+import dev.talma.plumbing.ActorRole;
 import dev.talma.plumbing.InternalCommand;
 import dev.talma.workflow.Limit;
 import java.time.Duration;
