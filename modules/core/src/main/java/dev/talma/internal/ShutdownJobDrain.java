@@ -28,8 +28,8 @@ final class ShutdownJobDrain {
     List<Job> jobs = new ArrayList<>();
     for (ActorCell<?> cell :
         system.isClosing() ? List.<ActorCell<?>>of() : system.top().childList()) {
-      if (((ActorRuntime<?>) cell).current instanceof Envelope message
-          && DurableWorkDispatcher.isJob(cell, message)) {
+      Envelope message = ((ActorRuntime<?>) cell).current;
+      if (message != null && DurableWorkDispatcher.isJob(cell, message)) {
         jobs.add(new Job(cell, message));
         areLast = true;
       }

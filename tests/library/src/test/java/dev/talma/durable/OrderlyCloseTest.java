@@ -12,6 +12,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Restart;
 import dev.talma.SystemClosedException;
+import dev.talma.UnfinishedWorkException;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
@@ -143,6 +144,7 @@ class OrderlyCloseTest {
                                       })),
                   Thread::startVirtualThread);
           assertTrue(begun.join());
+      assertThrows(UnfinishedWorkException.class, system::close);
           return topic::publish;
         });
     return ways;

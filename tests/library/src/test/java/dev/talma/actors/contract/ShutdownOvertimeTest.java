@@ -1,6 +1,7 @@
 package dev.talma.actors.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -9,6 +10,7 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.SystemSettings;
+import dev.talma.UnfinishedWorkException;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +34,7 @@ class ShutdownOvertimeTest {
   private static final class Stage {
     final Journal journal = new Journal();
     final ActorSystem system;
+    boolean losesWork;
 
     Stage(UnaryOperator<SystemSettings> settings) {
       system = ActorSystem.create("stage", settings);
@@ -59,7 +62,11 @@ class ShutdownOvertimeTest {
     CompletableFuture<List<String>> cleanUpsOfClose() {
       return CompletableFuture.supplyAsync(
           () -> {
-            system.close();
+            if (losesWork) {
+              assertThrows(UnfinishedWorkException.class, system::close);
+            } else {
+              system.close();
+            }
             return journal.lines().stream().filter(line -> line.endsWith("cleans up")).toList();
           },
           Thread::startVirtualThread);
@@ -121,6 +128,7 @@ class ShutdownOvertimeTest {
     Contract.tell(parent, ctx -> ctx.spawn(stage.idle("transaction")));
     parent.send(Cue.act(_ -> work.pass()));
     work.awaitArrival();
+    stage.losesWork = true;
     return stage.withBlockedReaders();
   }
 

@@ -187,7 +187,8 @@ class CallsDuringCloseTest {
                   .get());
         };
     try (var system =
-        ActorSystem.create("shop", s -> s.withStore(new MemoryStore()).withStopTimeout(PATIENCE))) {
+        ActorSystem.create(
+            "shop", s -> s.withStore(new MemoryStore()).withTypes(job).withStopTimeout(PATIENCE))) {
       system.actor(job, "1").send(BEGIN);
       gate.awaitArrival();
       var _ = system.spawn(writer);
