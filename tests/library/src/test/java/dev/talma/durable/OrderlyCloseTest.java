@@ -144,7 +144,7 @@ class OrderlyCloseTest {
                                       })),
                   Thread::startVirtualThread);
           assertTrue(begun.join());
-      assertThrows(UnfinishedWorkException.class, system::close);
+          assertThrows(UnfinishedWorkException.class, system::close);
           return topic::publish;
         });
     return ways;
