@@ -144,7 +144,6 @@ class OrderlyCloseTest {
                                       })),
                   Thread::startVirtualThread);
           assertTrue(begun.join());
-          assertThrows(UnfinishedWorkException.class, system::close);
           return topic::publish;
         });
     return ways;
@@ -295,6 +294,7 @@ class OrderlyCloseTest {
       calls.send("fails");
       calls.send("hangs");
       assertTrue(begun.join());
+      assertThrows(UnfinishedWorkException.class, system::close);
     }
     assertEquals(List.of("saved", "saved"), List.copyOf(handled));
   }
