@@ -12,6 +12,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Restart;
 import dev.talma.SystemClosedException;
+import dev.talma.UnfinishedWorkException;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
@@ -293,6 +294,7 @@ class OrderlyCloseTest {
       calls.send("fails");
       calls.send("hangs");
       assertTrue(begun.join());
+      assertThrows(UnfinishedWorkException.class, system::close);
     }
     assertEquals(List.of("saved", "saved"), List.copyOf(handled));
   }

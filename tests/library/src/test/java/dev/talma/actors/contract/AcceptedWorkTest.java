@@ -2,6 +2,7 @@ package dev.talma.actors.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
@@ -13,6 +14,7 @@ import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Restart;
 import dev.talma.TaskResult;
+import dev.talma.UnfinishedWorkException;
 import dev.talma.otp.Task;
 import dev.talma.otp.TaskSupervisor;
 import dev.talma.support.LoggedErrors;
@@ -218,6 +220,7 @@ class AcceptedWorkTest {
                     }))
             .send("begin");
         Await.until("the work has begun", () -> release.getCount() == 0);
+        assertThrows(UnfinishedWorkException.class, system::close);
       }
       log.awaitLine(
           "WARN The system shop stops its actors, although 0 messages and 2 tasks are unfinished");
@@ -319,6 +322,7 @@ class AcceptedWorkTest {
                 seen.add("flushed");
               });
       system.spawn(Style.HANDLER.<String>of((_, _) -> forever())).send("hang");
+      assertThrows(UnfinishedWorkException.class, system::close);
     }
     assertEquals(List.of("flushed"), seen);
   }

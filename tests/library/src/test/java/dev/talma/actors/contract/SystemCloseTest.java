@@ -11,6 +11,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.NoProcessException;
 import dev.talma.SystemClosedException;
+import dev.talma.UnfinishedWorkException;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
@@ -129,7 +130,7 @@ class SystemCloseTest extends StyledContract {
     ActorSystem impatient = impatient(Duration.ofMillis(50));
     Gate gate = Gate.closed("stuck");
     ActorRef<Cue> stuck = stuck(impatient, gate);
-    impatient.close();
+    assertThrows(UnfinishedWorkException.class, impatient::close);
     assertTrue(impatient.isTerminated());
     assertFalse(stuck.isAlive());
     assertEquals(List.of(), journal.of("stuck cleans up"));
