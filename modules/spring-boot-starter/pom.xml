@@ -124,6 +124,11 @@
 
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-otp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-testkit</artifactId>
       <scope>test</scope>
     </dependency>

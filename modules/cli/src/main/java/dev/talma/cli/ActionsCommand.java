@@ -57,10 +57,11 @@ final class ActionsCommand {
   static ResultFields.Blocks of(
       Inspection workflow, ActorId id, StoreAdmin store, ResultPrinter output) {
     try {
-      return blocks(
-          last(store, Optional.of(id), MOST_OF_WORKFLOW).stream()
-              .filter(workflow::isObjectOf)
-              .toList());
+      List<ActionLog.Entry> found = last(store, Optional.of(id), MOST_OF_WORKFLOW);
+      if (found.size() == MOST_OF_WORKFLOW) {
+        output.remark("These are the last actions. Use actions show --limit for earlier ones.");
+      }
+      return blocks(found.stream().filter(workflow::isObjectOf).toList());
     } catch (StoreException refused) {
       output.remark("The actions of operators are not shown. " + refused.getMessage());
       return blocks(List.of());

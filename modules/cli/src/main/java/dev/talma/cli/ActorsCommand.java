@@ -38,9 +38,6 @@ final class ActorsCommand implements Callable<Integer> {
 
   private static final int MAX_ROWS = 10;
 
-  /// As on the page.
-  private static final double WEIGHT_OF_RATE = 1e-4;
-
   @Mixin private ClusterOptions client = new ClusterOptions();
 
   @Option(
@@ -67,6 +64,13 @@ final class ActorsCommand implements Callable<Integer> {
         last = NodeTables.of(page);
       }
       output.details(tables(first, last));
+      if (busiest(last).size() > MAX_ROWS
+          || rows(last, ActorTables::largest, Large::size).count() > MAX_ROWS) {
+        output.remark(
+            "The busiest and the largest actors are the first "
+                + MAX_ROWS
+                + ". The observer's page has more.");
+      }
       output.remark(
           "The sizes are those of stashes, and of the JDK's plain collections in states and handlers. A loop's local variables, wrappers and other objects are unknown.");
       return last.values().stream().allMatch(it -> it.tables().isEmpty()) ? 1 : 0;
@@ -96,7 +100,7 @@ final class ActorsCommand implements Callable<Integer> {
             rows(last, ActorTables::types, OfType::actors).map(it -> type(it, first)).toList())
         .and(
             "busiest",
-            rows(last, it -> it.busiest().orElse(List.of()), ActorsCommand::weight)
+            Busy.inOrder(busiest(last), Row::fields).stream()
                 .limit(MAX_ROWS)
                 .map(ActorsCommand::busy)
                 .toList())
@@ -122,8 +126,8 @@ final class ActorsCommand implements Callable<Integer> {
             Comparator.comparingDouble((Row<T> it) -> weight.applyAsDouble(it.fields)).reversed());
   }
 
-  private static double weight(Busy row) {
-    return row.inMessage() + row.computing() + row.rate() * WEIGHT_OF_RATE;
+  private static List<Row<Busy>> busiest(Map<String, NodeTables> nodes) {
+    return rows(nodes, it -> it.busiest().orElse(List.of()), Busy::weight).toList();
   }
 
   private static ResultFields type(Row<OfType> row, Map<String, NodeTables> first) {

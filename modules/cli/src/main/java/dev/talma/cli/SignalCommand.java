@@ -4,6 +4,7 @@ import dev.talma.admin.Operation;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.inspect.Inspection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -51,6 +52,7 @@ final class SignalCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     var workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
+      WorkflowsCommand.require(Inspection.read(store, workflow).flatMap(it -> it.whyRepeated(id)));
       WorkflowsCommand.require(WorkflowsCommand.head(store, workflow).whyNotOpen());
       if (message.isEmpty()) {
         return printExamples(store);

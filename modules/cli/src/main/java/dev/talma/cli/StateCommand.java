@@ -8,8 +8,8 @@ import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import dev.talma.observer.stored.StoredMaps;
+import dev.talma.observer.stored.StoredNames;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,6 +42,12 @@ final class StateCommand {
       @Parameters(paramLabel = "TYPE") String type,
       @Mixin StoreOptions database,
       @Option(
+              names = "--name",
+              paramLabel = "TEXT",
+              defaultValue = "",
+              description = "Only the names that begin with this string.")
+          String prefix,
+      @Option(
               names = "--after",
               paramLabel = "NAME",
               defaultValue = "",
@@ -52,9 +58,14 @@ final class StateCommand {
     try (StoreAdmin store = database.open()) {
       List<StoreAdmin.Row> rows =
           limit.read(
-              n -> store.actors(type, Optional.empty(), after, n),
+              n -> StoredNames.page(store, type, prefix, after, n),
               output,
               "--after with the last name");
+      if (rows.isEmpty() && after.isEmpty() && !prefix.isEmpty()) {
+        throw CommandFailure.notFound(
+            "No stored actor of the type %s has a name that begins with \"%s\""
+                .formatted(type, prefix));
+      }
       if (rows.isEmpty() && after.isEmpty()) {
         throw CommandFailure.notFound(
             "No actor of the type %s has stored data yet. The types with data are %s"

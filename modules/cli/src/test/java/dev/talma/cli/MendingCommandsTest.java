@@ -232,11 +232,10 @@ class MendingCommandsTest {
     run("workflows all skip-undo order --name b --step charge").fails(1, "order:b2");
     run("workflows all abandon order --name * --dry-run").prints("order to abandon: 6.");
     run("workflows all skip-undo order --name b --step charge").fails(1, "to skip-undo: 2.");
-    for (int i = 0; i < 2; i++) { // a repeat forks no fork
-      run("workflows all fork order --name a --step ship --suffix=-2 --override")
-          .prints("Done: 2. Not done: 0.");
-      await(Phase.DONE, "a-2", "a1-2-2");
-    }
+    String fork = "workflows all fork order --name a --step ship --suffix=-2 --override";
+    run(fork).prints("Done: 2. Not done: 0.");
+    await(Phase.DONE, "a-2", "a1-2-2");
+    run(fork).fails(3, "Nothing matches"); // a repeat forks no fork
     run("workflows all cancel order --name c").prints("Done: 1.");
     await(Phase.CANCELLED, "c");
     run("workflows all start-over order --name * --suffix + --dry-run")

@@ -168,7 +168,7 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param actor the actor
   /// @param label its label; empty if it has none
   /// @param state its state as JSON, cut after 2,000 characters; empty if it has none
-  /// @param changed the time of its last change; empty if the store does not keep it
+  /// @param changed the time of its last change, or of the end of a workflow; empty if the store does not keep it
   record Row(
       ActorId actor, Optional<String> label, Optional<String> state, Optional<Instant> changed) {}
 

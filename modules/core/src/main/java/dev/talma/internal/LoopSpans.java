@@ -20,6 +20,9 @@ final class LoopSpans {
     Telemetry telemetry = cell.system.telemetry;
     if (telemetry != null) {
       keep(cell, telemetry.start(cell), false);
+      if (cell instanceof LoopCellWithMetrics<?> timed) {
+        timed.beginTimingOfInitialization();
+      }
     }
   }
 

@@ -21,7 +21,7 @@ final class MessageInterrupts {
 
   /// Any thread may call this.
   ///
-  /// @param delivery the envelope that the caller has seen in the actor's hand
+  /// @param delivery the [ActorRuntime#delivery()] that the caller has seen
   /// @return false if the code of the actor is not in that message any more
   synchronized boolean interrupt(ActorRuntime<?> actor, Object delivery) {
     Thread thread = actor.runningThread();
@@ -33,7 +33,7 @@ final class MessageInterrupts {
     more.add(actor);
     targets = more;
     var _ = thread.getStackTrace();
-    if (actor.latest() != delivery || actor.runningThread() != thread) {
+    if (!delivery.equals(actor.delivery()) || actor.runningThread() != thread) {
       targets = before;
       return false;
     }

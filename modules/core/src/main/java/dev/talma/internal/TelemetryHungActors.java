@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Logs and counts the actors that have been in one message for 30 s, in a system with metrics.
+/// Logs and counts the actors that have been in one message, or in their initialization code, for 30 s.
+/// Only a system with metrics has this object.
 ///
 /// A list of the busy actors would slow each message. So a walk of the tree every 30 s finds the
 /// actors that are in a message, and each check until the next walk reads only these. For example, a
@@ -156,7 +157,9 @@ public final class TelemetryHungActors {
     if (hung.actor.timedSince() == hung.since) { // otherwise, these may be of the next message
       RuntimeLog.logHungActor(
           hung.actor,
-          message == null ? "Timeout" : TelemetrySlowMessages.nameOf(message.messageClass()),
+          message != null
+              ? TelemetrySlowMessages.nameOf(message.messageClass())
+              : hung.actor.isInitializing() ? "its initialization code" : "Timeout",
           Duration.ofNanos(hung.since.nanosSinceEnd(time)),
           place,
           countOf(type) - 1);

@@ -74,7 +74,24 @@ public interface LiveActor extends ActorInspection {
   /// {@return the stack of a loop that waits in a selective receive; otherwise, nothing}
   List<StackTraceElement> receiveStack();
 
-  /// Whether the code of the actor is in a message. A wait in `receive` or `poll` does not count.
+  /// As [#handling()], but the initialization code counts, too. Its message and its delivery are an
+  /// [Initialization].
+  Optional<Handled> work();
+
+  /// Stands for the initialization code of one run: a handler's `init`, or the code of a loop before it
+  /// first reads its mailbox. A loop may never read it, so that code counts only while a message waits.
+  ///
+  /// @param actor the id of the actor
+  /// @param run how often the actor has restarted
+  record Initialization(long actor, int run) {
+    @Override
+    public String toString() {
+      return "its initialization code";
+    }
+  }
+
+  /// Whether the code of the actor is in a message, or in its [Initialization]. A wait in `receive` or
+  /// `poll` does not count.
   boolean isInMessage();
 
   /// Whether the code of the actor is in a message, and its thread is neither parked nor blocked.
@@ -96,7 +113,7 @@ public interface LiveActor extends ActorInspection {
   /// Interrupts a message, so that its blocking call fails, and the actor's supervision decides. No later
   /// message gets this interrupt.
   ///
-  /// @param delivery see [Handled#delivery()]
+  /// @param delivery that of the [#work()]
   /// @return false if the code of the actor is not in that message any more
   boolean interrupt(Object delivery);
 

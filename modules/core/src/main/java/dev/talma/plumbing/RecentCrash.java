@@ -2,17 +2,28 @@ package dev.talma.plumbing;
 
 import dev.talma.ActorSystem;
 import dev.talma.internal.observe.DiagnosticsRecorder;
+import dev.talma.observation.HandledMessage;
 import java.time.Instant;
 import java.util.List;
 
-/// A crash that a system remembers, for a tool that begins to look later. A system remembers its
-/// last 50 crashes, but at most 10 of each second.
+/// The last one of some crashes that have the same path, class of message and class of exception. A system
+/// remembers 100 such groups, so that a tool can begin to look later.
 ///
+/// @param number counts the crashes that the system has remembered, from 1
 /// @param path the path of the actor
-/// @param time the time of the crash
+/// @param count the number of crashes in the group
+/// @param times the times of its last 100 crashes, the oldest first
 /// @param messageType the class of the message that the actor was handling, or `none`
 /// @param cause the exception
-public record RecentCrash(String path, Instant time, String messageType, Throwable cause) {
+/// @param history the messages that led to the crash, if the system has recorded them
+public record RecentCrash(
+    long number,
+    String path,
+    long count,
+    List<Instant> times,
+    String messageType,
+    Throwable cause,
+    List<HandledMessage> history) {
 
   /// {@return the crashes that a system remembers, the oldest first}
   ///

@@ -4,16 +4,20 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Restart;
 import dev.talma.Supervision;
+import dev.talma.admin.Operation;
 import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.observation.ActorSnapshot.Style;
 import dev.talma.plumbing.ActorInspection.Handled;
 import dev.talma.plumbing.LiveActor;
 import dev.talma.spi.PlainText;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.WeakHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +26,11 @@ import org.slf4j.LoggerFactory;
 /// *Threading*: any thread.
 final class ActorControl {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.observer");
+
+  /// How long an action waits for its effect. The page waits 4 s for the reply.
+  private static final Duration FOR_EFFECT = Duration.ofSeconds(2);
+
+  private static final long BETWEEN_CHECKS = Duration.ofMillis(5).toNanos();
 
   private final ActorSystem system;
 
@@ -41,15 +50,9 @@ final class ActorControl {
   /// @param below the number of actors below this one
   /// @param isReceiving whether the actor waits in a selective receive, or has skipped messages in one
   Effects effects(LiveActor actor, Optional<Handled> shown, int below, boolean isReceiving) {
-    int waiting = actor.countWaiting(ActorsSnapshot.MAX_COUNTED);
     int stashed = actor.stashed();
-    String all =
-        (waiting == ActorsSnapshot.MAX_COUNTED ? "at least " : "")
-            + PageStrings.number((long) waiting + stashed);
-    String stored =
-        actor.isDurable()
-            ? " Stored messages and reminders come again, whether they are among these or not."
-            : "";
+    String all = waiting(actor);
+    String stored = storedWork(actor);
     String children =
         below == 0
             ? ""
@@ -57,10 +60,8 @@ final class ActorControl {
                 .formatted(PageStrings.number(below));
     String end = " " + afterEnd(actor) + children;
     return new Effects(
-        shown
-            .filter(_ -> actor.isInMessage())
-            .map(it -> ids.computeIfAbsent(it.delivery(), _ -> UUID.randomUUID().toString())),
-        "The current message fails, unless its code ignores or catches the interrupt. "
+        shown.filter(_ -> actor.isInMessage()).map(it -> idOf(it.delivery())),
+        "That code fails, unless it ignores or catches the interrupt. "
             + afterCrash(actor, all)
             + stored
             + children,
@@ -69,8 +70,34 @@ final class ActorControl {
                 : "The actor first handles its current and its waiting messages, so a stop does not free a hung actor. ")
             + lost(
                 actor.isNamed() ? "0" : isReceiving ? "up to " + all : PageStrings.number(stashed))
-            + end,
-        "The actor ends at once, and its current message fails. " + lost(all) + stored + end);
+            + end
+            + " A stop cannot be undone. If the actor hangs, try Interrupt first: after a stop, the actor no longer restarts, so an interrupt may lose all waiting messages.",
+        "The actor ends at once, and its current message fails. "
+            + lost(all)
+            + " Those that arrive until the kill are lost, too."
+            + stored
+            + end
+            + " A kill cannot be undone.");
+  }
+
+  /// An actor makes a new [LiveActor.Initialization] for each look, which a weak map would not keep.
+  private String idOf(Object delivery) {
+    return delivery instanceof LiveActor.Initialization(long actor, int run)
+        ? "initialization " + actor + " " + run
+        : ids.computeIfAbsent(delivery, _ -> UUID.randomUUID().toString());
+  }
+
+  /// {@return the number of the waiting and the stashed messages}
+  private static String waiting(LiveActor actor) {
+    int waiting = actor.countWaiting(ActorsSnapshot.MAX_COUNTED);
+    return (waiting == ActorsSnapshot.MAX_COUNTED ? "at least " : "")
+        + PageStrings.number((long) waiting + actor.stashed());
+  }
+
+  private static String storedWork(LiveActor actor) {
+    return actor.isDurable()
+        ? " Stored messages and reminders come again, whether they are among these or not."
+        : "";
   }
 
   private static String lost(String messages) {
@@ -81,7 +108,7 @@ final class ActorControl {
     Supervision supervision = actor.supervision();
     boolean isLoop = actor.style() == Style.LOOP;
     boolean isStopping = actor.state() == State.STOPPING;
-    if (supervision == Supervision.resume()) {
+    if (supervision == Supervision.resume() && !isInitializing(actor)) {
       return lost("0")
           + (isStopping
               ? " The actor handles them, and then ends, because it has been asked to stop."
@@ -118,33 +145,91 @@ final class ActorControl {
         : "It comes back only if its owner starts it again, as an OTP supervisor may do.";
   }
 
+  private static boolean isInitializing(LiveActor actor) {
+    return actor.work().filter(it -> it.delivery() instanceof LiveActor.Initialization).isPresent();
+  }
+
+  /// An interrupt is done only when the actor has left its message, because code may ignore interrupts.
   Reply interrupt(Question.Interrupt ask) {
     LiveActor actor = LiveActor.find(system, ask.path()).orElse(null);
     if (actor == null) {
       return new Reply.Failed("There is no actor " + ask.path());
     }
     Optional<Object> delivery =
-        actor.handling().map(Handled::delivery).filter(it -> ask.delivery().equals(ids.get(it)));
+        actor.work().map(Handled::delivery).filter(it -> ask.delivery().equals(idOf(it)));
     if (delivery.isPresent()) {
       log(ask.by(), "interrupt", system.name() + ":" + actor.path()); // before the crash's line
     }
-    return delivery.filter(actor::interrupt).isPresent()
-        ? new Reply.Done()
-        : new Reply.Failed("The actor is no longer in that message, so nothing was interrupted");
+    String waiting = waiting(actor);
+    int restarts = actor.restarts();
+    if (delivery.filter(actor::interrupt).isEmpty()) {
+      return new Reply.Failed("The actor is no longer in that message, so nothing was interrupted");
+    }
+    if (!happensSoon(() -> !actor.work().map(Handled::delivery).equals(delivery))) {
+      return new Reply.Failed(
+          Operation.UNCONFIRMED
+              + "the interrupt was sent, but the actor is still in that code. An interrupt does not end a wait for synchronized or for CompletableFuture.join(). Kill frees the actor, but loses its waiting messages");
+    }
+    if (delivery.get() instanceof LiveActor.Initialization) { // its supervision has yet to decide
+      boolean _ = happensSoon(() -> actor.state() != State.RUNNING || actor.restarts() > restarts);
+    }
+    boolean ends =
+        actor.state() == State.STOPPED
+            || (actor.state() == State.STOPPING && actor.supervision() != Supervision.resume());
+    return Reply.Done.with(
+        ends
+            ? "The actor has left that code, and ends. Waiting messages that are lost: up to %s.%s"
+                .formatted(waiting, storedWork(actor))
+            : "The actor has left that code, and has kept its waiting messages.");
   }
 
   Reply stop(Question.Stop ask) {
-    ActorRef<?> actor = system.find(ask.path()).orElse(null);
-    if (actor == null) {
+    ActorRef<?> reference = system.find(ask.path()).orElse(null);
+    LiveActor actor = LiveActor.find(system, ask.path()).orElse(null);
+    if (reference == null || actor == null) {
       return new Reply.Failed("There is no actor " + ask.path());
     }
-    log(ask.by(), ask.kill() ? "kill" : "stop", actor);
-    if (ask.kill()) {
-      actor.kill();
-    } else {
-      actor.stop();
+    if (!ask.kill() && actor.state() == State.STOPPING) {
+      return new Reply.Failed("The actor is already stopping, so nothing has changed");
     }
-    return new Reply.Done();
+    log(ask.by(), ask.kill() ? "kill" : "stop", reference);
+    if (ask.kill()) {
+      boolean hasChildren = ActorTree.row(actor).children() > 0;
+      String current = actor.handling().isPresent() ? " Its current message has failed." : "";
+      String waiting = waiting(actor);
+      reference.kill();
+      return Reply.Done.with(
+          "Waiting messages that were lost: %s.%s%s%s"
+              .formatted(
+                  waiting,
+                  current,
+                  storedWork(actor),
+                  hasChildren ? " This number lacks the messages of the actors below it." : ""));
+    }
+    boolean isSkipping = !actor.receiveStack().isEmpty();
+    String lost =
+        actor.isNamed() || (actor.stashed() == 0 && !isSkipping)
+            ? ""
+            : " Stashed or skipped messages that are lost: up to %s."
+                .formatted(isSkipping ? waiting(actor) : PageStrings.number(actor.stashed()));
+    reference.stop();
+    return Reply.Done.with(
+        happensSoon(() -> actor.state() == State.STOPPED)
+            ? "The actor has ended." + lost
+            : "The actor has been asked to stop, but has not ended yet. It first finishes its current message, and handles the waiting ones: %s.%s"
+                .formatted(waiting(actor), lost));
+  }
+
+  /// An actor publishes no event when it leaves a message, so this method polls.
+  private static boolean happensSoon(BooleanSupplier condition) {
+    long end = System.nanoTime() + FOR_EFFECT.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - end > 0) {
+        return false;
+      }
+      LockSupport.parkNanos(BETWEEN_CHECKS);
+    }
+    return true;
   }
 
   private static void log(Optional<String> by, String verb, Object actor) {

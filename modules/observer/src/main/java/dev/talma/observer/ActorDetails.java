@@ -43,7 +43,7 @@ record ActorDetails(ActorSystem system, NodeWatch watch, ActorControl control) {
           Optional.empty());
     }
     Row row = ActorTree.row(actor);
-    Optional<Handled> handled = actor.handling();
+    Optional<Handled> handled = actor.work();
     List<StackTraceElement> stack = actor.stack();
     List<StackTraceElement> receive = actor.receiveStack();
     Optional<Reply.Work> work = watch.workOf(actor);
@@ -81,6 +81,8 @@ record ActorDetails(ActorSystem system, NodeWatch watch, ActorControl control) {
         timer.key().map(PageStrings::of).orElse(""),
         PageStrings.of(timer.message()),
         timer.left().toMillis(),
-        timer.period().map(Duration::toMillis));
+        timer.period().map(Duration::toMillis),
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -1,8 +1,12 @@
 package dev.talma.observer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.talma.ActorSystem;
+import dev.talma.durable.ActorId;
 import dev.talma.observer.Reply.Row;
 import dev.talma.plumbing.LiveActor;
+import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +44,21 @@ record ActorTree(ActorSystem system) {
           }
           return false;
         });
+  }
+
+  /// {@return the type and the name in the path of a named actor} A path contains some characters
+  /// of the name as in a URL.
+  static Optional<ActorId> named(String path) {
+    int colon = path.indexOf(':');
+    if (path.lastIndexOf('/') != 0 || colon < 0) {
+      return Optional.empty();
+    }
+    try {
+      String name = URLDecoder.decode(path.substring(colon + 1).replace("+", "%2B"), UTF_8);
+      return Optional.of(new ActorId(path.substring(1, colon), name));
+    } catch (IllegalArgumentException e) { // somebody has changed the path
+      return Optional.empty();
+    }
   }
 
   LiveActor top() {
@@ -86,7 +105,7 @@ record ActorTree(ActorSystem system) {
         top(),
         actor -> {
           String path = actor.path().toLowerCase(Locale.ROOT);
-          if (path.contains(text) || path.replace("%2f", "/").contains(text)) {
+          if (path.contains(text) || path.replace("%2f", "/").replace("%25", "%").contains(text)) {
             page.accept(actor);
           }
         });

@@ -34,9 +34,6 @@ final class BusiestActors implements AutoCloseable {
 
   private static final long BETWEEN_SAMPLES = Duration.ofMillis(10).toNanos();
 
-  /// In the order of the table, a thousand messages a second weigh as much as 10 % of the time.
-  private static final double WEIGHT_OF_RATE = 1e-4;
-
   private final ActorSystem system;
   private final MessageCounts messages;
   private final Thread sampler =
@@ -128,30 +125,30 @@ final class BusiestActors implements AutoCloseable {
   /// @return empty for the first two looks: the first begins to count, and the second chooses candidates
   synchronized Optional<List<ActorTables.Busy>> endLook(long nanos, Stream<LiveActor> inMessage) {
     Map<LiveActor, Long> counts = messages.byActor();
-    var busiest = new Ranking<Candidate>(MAX_CANDIDATES);
-    for (Candidate each : candidates.values()) {
-      each.endPeriod(nanos - lastNanos, counts.getOrDefault(each.actor, 0L));
-      ActorTables.Busy row = each.row();
-      double weight = row.inMessage() + row.computing() + row.rate() * WEIGHT_OF_RATE;
-      if (weight > 0 && isCandidate(each.actor)) {
-        busiest.offer(weight, () -> each);
-      }
-    }
+    candidates
+        .values()
+        .forEach(it -> it.endPeriod(nanos - lastNanos, counts.getOrDefault(it.actor, 0L)));
+    List<Map.Entry<LiveActor, ActorTables.Busy>> busiest =
+        ActorTables.Busy.inOrder(
+            candidates.values().stream()
+                .map(it -> Map.entry(it.actor, it.row()))
+                .filter(it -> it.getValue().weight() > 0 && isCandidate(it.getKey()))
+                .toList(),
+            Map.Entry::getValue);
     lastNanos = nanos;
     Stream<LiveActor> withMostMessages =
         counts.entrySet().stream()
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
             .map(Map.Entry::getKey);
     Map<LiveActor, Candidate> next = new HashMap<>();
-    Stream.of(busiest.unsorted().map(it -> it.actor), withMostMessages, inMessage)
+    Stream.of(busiest.stream().map(Map.Entry::getKey), withMostMessages, inMessage)
         .flatMap(source -> source.filter(BusiestActors::isCandidate).limit(MAX_CANDIDATES))
         .forEach(actor -> next.put(actor, candidates.getOrDefault(actor, new Candidate(actor))));
     candidates = next;
     messages.beginPeriod(next.keySet());
     return ++looks < 3
         ? Optional.empty()
-        : Optional.of(
-            busiest.heaviestFirst().stream().limit(MAX_SHOWN).map(Candidate::row).toList());
+        : Optional.of(busiest.stream().limit(MAX_SHOWN).map(Map.Entry::getValue).toList());
   }
 
   /// The runner of a workflow's step waits by design, and has its own report.

@@ -131,7 +131,7 @@ final class NodeWatch implements AutoCloseable {
             Comparator.comparing((Busy each) -> each.age(snapshot)),
             each -> isLong(each, snapshot) && !each.actor().isAtTalmasOwnWork()),
         most(snapshot, Comparator.comparingInt(Busy::waiting), each -> each.waiting() > 0),
-        failures.crashes(),
+        failures.crashes(system),
         failures.letters(),
         rates.at(snapshot.nanos()),
         system.settings().store().flatMap(Store::admin).isPresent(),
@@ -143,7 +143,8 @@ final class NodeWatch implements AutoCloseable {
         TypeBound.in(system),
         process.startInstant(),
         Optional.of(snapshot.isWaitingCut()),
-        Optional.of(look.tables));
+        Optional.of(look.tables),
+        Optional.of(failures.since()));
   }
 
   /// {@return the work of an actor at the last look; empty if it had none, or is in another message now}
@@ -155,9 +156,7 @@ final class NodeWatch implements AutoCloseable {
     }
     boolean isSame =
         busy.handled().isEmpty()
-            || busy.handled()
-                .map(Handled::delivery)
-                .equals(actor.handling().map(Handled::delivery));
+            || busy.handled().map(Handled::delivery).equals(actor.work().map(Handled::delivery));
     return isSame ? Optional.of(work(busy, look.snapshot)) : Optional.empty();
   }
 

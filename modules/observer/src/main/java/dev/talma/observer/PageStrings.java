@@ -3,6 +3,7 @@ package dev.talma.observer;
 import dev.talma.ActorRef;
 import dev.talma.plumbing.ActorInspection;
 import dev.talma.plumbing.ActorInspection.Handled;
+import dev.talma.plumbing.LiveActor;
 import dev.talma.plumbing.SafeToString;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,6 +18,9 @@ import java.util.regex.Pattern;
 /// Makes the strings of the page. The `toString` of a user's object may throw, block, or return a
 /// long text.
 final class PageStrings {
+  /// Stands for the class of a message while an actor is in its initialization code.
+  static final String INITIALIZATION = "its initialization code";
+
   private static final int MAX_LENGTH = 4_000;
   private static final int MAX_STACK = 20_000;
 
@@ -66,7 +70,9 @@ final class PageStrings {
 
   /// {@return the class name of a message in hand}
   static String classOf(Handled handled) {
-    return handled.message().getClass().getName();
+    return handled.message() instanceof LiveActor.Initialization
+        ? INITIALIZATION
+        : handled.message().getClass().getName();
   }
 
   /// {@return a class name without its package}

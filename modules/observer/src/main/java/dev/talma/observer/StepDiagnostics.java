@@ -37,7 +37,7 @@ record StepDiagnostics(WorkflowReader reader, List<LiveStep> running) {
   /// {@return the oldest running step of each of some workflows, by their paths}
   Map<String, Reply.Running> stepsOf(List<String> paths) {
     Set<ActorId> wanted =
-        paths.stream().flatMap(it -> StoreReader.named(it).stream()).collect(Collectors.toSet());
+        paths.stream().flatMap(it -> ActorTree.named(it).stream()).collect(Collectors.toSet());
     return running.stream()
         .filter(it -> wanted.contains(it.workflow()))
         .collect(

@@ -1,10 +1,9 @@
 package dev.talma.observer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.talma.ActorSystem;
 import dev.talma.admin.JobMarks;
 import dev.talma.admin.StoredJob;
+import dev.talma.admin.StoredSchedule;
 import dev.talma.codec.Removed;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
@@ -22,6 +21,7 @@ import dev.talma.plumbing.SafeToString;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.NewestFirst;
+import dev.talma.workflow.inspect.ParkedSignal;
 import dev.talma.workflow.inspect.Position;
 import dev.talma.workflow.inspect.PositionFilter;
 import dev.talma.workflow.inspect.Positions;
@@ -29,7 +29,6 @@ import dev.talma.workflow.inspect.Remedy;
 import dev.talma.workflow.inspect.StoredLimit;
 import dev.talma.workflow.inspect.Summary;
 import dev.talma.workflow.inspect.WorkflowFilter;
-import java.net.URLDecoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /// Answers the questions about the store of a system. No answer starts an actor.
 ///
@@ -67,6 +67,7 @@ record StoreReader(ActorSystem system) {
   /// @param sender the path of the sender; empty for a reminder
   /// @param reminder the key of the reminder; empty for a message
   /// @param age how long the work has been parked
+  /// @param signal present if the message is a signal for a workflow
   record Parked(
       String id,
       String actorType,
@@ -78,7 +79,8 @@ record StoreReader(ActorSystem system) {
       int attempts,
       boolean isPartlyDone,
       long age,
-      Optional<String> trace) {}
+      Optional<String> trace,
+      Optional<ParkedSignal> signal) {}
 
   /// What a retry of all parked work needs to know of an item.
   record ParkedId(String id, String actorType, String receiverType, boolean isPartlyDone) {}
@@ -86,7 +88,14 @@ record StoreReader(ActorSystem system) {
   /// A [StoredJob].
   ///
   /// @param left the time until its next scheduled run is due
-  record Job(String name, String schedule, boolean isPaused, long left, int requested) {}
+  /// @param due when that run is due; empty from a node of release 13
+  record Job(
+      String name,
+      String schedule,
+      boolean isPaused,
+      long left,
+      int requested,
+      Optional<Instant> due) {}
 
   /// A reminder with the path of its actor.
   record Due(String path, Alarm reminder) {}
@@ -129,23 +138,34 @@ record StoreReader(ActorSystem system) {
   Reply inventory(Question.Inventory ask) {
     StoreAdmin admin = admin();
     int count = Math.clamp(ask.parked(), 1, MOST_ROWS);
+    int maxReminders = Math.clamp(ask.reminders().orElse(REMINDERS), 1, MOST_ROWS);
+    int maxActions = Math.clamp(ask.actions().orElse(WORKFLOWS), 1, MOST_ROWS);
     List<StoredFailure> parked = admin.parkedAfter("", count + 1);
+    List<StoreAdmin.Reminder> reminders = admin.reminders(maxReminders + 1);
+    List<ActionLog.Entry> actions = actions(Optional.empty(), maxActions + 1);
     List<StoreAdmin.Group> groups = admin.groups(COUNTED);
     JobMarks marks = JobMarks.read(system.settings().store().orElseThrow());
     return new Reply.Inventory(
         groups.stream().map(StoreReader::group).toList(),
-        parked.stream().limit(count).map(this::parked).toList(),
+        Stream.concat(ask.linked().flatMap(admin::parked).stream(), parked.stream().limit(count))
+            .distinct()
+            .map(this::parked)
+            .toList(),
         parked.size() > count,
-        admin.reminders(REMINDERS).stream()
+        reminders.stream()
+            .limit(maxReminders)
             .map(each -> new Due(path(each.actor()), reminder(each.timer())))
             .toList(),
-        actions(Optional.empty(), WORKFLOWS),
-        StoredJob.all(admin, groups, marks).stream()
-            .map(
-                it ->
-                    new Job(
-                        it.name(), it.schedule(), it.isPaused(), until(it.due()), it.requested()))
-            .toList());
+        actions.stream().limit(maxActions).toList(),
+        StoredJob.all(admin, groups, marks).stream().map(this::job).toList(),
+        Optional.of(reminders.size() > maxReminders),
+        Optional.of(actions.size() > maxActions));
+  }
+
+  private Job job(StoredJob job) {
+    Instant due = job.due();
+    return new Job(
+        job.name(), job.schedule(), job.isPaused(), until(due), job.requested(), Optional.of(due));
   }
 
   private Parked parked(StoredFailure work) {
@@ -160,7 +180,15 @@ record StoreReader(ActorSystem system) {
         work.attempts(),
         work.status() == StoredFailure.Status.PARTLY_DONE,
         Math.max(0, -until(work.time())),
-        work.trace());
+        work.trace(),
+        ParkedSignal.in(work.message())
+            .map(
+                it ->
+                    new ParkedSignal(
+                        it.messageClass(),
+                        it.id(),
+                        SafeToString.cut(it.json(), LONG),
+                        it.isUnread())));
   }
 
   Reply entries(Question.StoredActors ask) {
@@ -170,6 +198,12 @@ record StoreReader(ActorSystem system) {
     return new Reply.Entries(
         rows.stream().limit(count).map(it -> entry(it, Optional.empty())).toList(),
         rows.size() > count);
+  }
+
+  Reply entries(Question.StoredByName ask) {
+    var found = new StoredActorLookup(admin(), ask, Math.clamp(ask.count(), 1, MOST_ROWS));
+    return new Reply.Entries(
+        found.rows().stream().map(it -> entry(it, Optional.empty())).toList(), found.hasMore());
   }
 
   /// {@return listed workflows, each with the oldest of its calls that the filter selects}
@@ -245,23 +279,6 @@ record StoreReader(ActorSystem system) {
     return new Reply.Entries(entries(found.rows(), Optional.empty()), found.hasMore());
   }
 
-  Reply count(Question.CountMatches ask) {
-    WorkflowFilter.Page page = ask.filter().page(admin(), ask.after(), MOST_ROWS);
-    List<ActorId> counted =
-        page.rows().stream()
-            .filter(row -> ask.remedy().includes(admin(), row))
-            .map(StoreAdmin.Row::actor)
-            .toList();
-    long revived = page.rows().stream().filter(row -> ask.remedy().revives(admin(), row)).count();
-    return new Reply.Mended(
-        counted.size(), List.of(), page.next(), Optional.of((int) revived), Optional.of(counted));
-  }
-
-  Reply count(Question.CountByAction ask) {
-    WorkflowFilter.Page page = ask.filter().page(admin(), ask.after(), MOST_ROWS);
-    return new Reply.Counted(page.rows().size(), Remedy.countByAction(page.rows()), page.next());
-  }
-
   Reply summary() {
     return new Reply.Summarized(
         Summary.read(admin(), Optional.empty()), system.settings().timeSource().now());
@@ -295,7 +312,7 @@ record StoreReader(ActorSystem system) {
   /// {@return what the store keeps for the actor of a path}
   Found stored(String path) {
     Store store = system.settings().store().orElse(null);
-    ActorId actor = named(path).orElse(null);
+    ActorId actor = ActorTree.named(path).orElse(null);
     if (store == null || actor == null) {
       return new Found(Optional.empty(), List.of());
     }
@@ -320,21 +337,6 @@ record StoreReader(ActorSystem system) {
             Optional.of(why),
             Optional.empty());
     return new Found(Optional.of(stored), List.of());
-  }
-
-  /// {@return the type and the name in the path of a named actor} A path contains some characters
-  /// of the name as in a URL.
-  static Optional<ActorId> named(String path) {
-    int colon = path.indexOf(':');
-    if (path.lastIndexOf('/') != 0 || colon < 0) {
-      return Optional.empty();
-    }
-    try {
-      String name = URLDecoder.decode(path.substring(colon + 1).replace("+", "%2B"), UTF_8);
-      return Optional.of(new ActorId(path.substring(1, colon), name));
-    } catch (IllegalArgumentException e) { // somebody has changed the path
-      return Optional.empty();
-    }
   }
 
   private Found found(Store store, ActorId actor, Optional<Loaded> data) {
@@ -383,10 +385,13 @@ record StoreReader(ActorSystem system) {
   }
 
   private Alarm reminder(StoredTimer timer) {
+    StoredSchedule parts = StoredSchedule.of(timer);
     return new Alarm(
         timer.key(),
-        SafeToString.cut(timer.message(), SHORT),
+        SafeToString.cut(parts.message(), SHORT),
         until(timer.due()),
-        timer.period().map(Duration::toMillis));
+        timer.period().map(Duration::toMillis),
+        Optional.of(timer.due()),
+        parts.schedule());
   }
 }

@@ -4,14 +4,17 @@ import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoredFailure;
 import dev.talma.plumbing.SafeToString;
 import dev.talma.workflow.inspect.AllowedSignal;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.KeyFilter;
 import dev.talma.workflow.inspect.LiveStep;
+import dev.talma.workflow.inspect.ParkedSignal;
 import dev.talma.workflow.inspect.Step;
 import dev.talma.workflow.inspect.Timeline;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +76,8 @@ record WorkflowReader(ActorSystem system) {
             KeyFilter.keysOf(store, actor),
             workflow.uncompensated(),
             Optional.of(workflow.calls(store).shortened(EVENTS, longest)),
-            AllowedSignal.of(system, actor.type()));
+            AllowedSignal.of(system, actor.type()),
+            Optional.of(parkedSignals(store, actor, workflow)));
     return new Reply.Workflow(
         actor.type(),
         actor.name(),
@@ -81,6 +85,24 @@ record WorkflowReader(ActorSystem system) {
         Optional.of(shown),
         Optional.of(system.settings().timeSource().now()),
         Optional.of(facts));
+  }
+
+  /// See [Reply.Facts#parkedSignals()]. Only the end of a workflow parks its signals.
+  private static Map<String, String> parkedSignals(
+      StoreAdmin store, ActorId actor, Inspection workflow) {
+    Map<String, Long> entries = new HashMap<>();
+    workflow.timeline().steps().stream()
+        .filter(it -> it.kind().equals("message"))
+        .forEach(it -> entries.put(it.name(), it.number()));
+    Map<String, String> parked = new HashMap<>();
+    if (!entries.isEmpty() && workflow.whyNotOpen().isPresent()) {
+      for (StoredFailure work : store.parkedOf(actor)) {
+        ParkedSignal.in(work.message())
+            .map(it -> entries.get(it.messageClass() + " " + it.id()))
+            .ifPresent(number -> parked.put(number.toString(), work.id()));
+      }
+    }
+    return parked;
   }
 
   private List<String> paths(List<ActorId> actors) {

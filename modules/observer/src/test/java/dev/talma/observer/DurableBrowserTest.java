@@ -171,7 +171,8 @@ class DurableBrowserTest extends OperatorDesk {
       }
       collect(links);
     }
-    for (String expected : List.of("#cluster", "#store/", "#failures/", "#actors/", "img")) {
+    for (String expected :
+        List.of("#cluster", "#store?type=payment/", "#failures/", "#actors/", "img")) {
       assertTrue(links.stream().anyMatch(link -> link.contains(expected)), expected + links);
     }
   }
@@ -200,6 +201,8 @@ class DurableBrowserTest extends OperatorDesk {
       case "#workflows" -> shows("main", "trip:rome", "trip:atlantis", "This page only looks");
       case String _ when view.startsWith("#workflows") ->
           shows(".rows", view.contains("STUCK") ? "trip:atlantis" : "trip:rome");
+      case String _ when view.startsWith("#store?") ->
+          shows("main", "Parked work", "The bank has declined the payment");
       case "#cluster" ->
           shows("main", "north", "south", "this page", " ago", Release.CURRENT.toString());
       default -> shows("main", "Types of actors");

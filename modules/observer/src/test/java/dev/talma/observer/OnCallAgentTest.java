@@ -250,7 +250,9 @@ class OnCallAgentTest {
     var first =
         new Question.Interrupt("/sms", effects(sms).delivery().orElseThrow(), Optional.empty());
 
-    assertEquals(new Reply.Done(), agent.ask(first, AGES));
+    assertEquals(
+        Reply.Done.with("The actor has left that code, and has kept its waiting messages."),
+        agent.ask(first, AGES));
     system.settle();
     assertInstanceOf(Reply.Failed.class, agent.ask(first, AGES));
     gate.open();

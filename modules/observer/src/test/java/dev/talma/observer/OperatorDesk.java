@@ -120,6 +120,20 @@ abstract class OperatorDesk {
         () -> holds("performance.getEntriesByType('resource').length >= 4"));
   }
 
+  /// Lets the server act on the next change, and then drops its reply.
+  void loseNextReply() {
+    browser.executeScript(
+        """
+        const real = window.fetch;
+        window.fetch = async (address, request) => {
+          const response = await real(address, request);
+          if (!("Talma-Change" in request.headers)) return response;
+          window.fetch = real;
+          throw new TypeError("Failed to fetch");
+        };
+        """);
+  }
+
   void picture(String name) throws IOException {
     Path folder = Files.createDirectories(Path.of("target/screenshots"));
     Files.write(folder.resolve(name + ".png"), browser.getScreenshotAs(OutputType.BYTES));

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -114,7 +115,22 @@ class OperatorSignalTest {
       assertEquals(
           new Approved(SECRET, 5) + " " + new Declined("late"), loans.on(bank, "7").result(SOON));
       assertContains("has ended as DONE", send(bank, "third", "Approved", json));
+      assertContains("an earlier try has arrived", send(bank, "second", "Approved", json));
       assertNoContentsAreKept(bank);
+    }
+  }
+
+  record Remark(@Nullable String by, Optional<String> text, Note note) {}
+
+  @Test
+  void nullIsOnlyForAFieldThatIsOptionalOrNullable() {
+    try (ActorSystem bank =
+        bank(loans.withMessages(Remark.class).withOperatorMessages(Remark.class))) {
+      String json = "{\"by\":null,\"text\":null,\"note\":{\"text\":%s}}";
+      assertContains(
+          "needs a value in the field text, and not null",
+          send(bank, "id", "Remark", json.formatted("null")));
+      assertEquals("sent", send(bank, "id", "Remark", json.formatted("\"\"")));
     }
   }
 
@@ -129,12 +145,14 @@ class OperatorSignalTest {
               "[".repeat(5_000),
               "{\"by\":\"s3cret\",\"cents\":-1}",
               "{\"by\":\"s3cret\"}",
+              "{\"by\":null,\"cents\":1}",
               "{\"by\":\"a\",\"cents\":\"s3cret\"}",
               "{\"by\":\"a\",\"cents\":1,\"s3cret\":1}",
               "{\"by\":\"a\",\"cents\":1} {}")) {
-        assertContains(
-            "is no valid Approved, so nothing was sent. An example: {\"by\":",
-            send(bank, "id", "Approved", json));
+        List<String> lines = send(bank, "id", "Approved", json).lines().toList();
+        assertEquals("The JSON is no valid Approved, so nothing was sent.", lines.getFirst());
+        assertContains("An example: {\"by\":", lines.getLast());
+        assertFalse(lines.get(1).contains("A value of"), lines.get(1));
       }
       assertContains(
           "cents", send(bank, "id", "Approved", "{\"by\":\"a\"}").lines().toList().get(1));
@@ -173,7 +191,7 @@ class OperatorSignalTest {
           .forEach(
               (json, end) -> {
                 String answer = send(bank, "id", "Judged", json.replace('\'', '"'));
-                assertTrue(answer.endsWith(end), answer);
+                assertTrue(answer.lines().toList().get(1).endsWith(end), answer);
               });
     }
   }

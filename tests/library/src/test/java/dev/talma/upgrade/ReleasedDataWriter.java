@@ -102,6 +102,7 @@ final class ReleasedDataWriter {
     new Lockers().write(stores);
     new Vaults().write(stores);
     new Deposits().write(stores.get());
+    Labels.write(stores.get());
     Shipments shipments = new Shipments();
     shipments.write(stores, source);
     OpenWork work = new OpenWork();

@@ -10,6 +10,9 @@ import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.codec.Converters;
 import dev.talma.codec.format.types.JacksonSwitch;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.inspect.Inspection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Opens the [Lockers] and the [Deposits]. Each fact has a check, and a damage that the check has to notice.
+/// Opens the [Lockers], the [Deposits] and the [Labels]. Each fact has a check, and a damage that the check has to notice.
 @ParameterizedClass
 @MethodSource("databases")
 class ReleasedFormat10Test extends ReleasedDatabase {
@@ -33,6 +36,7 @@ class ReleasedFormat10Test extends ReleasedDatabase {
     KEPT_REPLY("talma_entry", "body", "4711", "4712"),
     KEPT_EXCEPTION("talma_entry", "body", "4242", "4243"),
     KEPT_ANSWER_OF_HANDLE("talma_entry", "body", "\"NOT_STARTED\"", "\"TOO_LATE\""),
+    ABANDONED_STEP("talma_state", "body", "\"abandoned\":{", "\"lost\":{"),
     FIELDS_OF_REJECTION("talma_reply", "failure", "codec.Fields", "codec.Lost"),
     MARK_OF_COPY("talma_reply", "body", "\"copy\"", "\"lost\""),
     MARKER_OF_DEFERRED_REQUEST("talma_failure", "status", "BEGUN", "FAILING"),
@@ -101,6 +105,23 @@ class ReleasedFormat10Test extends ReleasedDatabase {
         open.deliver("1", "leave");
         assertEquals(Deposits.OUTCOMES, open.result(PATIENCE));
         assertEquals(List.of(), deposits.holds);
+      }
+      case ABANDONED_STEP -> {
+        startAfter(MINUTE, Labels.TYPE.actors());
+        StoreAdmin admin = system.settings().store().orElseThrow().admin().orElseThrow();
+        assertEquals(
+            List.of("print abandoned 1 true"),
+            Inspection.read(admin, new ActorId("label", "1"))
+                .orElseThrow()
+                .timeline()
+                .open()
+                .stream()
+                .map(
+                    it ->
+                        "%s %s %d %b"
+                            .formatted(
+                                it.name(), it.outcome(), it.attempts(), it.key().isPresent()))
+                .toList());
       }
       case FIELDS_OF_REJECTION -> {
         var vaults = new Vaults();

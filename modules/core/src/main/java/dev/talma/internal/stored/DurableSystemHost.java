@@ -5,6 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.TargetStoppedException;
 import dev.talma.admin.Operable;
+import dev.talma.admin.Operation;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.JournalEntry;
@@ -194,7 +195,7 @@ public record DurableSystemHost(LocalSystem system) implements SystemHost, Refer
     } catch (IllegalArgumentException | IllegalStateException refused) {
       return String.valueOf(refused.getMessage());
     } catch (RuntimeException failure) {
-      return "The change is not confirmed, but may still happen: " + failure;
+      return Operation.UNCONFIRMED + failure;
     }
   }
 

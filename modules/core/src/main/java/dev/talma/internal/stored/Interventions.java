@@ -28,6 +28,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class Interventions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final int MAX_STRING_LENGTH = 8_000;
+  private static final Pattern CLASS_OF_PART = Pattern.compile(" ?\\{\"type\" ?: ?\"(\\w+)\"");
 
   private final Intervention wanted;
   private final ActorSystem system;
@@ -158,10 +161,38 @@ public final class Interventions {
       return change.get();
     }
     var before = new Operable.Before("", work.summary(), work.trace().orElse(""));
+    String what = wanted + ": " + describe(work);
     return runRecorded(
-        List.of(entry(work.receiver(), isRetry ? "retry" : "discard", wanted.toString(), before)),
+        List.of(entry(work.receiver(), isRetry ? "retry" : "discard", what, before)),
         work.owner(),
         change);
+  }
+
+  /// Such as `the message Sale from cart:7 to ledger:shop`. The record outlives the work and its id, but must
+  /// not have the contents of a message.
+  private String describe(StoredFailure work) {
+    if (work.reminder().isPresent()) {
+      return "the reminder \"%s\" of %s".formatted(work.reminder().get(), work.receiver());
+    }
+    String message =
+        Erasure.local(system).registry().knownTypes().stream()
+            .filter(it -> it.name().equals(work.receiver().type()))
+            .findAny()
+            .map(
+                type ->
+                    Operable.of(type)
+                        .flatMap(it -> it.describe(work.message()))
+                        .orElseGet(() -> "the message " + classOf(work.message(), type)))
+            .orElse("a message");
+    String sender = work.owner().equals(work.receiver()) ? "" : " from " + work.owner();
+    return message + sender + " to " + work.receiver();
+  }
+
+  private static String classOf(String message, ActorType<?> receiver) {
+    Matcher part = CLASS_OF_PART.matcher(message);
+    return receiver.protocol().isSealed() && part.lookingAt()
+        ? part.group(1)
+        : receiver.protocol().getSimpleName();
   }
 
   private static Optional<String> rejectionUnless(boolean isDone, String rejection) {

@@ -1,4 +1,4 @@
-/// Reads stored maps, for the page and `talma-cli`. This is no API.
+/// Reads stored maps and finds stored actors, for the page and `talma-cli`. This is no API.
 @NullMarked
 package dev.talma.observer.stored;
 

@@ -1,9 +1,13 @@
 package dev.talma.observer.tables;
 
 import dev.talma.codec.KnownAs;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The three tables of one node: its types, its busiest actors and its largest actors. The rates are those
 /// of about the last ten seconds, and include the messages of timers and stashed messages.
@@ -27,8 +31,34 @@ public record ActorTables(
   /// @param rate its messages per second
   /// @param inMessage the share of the samples in which it was in a message, from 0 to 1
   /// @param computing the share in which it was also neither waiting nor blocked
-  public record Busy(
-      String path, String handler, double rate, double inMessage, double computing) {}
+  public record Busy(String path, String handler, double rate, double inMessage, double computing) {
+    /// {@return how much the actor achieves} A thousand messages a second weigh as much as 10 % of the time.
+    public double work() {
+      return computing + rate * 1e-4;
+    }
+
+    /// {@return the work, and the time in messages}
+    public double weight() {
+      return inMessage + work();
+    }
+
+    /// {@return rows in the order of the table} It takes the next row by weight and the next row by work in
+    /// turns, so that blocked actors do not push a hot one out.
+    public static <T> List<T> inOrder(List<T> rows, Function<T, Busy> fields) {
+      List<T> left = new ArrayList<>(rows);
+      List<T> sorted = new ArrayList<>();
+      Comparator<Busy> byWeight = Comparator.comparingDouble(Busy::weight);
+      Comparator<Busy> byWork = Comparator.comparingDouble(Busy::work).thenComparing(byWeight);
+      while (!left.isEmpty()) {
+        T next =
+            Collections.max(
+                left, Comparator.comparing(fields, sorted.size() % 2 == 0 ? byWeight : byWork));
+        left.remove(next);
+        sorted.add(next);
+      }
+      return sorted;
+    }
+  }
 
   /// A collection of an actor.
   ///

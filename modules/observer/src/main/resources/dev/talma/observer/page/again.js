@@ -18,7 +18,7 @@ export async function startOver(act, workflow, effect) {
   const field = { name: "name", label: "The name of the new workflow", value: `${workflow.name}-again`, isRequired: true };
   const given = await askOperator(act, { title: `Start ${workflow.type}:${workflow.name} over?`, text: effect, fields: [field, REASON], confirm: "Start over" });
   if (given === null) return undefined;
-  const { name, reason } = given;
+  const [name, reason] = [given.name.trim(), given.reason];
   const what = `Start ${workflow.type}:${workflow.name} over as ${name}`;
   const ask = (/** @type {boolean} */ isConfirmed) => act.mend(workflow.type, { type: "NewStart", workflow, name, isConfirmed }, reason);
   return changeOne(act, what, async () => {
@@ -42,6 +42,6 @@ export async function fork(act, workflow, step, title, effect) {
   const field = { name: "name", label: "The name of the fork", value: `${workflow.name}-fork`, isRequired: true };
   const given = await askOperator(act, { title: `${what}?`, text: `${effect} ${OLD_KEYS}`, fields: [field, REASON], confirm: "Override and fork", isDangerous: true });
   if (given === null) return undefined;
-  const change = { type: "Rerun", workflow, name: given.name, step, isOverride: true };
-  return changeOne(act, `${what} as ${given.name}`, () => act.mend(workflow.type, change, given.reason));
+  const change = { type: "Rerun", workflow, name: given.name.trim(), step, isOverride: true };
+  return changeOne(act, `${what} as ${change.name}`, () => act.mend(workflow.type, change, given.reason));
 }

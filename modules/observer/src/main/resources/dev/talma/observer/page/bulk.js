@@ -102,10 +102,11 @@ async function changeMatches(act, selection, action) {
   ];
   const given = fields.length === 0 ? {} : await askOperator(act, { title, text: effect, fields, confirm: "Continue" });
   if (given === null) return;
-  const remedy = { action, step: given.step ?? "", suffix: given.suffix ?? "" };
+  const remedy = { action, step: given.step ?? "", suffix: given.suffix?.trimEnd() ?? "" };
   const what = `${title}${remedy.step ? ` "${remedy.step}"` : ""}, for all ${inWords(selection.fields)}`;
   const { size, text, counted } = await extent(act, selection, remedy);
-  const reason = await askReason(act, { title: `${what}?`, text: `${text} ${effect}`, confirm: `${verb} ${size}`, isDangerous: action !== "retry" });
+  if (counted?.size === 0) return void askOperator(act, { title: `${what}: nothing to change`, text });
+  const reason = await askReason(act, { title: `${what}?`, text: `${text}${counted === null ? "" : " It changes no other workflow, and none that has stopped matching."} ${effect}`, confirm: `${verb} ${size}`, isDangerous: action !== "retry" });
   if (reason === null) return;
   await changeAll(act, what, counted === null ? allMatches(act, selection, remedy, reason) : countedMatches(act, selection, remedy, reason, counted));
 }
@@ -130,12 +131,13 @@ const countAfter = (act, { fields, node }, remedy, after) =>
  * @param {Remedy} remedy
  */
 async function extent(act, selection, remedy) {
-  let [total, revived] = [0, 0];
+  let [total, revived, leftOut] = [0, 0, 0];
   /** @type {Set<string>} */
   const keys = new Set();
   const sums = () => {
     const cancelled = revived > 0 ? ` Cancelled among them, which would run again: ${revived}.` : "";
-    return `${count(total, "workflow", "workflows")}.${cancelled}`;
+    const unconfirmed = leftOut > 0 ? ` Left out, because each needs a confirmation on its own page: ${number(leftOut)}.` : "";
+    return `${count(total, "workflow", "workflows")}.${cancelled}${unconfirmed}`;
   };
   for (let after = START, pages = 0; after; pages++) {
     if (pages === MAX_PAGES) return { size: `${number(total)}+`, text: `This changes at least ${sums()}`, counted: null };
@@ -144,6 +146,7 @@ async function extent(act, selection, remedy) {
     for (const each of reply.counted) keys.add(keyOf(each));
     total += reply.done;
     revived += reply.revived;
+    leftOut += reply.refusals.length;
     after = reply.next;
   }
   return { size: number(total), text: `This changes ${sums()}`, counted: keys.size === total ? keys : null };

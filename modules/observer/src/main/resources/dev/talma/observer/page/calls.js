@@ -1,10 +1,10 @@
 // @ts-check
 // The calls of one workflow, one line each, on one time axis.
 
-import { actor, brief, count, date, duration, phaseOf, tag } from "./parts.js";
+import { actor, brief, count, date, duration, pathOf, phaseOf, tag } from "./parts.js";
 import { copyable, value } from "./values.js";
 
-const { code, details, div, h3, p, pre, span, strong, summary } = tag;
+const { a, code, details, div, h3, p, pre, span, strong, summary } = tag;
 
 /**
  * @typedef {import("./workflow.js").Step} Step
@@ -55,8 +55,16 @@ export function callLines(view, { lines, leftOut }, now) {
   ];
 }
 
-/** @param {import("./mend.js").ActorId} workflow */
-const pathOf = ({ type, name }) => `/${type}:${name.replace(/[%/]/g, encodeURIComponent)}`;
+/**
+ * What has become of a signal that the function has not read.
+ * @param {View} view
+ * @param {number} entry
+ */
+function unread({ shown: { facts } }, entry) {
+  const id = facts.parkedSignals?.[entry];
+  if (id !== undefined) return a({ class: "link", href: `#store?${new URLSearchParams({ parked: id })}` }, "unread, parked");
+  return facts.isOpen || !facts.parkedSignals ? "unread" : "unread, not parked";
+}
 
 /**
  * @param {View} view
@@ -81,7 +89,7 @@ function line(view, { call, valueEntry, other, status }, place, { first, last, n
       other === null ? strong({ class: "name" }, name) : actor(view.state, view.node, pathOf(other)),
       div({ class: "track", "aria-hidden": "true" }, call.begin ? span({ style: { marginLeft: share(from - first), width: share(to - from) } }) : null),
       span({ class: "number" }, call.begin ? duration(to - from) : ""),
-      span({ class: isWell ? "soft outcome" : "error outcome" }, status === null ? words.filter(Boolean).join(", ") : phaseOf(status.phase)),
+      span({ class: isWell ? "soft outcome" : "error outcome" }, outcome === "unread" ? unread(view, valueEntry) : status === null ? words.filter(Boolean).join(", ") : phaseOf(status.phase)),
       cause === "" ? null : span({ class: "cause soft" }, cause),
     ),
     div(

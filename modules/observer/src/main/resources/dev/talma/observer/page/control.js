@@ -9,30 +9,43 @@ const { button, div } = tag;
 
 /**
  * @typedef {{ delivery: string | null, interrupt: string, stop: string, kill: string }} Effects
- * @typedef {{ message: string, effects: Effects }} Details
+ * @typedef {{ node: string, path: string }} Shown
+ * @typedef {{ shown: Shown | null, details: { effects?: Effects | null } | null, detailsRead: { reason: string | null } }} State
  */
 
 const MAX_QUOTED = 200;
 
+/** As in `PageStrings`. */
+export const INITIALIZATION = "its initialization code";
+
 /**
- * A dialog keeps the details of the moment of its click, so an interrupt is for the message that it names.
+ * The figures of a dialog follow the details while it is open. Only the message of an interrupt is that of the click.
+ * @param {State & { shown: Shown }} state
  * @param {import("./store.js").Act} act
- * @param {{ node: string, path: string }} shown
- * @param {Details} details
+ * @param {{ message: string, effects: Effects }} details
  */
-export function control(act, { node, path }, { message, effects }) {
-  /** @type {(verb: string, text: string, question: object) => Promise<void>} */
+export function control(state, act, { message, effects }) {
+  const { shown } = state;
+  const { node, path } = shown;
+  /** @type {(verb: string, text: (effects: Effects) => string, question: { type: string } & Record<string, unknown>) => Promise<void>} */
   const confirm = async (verb, text, question) => {
     const what = `${verb} ${shownPath(path)} on ${node}`;
-    if (await askOperator(act, { title: `${what}?`, text, confirm: verb, isDangerous: true })) await changeOne(act, what, () => act.ask(question, node));
+    const now = () => {
+      const current = state.shown === shown && shown.node === node ? state.details?.effects : null;
+      const { reason } = state.detailsRead;
+      if (!current) return { text: "", obstacle: `This actor no longer runs on ${node}.` };
+      return { text: text(current), obstacle: reason === null ? null : `These figures are old, because ${node} has not renewed them: ${reason}.` };
+    };
+    if (await askOperator(act, { title: `${what}?`, now, confirm: verb, isDangerous: true })) await changeOne(act, what, () => act.ask(question, node));
   };
   const quoted = message.length > MAX_QUOTED ? `${message.slice(0, MAX_QUOTED)}…` : message;
-  const interrupt = () => confirm("Interrupt", `This interrupts only the message ${quoted}. ${effects.interrupt}`, { type: "Interrupt", path, delivery: effects.delivery });
+  const target = message === INITIALIZATION ? message : `the message ${quoted}`;
+  const interrupt = () => confirm("Interrupt", (now) => `This interrupts only ${target}. ${now.interrupt}`, { type: "Interrupt", path, delivery: effects.delivery });
   const isIdle = effects.delivery === null;
   return div(
     { class: "actions all" },
     button({ disabled: isIdle, title: isIdle ? "The actor's code is in no message" : "Lets the current message fail", onClick: interrupt }, "Interrupt"),
-    button({ title: "Ends the actor after its waiting messages", onClick: () => confirm("Stop", effects.stop, { type: "Stop", path, kill: false }) }, "Stop"),
-    button({ class: "danger", title: "Ends the actor at once", onClick: () => confirm("Kill", effects.kill, { type: "Stop", path, kill: true }) }, "Kill"),
+    button({ title: "Ends the actor after its waiting messages", onClick: () => confirm("Stop", (now) => now.stop, { type: "Stop", path, kill: false }) }, "Stop"),
+    button({ class: "danger", title: "Ends the actor at once", onClick: () => confirm("Kill", (now) => now.kill, { type: "Stop", path, kill: true }) }, "Kill"),
   );
 }

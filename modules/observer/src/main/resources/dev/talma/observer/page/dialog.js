@@ -2,15 +2,17 @@
 // Asks the operator in a modal dialog.
 
 import { connection } from "./age.js";
+import { dropResults } from "./mend.js";
 import { tag } from "./parts.js";
 
-const { button, dialog, div, form, h2, input, label, p } = tag;
+const { button, dialog, div, form, h2, input, label, p, pre } = tag;
 
 /**
  * @typedef {import("./store.js").Act} Act
  * @typedef {{ name: string, label: string, value?: string, isRequired?: boolean }} Field
- * @typedef {{ title: string, text?: string, fields?: Field[], confirm?: string, isDangerous?: boolean }} Question
- *   Without `confirm`, the dialog only tells something.
+ * @typedef {{ title: string, text?: string, quote?: string, fields?: Field[], confirm?: string, isDangerous?: boolean,
+ *   now?: () => { text?: string, obstacle?: string | null } }} Question
+ *   Without `confirm`, the dialog only tells something. `now` gives the current text, and why the action is not possible now.
  */
 
 /** @type {Field} */
@@ -28,6 +30,7 @@ let opened = 0;
  */
 export function askOperator(act, question) {
   open?.answer(null);
+  dropResults();
   return new Promise((answer) => {
     open = { question, answer, key: ++opened };
     act.show();
@@ -61,7 +64,7 @@ export const closeModal = () => document.querySelector("dialog")?.close();
 
 /** @param {Field} field */
 export const textField = ({ name, label: title, value = "", isRequired = false }) =>
-  label({ key: name }, title, input({ name, defaultValue: value, required: isRequired, autocomplete: "off" }));
+  label({ key: name }, title, input({ name, defaultValue: value, required: isRequired, pattern: isRequired ? ".*\\S.*" : undefined, autocomplete: "off" }));
 
 /** @param {Act} act */
 export function questionDialog(act) {
@@ -74,16 +77,20 @@ export function questionDialog(act) {
     act.show();
     answer(values);
   };
+  const now = question.now?.() ?? {};
+  const obstacle = question.confirm === undefined ? null : (connection.trouble ?? now.obstacle ?? null);
   return dialog(
     { key, class: "small", ref: showModal, onClose: () => end(null), "aria-label": question.title },
     form(
       { onSubmit: (/** @type {SubmitEvent} */ event) => end(submitted(event)) },
       h2(null, question.title),
-      p(null, question.text),
+      question.quote === undefined ? null : pre(null, question.quote),
+      p({ class: obstacle === null ? "" : "soft" }, now.text ?? question.text),
+      obstacle === null ? null : p({ class: "caution", role: "status" }, obstacle),
       div({ class: "filters" }, question.fields?.map(textField)),
       div(
         { class: "actions" },
-        question.confirm === undefined ? null : button({ type: "submit", disabled: connection.trouble !== null, class: question.isDangerous ? "danger" : "primary" }, question.confirm),
+        question.confirm === undefined ? null : button({ type: "submit", disabled: obstacle !== null, class: question.isDangerous ? "danger" : "primary" }, question.confirm),
         button({ type: "button", class: "plain", onClick: () => end(null) }, "Close"),
       ),
     ),

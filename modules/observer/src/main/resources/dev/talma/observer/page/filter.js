@@ -18,10 +18,10 @@ export const NO_EXCEPTION = "none";
 export const BY_POSITION = "workflows-at";
 
 /** @param {Fields} fields */
-export const hasPosition = ({ at, notAt, exception, atSince, atBefore }) => notAt.length > 0 || at + exception + atSince + atBefore !== "";
+export const hasPosition = ({ at, notAt, exception, atSince, atBefore }) => notAt.length > 0 || (at + exception + atSince + atBefore).trim() !== "";
 
 /** @param {Fields} fields */
-export const isFiltered = (fields) => addressOf({ ...fields, order: "" }) !== addressOf({});
+export const isFiltered = (fields) => Object.values({ ...fields, order: "" }).flat().join("").trim() !== "";
 
 /**
  * The place of a list in the address.
@@ -47,8 +47,8 @@ export function fieldsOf(query) {
  * @param {Fields} fields
  */
 export function mistake({ key, at, since, before, atSince, atBefore }) {
-  if (key !== "" && key.indexOf("=") < 1) return "Write a key as index=key, such as tenant=acme.";
-  if (at !== "" && !at.includes(" ")) return "Write a call with its kind, as in the summary, such as: step charge";
+  if (key.trim() !== "" && key.indexOf("=") < 1) return "Write a key as index=key, such as tenant=acme.";
+  if (at.trim() !== "" && !at.trim().includes(" ")) return "Write a call with its kind, as in the summary, such as: step charge";
   if ([since, before, atSince, atBefore].some((time) => time !== "" && Number.isNaN(Date.parse(time)))) return "Write a time like 2027-01-31T08:00.";
   return Date.parse(since) >= Date.parse(before) || Date.parse(atSince) >= Date.parse(atBefore) ? "The time “since” has to be earlier than the time “before”." : null;
 }
@@ -60,12 +60,12 @@ export function filter(fields) {
   return {
     actorType: actorType || null,
     phase: phase || null,
-    name,
-    cause: cause || null,
+    name: name.trim(),
+    cause: cause.trim() || null,
     since: instant(since),
     before: instant(before),
-    keys: key ? [key] : [],
-    position: hasPosition(fields) ? { at: at || null, notAt, exception: exception || null, since: instant(atSince), before: instant(atBefore) } : null,
+    keys: key.trim() ? [key.trim()] : [],
+    position: hasPosition(fields) ? { at: at.trim() || null, notAt, exception: exception.trim() || null, since: instant(atSince), before: instant(atBefore) } : null,
   };
 }
 
@@ -77,9 +77,9 @@ export const inWords = ({ actorType, phase, name, key, cause, at, notAt, excepti
   [
     phase.toLowerCase(),
     `workflows of ${actorType ? `the type ${actorType}` : "all types"}`,
-    name && `named ${name}*`,
+    name.trim() && `named ${name.trim()}*`,
     key && `with the key ${key}`,
-    at && `at "${at}"`,
+    at.trim() && `at "${at.trim()}"`,
     notAt.length > 0 && `at other calls than ${notAt.length > 2 ? `the ${notAt.length} most frequent` : notAt.map((call) => `"${call}"`).join(" and ")}`,
     exception && (exception === NO_EXCEPTION ? "without an exception" : `with ${simple(exception)}`),
     cause && `whose cause contains "${cause}"`,

@@ -3,24 +3,29 @@
 
 import { askReason } from "./dialog.js";
 import { changeOne } from "./mend.js";
-import { card, duration, list, number, tag } from "./parts.js";
+import { card, list, number, tag } from "./parts.js";
+import { due } from "./times.js";
 
 const { button, code, div, span } = tag;
 
-/** @typedef {{ name: string, schedule: string, isPaused: boolean, left: number, requested: number }} Job */
+/** @typedef {{ name: string, schedule: string, isPaused: boolean, left: number, due?: string | null, requested: number }} Job */
 
-/** @param {Job} job */
-function nextRun({ isPaused, left }) {
+/**
+ * @param {Job} job
+ * @param {number} readAt
+ */
+function nextRun({ isPaused, left, due: time }, readAt) {
   if (isPaused) return left > 0 ? "none missed" : "at the resume";
-  return left > 0 ? `in ${duration(left)}` : `due ${duration(-left)} ago`;
+  return due({ left, due: time }, readAt);
 }
 
 /**
  * @param {import("./store.js").State} state
  * @param {import("./store.js").Act} act
  * @param {Job[]} all
+ * @param {number} readAt
  */
-export function jobs(state, act, all) {
+export function jobs(state, act, all, readAt) {
   /** @param {Job} job */
   function buttons({ name, isPaused }) {
     const offer = (/** @type {string} */ label, /** @type {string} */ type, /** @type {string} */ what, /** @type {string} */ note) => {
@@ -50,7 +55,7 @@ export function jobs(state, act, all) {
           job.name,
           code(null, job.schedule),
           job.isPaused ? span({ class: "caution" }, "paused") : "active",
-          nextRun(job),
+          nextRun(job, readAt),
           number(job.requested),
           state.control ? buttons(job) : "",
         ],

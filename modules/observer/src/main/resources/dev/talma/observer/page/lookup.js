@@ -1,8 +1,9 @@
 // @ts-check
-// The stored workflows that match the text of the search box.
+// The stored workflows and actors that match the text of the search box.
 
 import { count, tag } from "./parts.js";
 import { storeNode } from "./store.js";
+import { actorList, storeAddress } from "./stored.js";
 import { workflowList } from "./workflows.js";
 
 const { a, div, p } = tag;
@@ -15,25 +16,46 @@ const { a, div, p } = tag;
 /** A search is repeated only after so many times its duration. */
 const REST = 20;
 
-/** @type {{ text: string, node: string, found: Found, restsUntil: number } | null} */
+const MAX_OF_TYPE = 10;
+
+/** @type {{ text: string, node: string, found: Found, actors: Found, time: number, restsUntil: number } | null} */
 let shown = null;
 
 /**
  * @param {State} state
  * @param {import("./store.js").Act} act
  */
-export async function lookUpWorkflows(state, { ask }) {
+export async function lookUpInStore(state, { ask }) {
   const { text } = state;
   const node = storeNode(state);
   const begin = Date.now();
   if (node === undefined || (shown?.text === text && begin < shown.restsUntil)) return;
-  const found = await ask({ type: "SearchWorkflows", text }, node);
-  if (text === state.text) shown = { text, node, found, restsUntil: begin + REST * (Date.now() - begin) };
+  const [found, actors] = await Promise.all([ask({ type: "SearchWorkflows", text }, node), ask({ type: "StoredByName", prefix: text, after: "", count: MAX_OF_TYPE }, node)]);
+  if (text === state.text) shown = { text, node, found, actors, time: Date.now(), restsUntil: begin + REST * (Date.now() - begin) };
+}
+
+/** @param {State} state */
+export function storedActorsFound(state) {
+  if (shown?.text !== state.text) return null;
+  const { text, node, actors, time } = shown;
+  if (actors.type === "Failed") return div({ class: "card stored" }, p({ class: "error" }, `The stored actors cannot be searched: ${actors.reason}`));
+  const types = actors.entries.map(({ path }) => path.slice(1, path.indexOf(":")));
+  const cut = actors.hasMore ? [...new Set(types)].filter((type) => types.filter((each) => each === type).length >= MAX_OF_TYPE) : [];
+  const nameIn = (/** @type {string} */ type) => (text.replace(/^\//, "").startsWith(`${type}:`) ? text.slice(text.indexOf(":") + 1) : text);
+  return div(
+    { class: "card stored" },
+    div({ class: "note" }, `${actors.hasMore ? "At least " : ""}${count(actors.entries.length, "stored actor", "stored actors")} whose name begins with “${text}”. Upper and lower case differ.`),
+    actors.entries.length === 0 ? null : actorList(state, node, actors.entries, time),
+    cut.map((type) => p({ key: type }, a({ class: "link", href: `#${storeAddress({ type, name: nameIn(type) })}` }, `Show all matches of the type ${type}`))),
+  );
 }
 
 /** @param {State} state */
 export function storedWorkflows(state) {
-  if (shown?.text !== state.text) return null;
+  if (shown?.text !== state.text) {
+    const isUnknown = storeNode(state) === undefined && Object.values(state.nodes).some(({ type }) => type !== "Pulse");
+    return isUnknown ? p({ class: "caution" }, "The store is not searched, because no node with a store answers.") : null;
+  }
   const { text, node, found } = shown;
   return div(
     { class: "card lookup" },
@@ -41,7 +63,7 @@ export function storedWorkflows(state) {
       ? p({ class: "error" }, `The stored workflows cannot be searched: ${found.reason}`)
       : [
           div({ class: "note" }, `${found.hasMore ? "At least " : ""}${count(found.entries.length, "stored workflow", "stored workflows")} with “${text}” in the name or as a key. Upper and lower case differ.`),
-          found.entries.length === 0 ? null : workflowList(state, node, found.entries),
+          found.entries.length === 0 ? null : workflowList(state, node, found.entries, shown.time),
           found.hasMore ? p({ class: "soft" }, "There may be more: the search reads only the first 5,000 names, unless a name begins with the text. The filters of ", a({ href: "#workflows" }, "Workflows"), " find all of them.") : null,
         ],
   );

@@ -1,6 +1,7 @@
 // @ts-check
 // Makes changes of stored work, and shows their results.
 
+import { isUnknown } from "./ask.js";
 import { askReason } from "./dialog.js";
 import { number, tag } from "./parts.js";
 
@@ -11,13 +12,23 @@ const { button, div, li, strong, ul } = tag;
  * @typedef {import("./store.js").Failed} Failed
  * @typedef {{ type: string, name: string }} ActorId
  * @typedef {{ type: "Mended", done: number, refusals: string[], next: ActorId | null, gone?: number }} Mended
- * @typedef {{ text: string, reasons: string[], isRunning: boolean }} Notice
+ * @typedef {{ text: string, reasons: string[], tone: "good" | "bad" | "warn", isRunning: boolean, canStop?: boolean }} Notice
  */
 
 const MOST_REASONS = 10;
 
+/** The notice of a change that is done disappears after this time. */
+const SHOWN_FOR = 20_000;
+
+const LOOK_FIRST = "The page shows the current state as soon as it can read it. Check that before you try again.";
+
 /** @type {Notice[]} The running changes, and the result of the last one. */
 let notices = [];
+
+/** Called when the address changes, or a dialog opens. An unknown outcome stays until the next change. */
+export function dropResults() {
+  notices = notices.filter((each) => each.isRunning || each.tone === "warn");
+}
 
 /**
  * @param {Act} act
@@ -26,52 +37,65 @@ let notices = [];
  */
 async function withNotice(act, what, work) {
   /** @type {Notice} */
-  const notice = { text: `${what}…`, reasons: [], isRunning: true };
+  const notice = { text: `${what}…`, reasons: [], tone: "good", isRunning: true };
   notices = [...notices.filter((each) => each.isRunning), notice];
   act.show();
-  try {
-    await work(notice);
-  } catch (failure) {
-    notice.reasons.push(`Stopped: ${failure instanceof Error ? failure.message : failure}`);
-  }
+  await work(notice);
   notice.isRunning = false;
+  if (notice.tone === "good") {
+    setTimeout(() => {
+      notices = notices.filter((each) => each !== notice);
+      act.show();
+    }, SHOWN_FOR);
+  }
   await act.reload();
 }
 
 /**
- * Makes one change.
+ * Makes one change, whose outcome is done, not done or unknown.
  * @param {Act} act
  * @param {string} what
- * @param {() => Promise<{ type: "Done" } | Failed>} ask
+ * @param {() => Promise<{ type: "Done", effect?: string | null } | Failed>} ask
  */
 export const changeOne = (act, what, ask) =>
   withNotice(act, what, async (notice) => {
     const reply = await ask();
-    notice.text = `${reply.type === "Done" ? "Done" : "Not done"}: ${what}`;
-    notice.reasons = reply.type === "Done" ? [] : [reply.reason];
+    if (reply.type === "Done") Object.assign(notice, { text: `Done: ${what}`, reasons: reply.effect ? [reply.effect] : [] });
+    else if (isUnknown(reply.reason)) Object.assign(notice, { text: `Unknown whether this was done: ${what}`, reasons: [reply.reason, LOOK_FIRST], tone: "warn" });
+    else Object.assign(notice, { text: `Not done: ${what}`, reasons: [reply.reason], tone: "bad" });
   });
 
 /**
- * Makes changes batch by batch, until the operator stops it.
+ * Makes changes batch by batch, until the operator stops it, or a batch fails as a whole.
  * @param {Act} act
  * @param {string} what
  * @param {AsyncIterable<Mended | Failed>} batches
  */
 export const changeAll = (act, what, batches) =>
   withNotice(act, what, async (notice) => {
-    let [done, refused, gone] = [0, 0, 0];
-    const sums = () => `${what}: ${number(done)} done, ${number(refused)} not done${gone > 0 ? `, ${number(gone)} no longer matched` : ""}`;
+    notice.canStop = true;
+    let [done, refused, unknown, gone] = [0, 0, 0, 0];
+    const sums = () =>
+      `${what}: ${number(done)} done, ${number(refused)} not done${unknown > 0 ? `, ${number(unknown)} unknown` : ""}${gone > 0 ? `, ${number(gone)} no longer matched` : ""}`;
+    const stop = (/** @type {string} */ reason) => {
+      const lost = isUnknown(reason) ? ", and it is unknown what the last batch has changed" : "";
+      notice.text = `${sums()}${lost}. The further ones stay as they are.`;
+      notice.reasons.push(reason, ...(lost ? [LOOK_FIRST] : []));
+      notice.tone = lost || unknown > 0 ? "warn" : "bad";
+    };
     for await (const reply of batches) {
-      if (reply.type === "Failed") throw new Error(reply.reason);
+      if (reply.type === "Failed") return stop(reply.reason);
       done += reply.done;
       gone += reply.gone ?? 0;
-      refused += reply.refusals.length;
+      unknown += reply.refusals.filter(isUnknown).length;
+      refused += reply.refusals.filter((reason) => !isUnknown(reason)).length;
       notice.text = `${sums()} so far`;
       notice.reasons = [...notice.reasons, ...reply.refusals].slice(0, MOST_REASONS);
-      if (!notice.isRunning) throw new Error("the further matches stay as they are");
+      notice.tone = unknown > 0 ? "warn" : refused > 0 ? "bad" : "good";
+      if (!notice.isRunning) return stop("You have stopped the action.");
       act.show();
     }
-    notice.text = `${sums()}.${refused > MOST_REASONS ? " The log has all reasons." : ""}`;
+    notice.text = `${sums()}.${refused + unknown > MOST_REASONS ? ` These are the first ${MOST_REASONS} reasons.` : ""}`;
   });
 
 /** @param {Act} act */
@@ -85,9 +109,9 @@ export function results(act) {
     { class: "notices", role: "status" },
     notices.map((notice) =>
       div(
-        { class: notice.reasons.length > 0 ? "notice bad" : "notice" },
+        { class: `notice ${notice.tone}` },
         div(null, strong(null, notice.text), ul(null, notice.reasons.map((reason) => li(null, reason)))),
-        button({ onClick: end(notice) }, notice.isRunning ? "Stop" : "Close"),
+        notice.isRunning && !notice.canStop ? null : button({ onClick: end(notice) }, notice.isRunning ? "Stop" : "Close"),
       )),
   );
 }
@@ -103,7 +127,7 @@ export function skipEvent(act, node, { position, problem }) {
   const what = `Skip the event at position ${position} in the projection ${problem.subject}`;
   const change = { type: "SkipEvent", projection: problem.subject, position };
   const skip = async () => {
-    const reason = await askReason(act, { title: `${what}?`, text: "It is never applied.", confirm: "Skip event", isDangerous: true });
+    const reason = await askReason(act, { title: `${what}?`, text: "It is never applied. This cannot be undone.", confirm: "Skip event", isDangerous: true });
     return reason !== null && changeOne(act, what, () => act.ask({ type: "Mend", change, reason }, node));
   };
   return button({ class: "danger", onClick: skip }, "Skip event");

@@ -8,9 +8,11 @@ import { skipEvent } from "./mend.js";
 import { lookAtParkedWork, parkedCauses } from "./parked.js";
 import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, shownPath, simple, tag } from "./parts.js";
 import { lookAtSummary, summaryRows, summaryTable } from "./summary.js";
+import { dated } from "./times.js";
 import { types } from "./types.js";
+import { isLooking } from "./watch.js";
 
-const { a, article, div, h1, p, span, strong } = tag;
+const { a, article, details, div, h1, p, span, strong, summary } = tag;
 
 const LOOKING = "Looking at the actors…";
 /** A node lists so many troubles. */
@@ -18,9 +20,6 @@ const MAX_TROUBLES = 50;
 const MAX_ROWS = 12;
 
 const WELL = "All actors keep up";
-
-/** The nodes see only after 5 s that an actor is stuck. Until then, the page must not say that all is well. */
-const isLooking = ({ times }) => times.at(-1) - times[0] < 5;
 
 export function overview(state, act) {
   const nodes = state.pulses();
@@ -36,7 +35,7 @@ export function overview(state, act) {
       card(
         "Longest in one message",
         null,
-        work(state, nodes, "longest", (each) => -each.age, isLooking(state) ? LOOKING : "No actor is in a message that began over a second ago. The log and the metrics have earlier slow messages.", [
+        work(state, nodes, "longest", (each) => -each.age, isLooking() ? LOOKING : "No actor is in a message that began over a second ago. The log and the metrics have earlier slow messages.", [
           ["For at least", "number", (each) => duration(each.age)],
           ["Message", "", (each) => simple(each.message ?? "")],
           ["Where", "wide minor", where],
@@ -78,7 +77,7 @@ function work(state, nodes, field, order, none, columns) {
           ],
         })),
       );
-  return [without(silentNodes(state.nodes, "Pulse")), rows, all.length > MAX_ROWS ? nothing(`These are the first ${MAX_ROWS}.`) : null];
+  return [without(silentNodes(state.nodes, "Pulse")), rows, all.length > MAX_ROWS ? nothing(`These are the first ${MAX_ROWS}. The search finds each other actor.`) : null];
 }
 
 // --- attention
@@ -111,7 +110,7 @@ export function troubles(nodes) {
     }
   }
   const rank = ({ trouble }) => (trouble.ended === null ? (RANKS[trouble.kind] ?? 2) : 3);
-  return [...all.values()].sort((one, other) => rank(one) - rank(other));
+  return [...all.values()].sort((one, other) => rank(one) - rank(other) || one.key.localeCompare(other.key));
 }
 
 /** Asks the store for the causes of the present problems. */
@@ -122,11 +121,30 @@ export function lookAtCauses(state, act) {
 }
 
 /** The sentence of a problem names the cause of only one stuck workflow, so the rows of the summary replace it. */
-function explanation(state, act, node, { ended, problem, detail, actors }) {
-  const kind = ended === null ? problem?.kind : undefined;
+function explanation(state, act, node, { problem, detail, actors }) {
+  const kind = problem?.kind;
   const rows = kind === "stuck_workflows" ? summaryRows().filter((row) => row.actorType === problem.subject && row.phase === "STUCK") : [];
   if (rows.length > 0) return summaryTable(state, act, rows);
   return [p(null, linked(state, node, detail, actors)), kind === "parked_work" ? parkedCauses(problem.subject) : null];
+}
+
+/** What an actor was, for the kinds whose titles have figures. */
+const PAST = { STUCK: "was stuck", FLOODED: "had many waiting messages", CRASHING: "crashed repeatedly" };
+
+/** A trouble that is over. Its sentences are in the present tense, so they are folded away. */
+function ended(state, key, node, affected, trouble) {
+  const title = trouble.kind in PAST ? `${trouble.actors[0]} ${PAST[trouble.kind]}` : trouble.title;
+  return article(
+    { key, class: "trouble over" },
+    p(
+      null,
+      strong(null, "Over: ", linked(state, node, title, trouble.actors)),
+      " ",
+      trouble.problem?.kind in IN_STORE ? null : affected.map((each) => place(state, each)),
+      span({ class: "note" }, dated(` last seen ${duration(trouble.ended)} ago`, connection.time - trouble.ended)),
+    ),
+    details({ class: "trace" }, summary(null, "What the page said then"), p(null, `${trouble.title}. ${trouble.detail}`)),
+  );
 }
 
 function attention(state, act, nodes) {
@@ -135,10 +153,10 @@ function attention(state, act, nodes) {
   const silent = Object.entries(state.nodes).filter(([, reply]) => reply.type === "Failed");
   const title =
     present > 0
-      ? `${silent.length > 0 || nodes.some(([, pulse]) => pulse.troubles.filter(({ ended }) => ended === null).length >= MAX_TROUBLES) ? "At least " : ""}${count(present, "problem needs", "problems need")} attention${isLooking(state) ? ". Looking for more…" : ""}`
+      ? `${silent.length > 0 || nodes.some(([, pulse]) => pulse.troubles.filter(({ ended }) => ended === null).length >= MAX_TROUBLES) ? "At least " : ""}${count(present, "problem needs", "problems need")} attention${isLooking() ? ". Looking for more…" : ""}`
       : silent.length > 0
         ? `${count(silent.length, "node does", "nodes do")} not answer`
-        : isLooking(state)
+        : isLooking()
           ? LOOKING
           : WELL;
   return div(
@@ -146,21 +164,17 @@ function attention(state, act, nodes) {
     h1({ class: present > 0 ? "bad" : title === WELL ? "good" : "" }, title),
     title === WELL ? p({ class: "soft hint" }, "A leak or a hot name need not make a mailbox grow. ", a({ class: "link", href: "#actors" }, "Show the types, and the busiest and largest actors")) : null,
     all.map(({ key, node, nodes: affected, trouble }) =>
-      article(
-        {
-          key,
-          class: `trouble ${trouble.ended === null ? SIGNS[trouble.kind] : "over"}`,
-        },
+      trouble.ended !== null ? ended(state, key, node, affected, trouble) : article(
+        { key, class: `trouble ${SIGNS[trouble.kind]}` },
         p(
           null,
           strong(null, linked(state, node, trouble.title, trouble.actors)),
           " ",
           trouble.problem?.kind in IN_STORE ? null : affected.map((each) => place(state, each)),
-          trouble.ended === null ? null : span({ class: "note" }, ` ended ${duration(trouble.ended)} ago`),
         ),
         explanation(state, act, node, trouble),
         p({ class: "advice" }, trouble.advice, " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", ...(trouble.problem.kind === "stuck_workflows" ? toStuck(trouble.problem.subject) : { href: "#store" }) }, IN_STORE[trouble.problem.kind]) : null),
-        state.control && trouble.ended === null ? skipEvent(act, node, trouble) : null,
+        state.control ? skipEvent(act, node, trouble) : null,
       )),
     silent.map(([node, reply]) =>
       article({ key: node, class: "trouble warn" }, p(null, strong(null, `${node} ${state.cluster?.ready === false ? "cannot be asked" : "does not answer"}`)), p(null, reply.reason))),

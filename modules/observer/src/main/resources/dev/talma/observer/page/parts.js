@@ -67,6 +67,9 @@ export const brief = (text) => text.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, "");
 export const link = (view, node, path) =>
   `#${view}/${encodeURIComponent(node)}/${encodeURIComponent(path)}`;
 
+/** @param {{ type: string, name: string }} id of a named actor */
+export const pathOf = ({ type, name }) => `/${type}:${name.replace(/[%/]/g, encodeURIComponent)}`;
+
 /** The path of an actor. A click shows its details. */
 export function actor(state, node, path) {
   const end = path.lastIndexOf("/") + 1;

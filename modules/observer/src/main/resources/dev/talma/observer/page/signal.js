@@ -2,8 +2,9 @@
 // Sends a signal that a workflow is missing.
 
 import { connection } from "./age.js";
+import { isUnknown } from "./ask.js";
 import { closeModal, REASON, showModal, submitted, textField } from "./dialog.js";
-import { changeOne } from "./mend.js";
+import { changeOne, dropResults } from "./mend.js";
 import { tag } from "./parts.js";
 import { formatted } from "./values.js";
 
@@ -12,7 +13,8 @@ const { button, dialog, div, form, h2, label, option, p, select, textarea } = ta
 /**
  * @typedef {import("./store.js").Act} Act
  * @typedef {{ name: string, receivedAs: string, example: string }} Signal
- * @typedef {{ workflow: import("./mend.js").ActorId, signals: Signal[], chosen: Signal, id: string, refusal: string, isSending: boolean }} Form
+ * @typedef {{ workflow: import("./mend.js").ActorId, signals: Signal[], chosen: Signal, id: string, refusal: string, isSending: boolean,
+ *   unconfirmed: Set<string> }} Form It has the ids of the tries whose answers were lost.
  */
 
 /** @type {Form | null} */
@@ -27,7 +29,8 @@ let open = null;
  */
 export function askSignal(act, workflow, signals, chosen) {
   const id = `operator-${crypto.getRandomValues(new Uint32Array(1))[0].toString(16)}`;
-  open = { workflow, signals, chosen, id, refusal: "", isSending: false };
+  open = { workflow, signals, chosen, id, refusal: "", isSending: false, unconfirmed: new Set() };
+  dropResults();
   act.show();
 }
 
@@ -47,9 +50,13 @@ export function signalDialog(act) {
     const { json, id, reason } = submitted(event);
     Object.assign(shown, { isSending: true, refusal: "" });
     act.show();
-    const reply = await act
-      .mend(workflow.type, { type: "Signal", workflow, id, messageClass: chosen.name, json }, reason)
-      .catch((failure) => ({ type: "Failed", reason: `The signal is not confirmed: ${failure.message}. With the same id, another try is safe.` }));
+    let reply = await act.mend(workflow.type, { type: "Signal", workflow, id, messageClass: chosen.name, json }, reason);
+    if (shown.unconfirmed.has(id) && reply.reason?.includes("already has a message with the id")) {
+      reply = { type: "Done", effect: "The earlier try has arrived, with the JSON of that try. Nothing was sent again." };
+    } else if (isUnknown(reply.reason ?? "")) {
+      shown.unconfirmed.add(id);
+      reply.reason += "\nWith the same id, another try is safe.";
+    }
     Object.assign(shown, { isSending: false, refusal: reply.reason ?? "" });
     if (reply.type !== "Done" && open === shown) return act.show();
     close();
@@ -65,19 +72,19 @@ export function signalDialog(act) {
     form(
       { onSubmit: send },
       h2(null, title),
-      p(null, "The workflow treats it as a message of your application. The record has its class, its id and your reason, but not its contents."),
+      p(null, "The workflow treats it as a message of your application. The record has its class, its id and your reason, but not its contents. A signal cannot be taken back."),
       div(
         { class: "filters" },
         label(null, "Class", select({ value: chosen.name, onChange: choose }, signals.map(({ name }) => option({ value: name }, name)))),
         label(
           { key: chosen.name },
-          "JSON: replace the values of this example",
-          textarea({ name: "json", rows: 6, required: true, spellcheck: false, defaultValue: formatted(chosen.example) }),
+          "JSON, in the form of the example",
+          textarea({ name: "json", rows: Math.min(14, Math.max(4, formatted(chosen.example).split("\n").length)), required: true, spellcheck: false, placeholder: formatted(chosen.example) }),
         ),
         textField({ name: "id", label: "Id: the workflow takes each id once", value: shown.id, isRequired: true }),
         textField(REASON),
       ),
-      p({ class: "error refusal", role: "alert" }, shown.refusal),
+      p({ class: `refusal ${isUnknown(shown.refusal) ? "caution" : "error"}`, role: "alert" }, shown.refusal),
       div(
         { class: "actions" },
         button({ type: "submit", class: "primary", disabled: shown.isSending || connection.trouble !== null }, "Send"),

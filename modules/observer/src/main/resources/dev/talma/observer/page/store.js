@@ -5,33 +5,37 @@ import { actionList } from "./actions.js";
 import { aged, pending } from "./age.js";
 import { askOperator, askReason } from "./dialog.js";
 import { jobs } from "./jobs.js";
-import { changeAll } from "./mend.js";
-import { actor, card, count, duration, list, nothing, number, stackTrace, tag } from "./parts.js";
+import { changeAll, changeOne } from "./mend.js";
+import { actor, brief, card, count, date, list, nothing, number, pathOf, shownPath, stackTrace, tag } from "./parts.js";
+import { forgetStoredActors, linkedParkedId, lookAtStoredActors, storedActors } from "./stored.js";
+import { ago, due, repeats } from "./times.js";
+import { formatted } from "./values.js";
 
-const { a, article, button, code, div, p, pre, span, strong, wbr } = tag;
+const { article, button, code, div, p, pre, span, strong, wbr } = tag;
 
 /**
  * @typedef {{ actorType: string, label: string | null, count: number }} Group
- * @typedef {{ key: string, message: string, left: number, period: number | null }} Alarm
+ * @typedef {{ key: string, message: string, left: number, period: number | null, due?: string | null, schedule?: string | null }} Alarm
  * @typedef {{ id: string, actorType: string, receiver: string, sender: string | null, reminder: string | null,
- *   message: string, error: string, attempts: number, isPartlyDone: boolean, age: number, trace: string | null }} Parked
+ *   message: string, error: string, attempts: number, isPartlyDone: boolean, age: number, trace: string | null,
+ *   signal?: { messageClass: string, id: string, json: string } | null }} Parked
  * @typedef {{ id: string, actorType: string, receiverType: string, isPartlyDone: boolean }} ParkedId
  * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null, call?: string | null, callAge?: number | null }} Entry
  * @typedef {{ type: "Failed", reason: string }} Failed
  * @typedef {{ type: "Inventory", groups: Group[], parked: Parked[], hasMoreParked: boolean,
- *   reminders: { path: string, reminder: Alarm }[], actions: import("./actions.js").Action[], jobs: import("./jobs.js").Job[] }} Inventory
+ *   reminders: { path: string, reminder: Alarm }[], actions: import("./actions.js").Action[], jobs: import("./jobs.js").Job[],
+ *   hasMoreReminders?: boolean | null, hasMoreActions?: boolean | null }} Inventory
  * @typedef {{ type: "Entries", entries: Entry[], hasMore: boolean }} Entries
  * @typedef {{ type: string, hasStore?: boolean, durableTypes?: string[], steps?: Record<string, import("./workflow.js").Running> }} Pulse
  * @typedef {{ view: string, place: string, control: boolean, nodes: Record<string, Pulse>, cluster: { self: string } | null }} State
- * @typedef {"RETRY" | "DISCARD"} Action
- * @typedef {{ refresh: () => Promise<void>, reload: () => Promise<void>, show: () => void, ask: (question: object, node: string) => Promise<any>,
- *   mend: (actorType: string, change: object, reason?: string) => Promise<any>,
- *   intervene: (action: Action, actorType: string, name: string, what: string) => Promise<void> }} Act
+ * @typedef {{ refresh: () => Promise<void>, reload: () => Promise<void>, show: () => void, ask: (question: object, node: string | undefined) => Promise<any>,
+ *   mend: (actorType: string, change: object, reason?: string) => Promise<any> }} Act
  */
 
 const PAGE = 25;
 const BATCH = 50;
-const MAX_REMINDERS = 20;
+const MAX_ROWS = 1000;
+const PARTLY_DONE = "Partly done: a retry repeats the changes that the actor has stored.";
 const MOST_COUNTED = 10_000;
 export const OPEN = ["RUNNING", "WAITING", "STUCK"];
 const ENDED = ["DONE", "FAILED", "CANCELLED", "ABANDONED"];
@@ -48,12 +52,8 @@ const shown = {
   /** @type {string | null} Why no newer inventory has come. */
   trouble: null,
   parked: PAGE,
-  /** @type {Group | null} The group whose actors are listed. */
-  group: null,
-  /** The list begins after the last of these names. The others lead back. */
-  after: [""],
-  /** @type {Entries | Failed | null} */
-  entries: null,
+  reminders: PAGE,
+  actions: PAGE,
 };
 
 /**
@@ -72,7 +72,8 @@ export function storeNode(state, actorType = "") {
 
 /** Called when this view is opened. What it showed at the last visit may be long out of date. */
 export function forgetStore() {
-  Object.assign(shown, { inventory: null, entries: null });
+  shown.inventory = null;
+  forgetStoredActors();
 }
 
 /**
@@ -82,18 +83,28 @@ export function forgetStore() {
  */
 export async function lookAtStore(state, { ask }) {
   const node = storeNode(state);
+  const question = { type: "Inventory", parked: shown.parked, reminders: shown.reminders, actions: shown.actions, linked: linkedParkedId() };
   /** @type {Inventory | Failed} */
-  const inventory = node === undefined ? { type: "Failed", reason: "No node with a store answers." } : await ask({ type: "Inventory", parked: shown.parked }, node);
+  const inventory = node === undefined ? { type: "Failed", reason: "No node with a store answers." } : await ask(question, node);
   if (inventory.type === "Failed" && shown.inventory?.type === "Inventory") shown.trouble = `The store cannot be read: ${inventory.reason}`;
   else Object.assign(shown, { node, inventory, time: Date.now(), trouble: null });
   if (inventory.type === "Failed" || node === undefined) return;
-  shown.group ??= inventory.groups.find((group) => !isOfWorkflows(group)) ?? null;
-  const { group, after } = shown;
-  if (group !== null) {
-    const question = { type: "StoredActors", actorType: group.actorType, label: group.label, after: after.at(-1), count: PAGE };
-    const entries = await ask(question, node);
-    if (group === shown.group && after === shown.after) shown.entries = entries;
-  }
+  await lookAtStoredActors(ask, node, inventory.groups.filter((group) => !isOfWorkflows(group)));
+}
+
+/**
+ * Continues a list that is cut; nothing if it is whole.
+ * @param {Act} act
+ * @param {"parked" | "reminders" | "actions"} name
+ * @param {boolean | null | undefined} hasMore
+ */
+function more(act, name, hasMore) {
+  const onClick = () => {
+    shown[name] += PAGE;
+    return act.refresh();
+  };
+  if (!hasMore) return null;
+  return shown[name] < MAX_ROWS ? button({ class: "plain", onClick }, "Show more") : p({ class: "soft" }, `These are the first ${number(MAX_ROWS)}. talma-cli lists more.`);
 }
 
 /**
@@ -106,15 +117,16 @@ export function store(state, act) {
   if (inventory.type === "Failed") {
     return article({ class: "trouble bad" }, p(null, strong(null, "The store cannot be read")), p(null, inventory.reason));
   }
-  const actions = inventory.actions.length === 0 ? null : card("Last actions of operators", null, actionList(inventory.actions));
+  const link = (/** @type {import("./actions.js").Action} */ action) => (action.what === "" || action.verb === "release-retries" ? null : actor(state, shown.node, pathOf(action.actor)));
+  const actions = inventory.actions.length === 0 ? null : card("Last actions of operators", null, actionList(inventory.actions, link), more(act, "actions", inventory.hasMoreActions));
   const { groups } = inventory;
   return aged(
     shown.trouble === null ? null : { reason: shown.trouble, time: shown.time },
     parkedWork(state, act, inventory),
-    storedActors(state, act, groups),
+    storedActors(state, act, groups.filter((group) => !isOfWorkflows(group)), groups.some(isOfWorkflows)),
     unknownTypes(state, groups),
-    jobs(state, act, inventory.jobs),
-    reminders(state, inventory),
+    jobs(state, act, inventory.jobs, shown.time),
+    reminders(state, act, inventory),
     actions,
   );
 }
@@ -127,10 +139,6 @@ export function store(state, act) {
  * @param {Inventory} inventory
  */
 function parkedWork(state, act, { parked, hasMoreParked }) {
-  const more = () => {
-    shown.parked += PAGE;
-    return act.refresh();
-  };
   const receivers = [...new Set(parked.map(({ receiver }) => receiver.slice(1, receiver.indexOf(":"))))];
   const retry = (/** @type {string} */ type) => {
     const what = `Retry all parked work${type && ` for ${type}`}`;
@@ -149,8 +157,9 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
     "Parked work",
     parked.length > 0 && !state.control ? "This page only looks. To retry, you need the right of control, or talma-cli" : null,
     parked.length > 0 && state.control ? div({ class: "actions all" }, retry(""), receivers.length > 1 || hasMoreParked ? receivers.map(retry) : null) : null,
+    linkedParkedId() === null || parked.some(({ id }) => id === linkedParkedId()) ? null : p({ class: "caution" }, "The linked item is not in this list. It may have been retried or discarded."),
     parked.length === 0 ? nothing("No message and no reminder is parked.") : parked.map((work) => parkedItem(state, act, work)),
-    hasMoreParked ? button({ class: "plain", onClick: more }, "Show more") : null,
+    more(act, "parked", hasMoreParked),
   );
 }
 
@@ -160,10 +169,23 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
  * @param {Parked} work
  */
 function parkedItem(state, act, work) {
-  const change = (/** @type {Action} */ action) => () =>
-    act.intervene(action, work.actorType, work.id, `the parked work of ${work.receiver}`);
+  const { signal } = work;
+  const from = work.sender === null || work.sender === work.receiver ? "" : ` from ${shownPath(work.sender)}`;
+  const kind = signal ? `signal ${signal.messageClass} with the id "${signal.id}"` : work.sender === null ? `reminder "${work.reminder}"` : "message";
+  const contents = signal ? formatted(signal.json) : work.message;
+  const change = (/** @type {"Retry" | "Discard"} */ verb, /** @type {string} */ effect) => async () => {
+    const what = `${verb} the parked ${kind}${from} for ${shownPath(work.receiver)}`;
+    const text = `It was parked at ${date(shown.time - work.age)}, after ${brief(work.error).replace(/\.$/, "")}. ${effect}`;
+    const isGone = () => shown.inventory?.type === "Inventory" && !shown.inventory.parked.some(({ id }) => id === work.id);
+    const now = () => ({ obstacle: shown.trouble ?? (isGone() ? "This item is no longer in the list of parked work." : null) });
+    const reason = await askReason(act, { title: `${what}?`, quote: contents, text, now, confirm: verb, isDangerous: verb === "Discard" });
+    const question = { type: "Intervene", action: verb.toUpperCase(), actorType: work.actorType, name: work.id, reason };
+    if (reason !== null) await changeOne(act, what, () => act.ask(question, storeNode(state, work.actorType)));
+  };
+  const retry = change("Retry", `It leaves this list for new attempts, and is parked again if they fail.${work.isPartlyDone ? ` ${PARTLY_DONE}` : ""}`);
+  const discard = change("Discard", "It is deleted permanently. This cannot be undone.");
   return article(
-    { key: work.id, class: "parked" },
+    { key: work.id, class: work.id === linkedParkedId() ? "parked linked" : "parked" },
     div(
       { class: "about" },
       p(
@@ -171,18 +193,21 @@ function parkedItem(state, act, work) {
         actor(state, shown.node, work.receiver),
         span(
           { class: "note" },
-          work.sender === null ? ["reminder ", code(null, work.reminder)] : ["message from ", actor(state, shown.node, work.sender)],
-          ` · parked ${duration(work.age)} ago, after ${work.attempts} ${work.attempts === 1 ? "attempt" : "attempts"}`,
+          work.sender === null ? ["reminder ", code(null, work.reminder)] : kind,
+          work.sender === null || from === "" ? null : [" from ", actor(state, shown.node, work.sender)],
+          " · parked ",
+          ago(work.age, shown.time),
+          work.attempts === 0 ? null : `, after ${count(work.attempts, "attempt", "attempts")}`,
         ),
       ),
       p({ class: "cause error" }, work.error),
-      work.isPartlyDone ? p({ class: "caution" }, "Partly done: a retry repeats the changes that the actor has stored.") : null,
+      work.isPartlyDone ? p({ class: "caution" }, PARTLY_DONE) : null,
       stackTrace(work.trace),
-      pre(null, work.message),
+      pre(null, contents),
       p({ class: "soft id" }, work.id),
     ),
     state.control
-      ? div({ class: "actions" }, button({ onClick: change("RETRY") }, "Retry"), button({ class: "danger", onClick: change("DISCARD") }, "Discard"))
+      ? div({ class: "actions" }, button({ onClick: retry }, "Retry"), button({ class: "danger", onClick: discard }, "Discard"))
       : null,
   );
 }
@@ -219,7 +244,7 @@ async function* retries(act, all, reason) {
   }
 }
 
-// --- stored actors
+// --- types
 
 /**
  * Names the open workflows whose type no node has registered, as after a rename. A node that does not answer may have the type,
@@ -248,64 +273,6 @@ export function unknownTypes(state, groups) {
 /** @param {Group} group */
 export const size = (group) => `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`;
 
-/**
- * @param {Group} group
- * @param {boolean} isChosen
- * @param {() => unknown} onClick
- */
-const chip = (group, isChosen, onClick) =>
-  button(
-    { key: `${group.actorType} ${group.label}`, class: "chip", "aria-pressed": isChosen, onClick },
-    group.actorType,
-    group.label === null ? null : span({ class: `state phase ${group.label.toLowerCase()}` }, group.label.toLowerCase()),
-    strong(null, size(group)),
-  );
-
-/**
- * @param {State} state
- * @param {Act} act
- * @param {Group[]} groups
- */
-function storedActors(state, act, groups) {
-  /**
-   * @param {Group | null} group
-   * @param {string[]} after
-   */
-  const choose = (group, after) => () => {
-    Object.assign(shown, { group, after, entries: null });
-    return act.refresh();
-  };
-  const chips = groups.filter((each) => !isOfWorkflows(each)).map((each) => chip(each, each.actorType === shown.group?.actorType && each.label === shown.group.label, choose(each, [""])));
-  const { entries, after, group } = shown;
-  const last = entries?.type === "Entries" && entries.hasMore ? entries.entries.at(-1) : undefined;
-  return card(
-    "Stored actors",
-    ["whether or not they run", groups.some(isOfWorkflows) ? [". ", a({ class: "link", href: "#workflows" }, "Show the workflows")] : null],
-    chips.length === 0 ? nothing("The store has no actors.") : [div({ class: "chips" }, chips), rows(state)],
-    after.length > 1 ? button({ class: "plain", onClick: choose(group, after.slice(0, -1)) }, "← Back") : null,
-    last === undefined ? null : button({ class: "plain", onClick: choose(group, [...after, last.name]) }, "Next →"),
-  );
-}
-
-/** @param {State} state */
-function rows(state) {
-  const { entries } = shown;
-  if (entries === null) return pending();
-  if (entries.type === "Failed") return nothing(entries.reason);
-  if (entries.entries.length === 0) return nothing("This list is empty now.");
-  return list(
-    [["Actor", "main"], ["State", "wide"], ["Changed", "number minor"]],
-    entries.entries.map((entry) => ({
-      key: entry.path,
-      cells: [
-        actor(state, shown.node, entry.path),
-        code(null, entry.summary),
-        entry.age === null ? "" : `${duration(entry.age)} ago`,
-      ],
-    })),
-  );
-}
-
 // --- reminders
 
 /**
@@ -315,32 +282,28 @@ function rows(state) {
 export const json = (text) => code(null, text.split(/(?<=,)/).map((part) => [part, wbr(null)]));
 
 /**
- * When a timer or a reminder is due.
- * @param {Alarm} alarm
- */
-export const due = ({ left }) => (left < -1000 ? span({ class: "error" }, `${duration(-left)} late`) : `in ${duration(Math.max(0, left))}`);
-
-/**
  * @param {State} state
+ * @param {Act} act
  * @param {Inventory} inventory
  */
-const reminders = (state, inventory) =>
+const reminders = (state, act, inventory) =>
   card(
     "Next reminders",
-    inventory.reminders.length >= MAX_REMINDERS ? `the first ${MAX_REMINDERS}` : null,
+    inventory.hasMoreReminders ? `the first ${inventory.reminders.length}` : null,
     inventory.reminders.length === 0
       ? nothing("No actor has a reminder.")
-      : list(
-          [["Actor", "words"], ["Key", "whole"], ["Message", "words minor"], ["Every", "number minor"], ["Due", "number"]],
+      : div({ class: "reminders" }, list(
+          [["Actor", "words"], ["Key", "whole"], ["Message", "words minor"], ["Every", "words"], ["Due", "number"]],
           inventory.reminders.map(({ path, reminder }) => ({
             key: `${path} ${reminder.key}`,
             cells: [
               actor(state, shown.node, path),
               code(null, reminder.key),
               json(reminder.message),
-              reminder.period === null ? "" : duration(reminder.period),
-              inventory.jobs.some((job) => job.isPaused && path === `/${job.name}:job` && reminder.key === job.name) ? "paused" : due(reminder),
+              repeats(reminder),
+              inventory.jobs.some((job) => job.isPaused && path === `/${job.name}:job` && reminder.key === job.name) ? "paused" : due(reminder, shown.time),
             ],
           })),
-        ),
+        )),
+    more(act, "reminders", inventory.hasMoreReminders),
   );

@@ -15,15 +15,18 @@ const { button, div, p, span } = tag;
  * @typedef {[string, Tables][]} Known
  */
 
-const [FIRST_TYPES, MAX_ROWS] = [12, 8];
+const [FIRST_TYPES, MAX_ROWS, MAX_OF_NODE] = [12, 8, 20];
 
-/** As in `BusiestActors`. */
+/** As in `ActorTables.Busy`. */
 const WEIGHT_OF_RATE = 1e-4;
 
 /** @type {Map<string, Map<string, number>>} The number of actors of each type, in the first reply of each node. */
 const first = new Map();
 
 let showsAllTypes = false;
+
+/** @type {Set<string>} The tables of actors that show all rows of the nodes. */
+const whole = new Set();
 
 /**
  * A node that has not answered has no tables.
@@ -59,8 +62,8 @@ export function tables(state, act) {
     card("Types", "actors and their messages per second, with those of timers and stashed ones", without(missing), nodes.length === 0 ? null : types(names, nodes, act)),
     div(
       { class: "columns" },
-      card("Busiest actors", "in up to 10 s; the shares are sampled", without(missing), nodes.length === 0 ? null : busiest(state, nodes)),
-      card("Largest actors", "by the elements of one collection", without(missing), nodes.length === 0 ? null : largest(state, nodes)),
+      card("Busiest actors", "in up to 10 s; the shares are sampled", without(missing), nodes.length === 0 ? null : busiest(state, act, nodes)),
+      card("Largest actors", "by the elements of one collection", without(missing), nodes.length === 0 ? null : largest(state, act, nodes)),
     ),
   );
 }
@@ -133,17 +136,53 @@ const who = (state, node, { path, handler }) => [actor(state, node, path), place
 const percent = (share) => `${Math.round(share * 100)} %`;
 
 /**
+ * Shows the first rows of a table, and a way to the others.
+ * @param {import("./store.js").Act} act
+ * @param {string} name
+ * @param {[string, string][]} columns
+ * @param {{ key: string, cells: unknown[] }[]} rows
+ */
+function firstRows(act, name, columns, rows) {
+  const showAll = () => {
+    whole.add(name);
+    act.show();
+  };
+  const isCut = rows.length > MAX_ROWS && !whole.has(name);
+  return [
+    list(columns, isCut ? rows.slice(0, MAX_ROWS) : rows),
+    isCut ? button({ class: "plain", onClick: showAll }, `Show ${rows.length - MAX_ROWS} more`) : null,
+    !isCut && rows.length >= MAX_OF_NODE ? p({ class: "soft" }, `Each node lists its first ${MAX_OF_NODE}.`) : null,
+  ];
+}
+
+/**
+ * Takes the next row by its time in messages and the next row by its work in turns, so that blocked actors do not push a hot one out.
+ * @param {{ node: string, row: Busy }[]} rows
+ */
+function inOrder(rows) {
+  const work = (/** @type {{ row: Busy }} */ { row }) => row.computing + row.rate * WEIGHT_OF_RATE;
+  const byWeight = rows.toSorted((one, other) => work(other) + other.row.inMessage - work(one) - one.row.inMessage);
+  const byWork = byWeight.toSorted((one, other) => work(other) - work(one));
+  /** @type {typeof rows} */
+  const sorted = [];
+  while (sorted.length < rows.length) sorted.push((sorted.length % 2 === 0 ? byWeight : byWork).filter((each) => !sorted.includes(each))[0]);
+  return sorted;
+}
+
+/**
  * @param {State} state
+ * @param {import("./store.js").Act} act
  * @param {Known} nodes
  */
-function busiest(state, nodes) {
-  const weight = (/** @type {Busy} */ row) => row.inMessage + row.computing + row.rate * WEIGHT_OF_RATE;
-  const rows = nodes.flatMap(([node, each]) => (each.busiest ?? []).map((row) => ({ node, row }))).sort((one, other) => weight(other.row) - weight(one.row));
+function busiest(state, act, nodes) {
+  const rows = inOrder(nodes.flatMap(([node, each]) => (each.busiest ?? []).map((row) => ({ node, row }))));
   if (nodes.some(([, each]) => each.busiest === null)) return pending("Measuring…");
-  if (rows.length === 0) return nothing("No running actor has had a message.");
-  return list(
+  if (rows.length === 0) return nothing("No running actor has had a message in the last seconds.");
+  return firstRows(
+    act,
+    "busiest",
     [["Actor", "main"], ["In a message", "whole"], ["Computing", "number minor"], ["Messages/s", "number"]],
-    rows.slice(0, MAX_ROWS).map(({ node, row }) => ({
+    rows.map(({ node, row }) => ({
       key: `${node} ${row.path}`,
       cells: [who(state, node, row), [bar(row.inMessage), percent(row.inMessage)], percent(row.computing), rate(row.rate)],
     })),
@@ -152,17 +191,20 @@ function busiest(state, nodes) {
 
 /**
  * @param {State} state
+ * @param {import("./store.js").Act} act
  * @param {Known} nodes
  */
-function largest(state, nodes) {
+function largest(state, act, nodes) {
   const rows = nodes.flatMap(([node, each]) => each.largest.map((row) => ({ node, row }))).sort((one, other) => other.row.size - one.row.size);
   const growth = (/** @type {Large} */ row) => (row.growth === null ? span({ class: "soft" }, "unknown") : signed(row.growth) && `${signed(row.growth)}/s`);
   return [
     rows.length === 0
       ? nothing("No collection that this page can see has an element.")
-      : list(
+      : firstRows(
+          act,
+          "largest",
           [["Actor", "main"], ["In", ""], ["Elements", "number"], ["Growth", "number minor"]],
-          rows.slice(0, MAX_ROWS).map(({ node, row }) => ({
+          rows.map(({ node, row }) => ({
             key: `${node} ${row.path} ${row.field}`,
             cells: [who(state, node, row), [row.field, row.isShared ? div({ class: "soft handler" }, "shared by several actors") : null], number(row.size), growth(row)],
           })),

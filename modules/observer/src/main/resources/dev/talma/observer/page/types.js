@@ -67,7 +67,7 @@ export function types(nodes) {
     "Types of actors",
     `${all.size > busiest.length ? `the ${busiest.length} busiest, ` : ""}in up to 10 s, without the messages of timers${nodes.length > 1 ? "; the times are those of the slowest node" : ""}`,
     busiest.length === 0
-      ? nothing("No actor has had a message since this page was opened.")
+      ? nothing("No actor has had a message in the last seconds.")
       : list(
           [["Type", "main"], ["Messages/s", "number"], ["Asks/s", "number"], ["Failed asks/s", "number minor"], ["Median ask", "number minor"], ["99 % of asks", "number"], ...streamColumns],
           busiest.map((load) => ({

@@ -8,6 +8,7 @@ import { limits } from "./limits.js";
 import { actor, brief, card, clock, duration, list, nothing, number, phaseOf, tag, ZONE } from "./parts.js";
 import { OPEN, size, storeNode, unknownTypes } from "./store.js";
 import { lookAtSummary, summaryRows, wholeSummary } from "./summary.js";
+import { ago, dated } from "./times.js";
 import { attempt } from "./workflow.js";
 
 const { a, button, datalist, div, h2, input, label, option, p, section, select, span } = tag;
@@ -166,7 +167,10 @@ function phases() {
 
 /** @param {string | null} note */
 function title(note) {
-  const { fields, counts } = shown;
+  const { fields, found, after } = shown;
+  // A complete list is its own count, so the two cannot differ if a workflow changes in between.
+  const isComplete = found?.type === "Workflows" && after.length === 1 && found.next === null && found.below === null;
+  const counts = isComplete ? { matches: found.entries.length, isPartial: false } : shown.counts;
   const words = inWords(fields);
   const counted = counts ? `${number(counts.matches)}${counts.isPartial ? "+" : ""} ${counts.matches === 1 ? words.replace("workflows", "workflow") : words}` : words[0].toUpperCase() + words.slice(1);
   return h2({ tabindex: -1 }, isFiltered(fields) ? counted : "All workflows", note === null ? null : span({ class: "note" }, note));
@@ -253,7 +257,7 @@ function matches(state, act, { entries, next, below, isNewestFirst }) {
   const none = shown.after.length > 1 ? "No further workflow matches." : "No workflow matches.";
   return [
     isNewestFirst || shown.fields.order !== "" || hasPosition(shown.fields) ? null : p({ class: "soft" }, "This store or node sorts only by name."),
-    entries.length === 0 ? nothing(hasMore ? "No match so far. The next page searches further." : none) : workflowList(state, shown.node, entries),
+    entries.length === 0 ? nothing(hasMore ? "No match so far. The next page searches further." : none) : workflowList(state, shown.node, entries, shown.time),
     shown.after.length > 1 ? button({ class: "plain", onClick: turn(shown.after.slice(0, -1)) }, "← Back") : null,
     hasMore ? button({ class: "plain", onClick: turn([...shown.after, { after: next ?? START, below }]) }, "Next →") : null,
   ];
@@ -262,18 +266,20 @@ function matches(state, act, { entries, next, below, isNewestFirst }) {
 /**
  * For how long an open workflow has been at its call. Its last change says little, because each retry is one.
  * @param {Entry} entry
+ * @param {number} readAt
  */
-function since({ label: phase, age, call, callAge }) {
-  if (call) return span({ title: call }, typeof callAge === "number" ? `at this call for ${duration(callAge)}` : "–");
-  return age === null ? "" : `${OPEN.includes(phase ?? "") ? "changed" : "ended"} ${duration(age)} ago`;
+function since({ label: phase, age, call, callAge }, readAt) {
+  if (call) return typeof callAge === "number" ? dated(`at this call for ${duration(callAge)}`, readAt - callAge) : "–";
+  return age === null ? "" : [OPEN.includes(phase ?? "") ? "changed " : "ended ", ago(age, readAt)];
 }
 
 /**
  * @param {State} state
  * @param {string} node
  * @param {Entry[]} entries
+ * @param {number} readAt
  */
-export function workflowList(state, node, entries) {
+export function workflowList(state, node, entries, readAt) {
   const steps = Object.assign({}, ...Object.values(state.nodes).map((pulse) => pulse.steps));
   const where = (/** @type {Entry} */ { path, label: phase, summary, call }) =>
     phase === "RUNNING" && path in steps ? attempt(steps[path]) : brief(summary) || call;
@@ -283,7 +289,7 @@ export function workflowList(state, node, entries) {
       [["Workflow", "words"], ["Phase", ""], ["Where it stands", "example"], ["Since", "number"]],
       entries.map((entry) => ({
         key: entry.path,
-        cells: [actor(state, node, entry.path), phaseOf(entry.label ?? ""), span({ class: "cause" }, where(entry)), since(entry)],
+        cells: [actor(state, node, entry.path), phaseOf(entry.label ?? ""), span({ class: "cause" }, where(entry)), since(entry, readAt)],
       })),
     ),
   );

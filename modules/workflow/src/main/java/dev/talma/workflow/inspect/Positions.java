@@ -122,7 +122,16 @@ public final class Positions {
     // call.
     Optional<Entry> last = head.last.filter(it -> it.next().isPresent() || !isArrival(it));
     Optional<Instant> afterLast = since.or(() -> last.flatMap(Entry::endTime));
+    // Only the status names the step with which a repaired function has continued.
+    Optional<Call> afterRepair =
+        state
+            .frontier()
+            .flatMap(Frontier::call)
+            .filter(
+                it -> new ExecutionState.Running(Optional.of(it)).status().equals(state.status()));
     return switch (ExecutionStateParser.of(state)) {
+      case ExecutionState.Running _ when afterRepair.isPresent() ->
+          new Position(words(afterRepair.orElseThrow()), "", why, Optional.empty());
       case ExecutionState.Queued _ -> new Position("limit withMaxRunning", "", why, afterLast);
       case ExecutionState.AwaitingPermit(String limit, _) ->
           new Position("limit " + limit, "", why, afterLast);

@@ -1,15 +1,21 @@
 package dev.talma.workflow.inspect;
 
+import dev.talma.admin.Operation;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.model.ExecutionState;
+import dev.talma.workflow.internal.model.ExecutionStateParser;
 import dev.talma.workflow.internal.model.PhaseLabels;
+import dev.talma.workflow.internal.model.Progress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// What an operator does to one workflow, or to all that match.
@@ -37,15 +43,80 @@ public record Remedy(String action, String step, String suffix) {
         .toList();
   }
 
-  /// {@return for each action, how many of some listed workflows are in a phase that allows it}
-  public static Map<String, Integer> countByAction(List<StoreAdmin.Row> rows) {
+  /// {@return for each action, how many of some listed workflows it can change}
+  public static Map<String, Integer> countByAction(StoreAdmin store, List<StoreAdmin.Row> rows) {
+    Map<ActorId, Progress> states = statesOf(store, rows, Set.of("retry", "start-over"));
     Map<String, Integer> counts = new HashMap<>();
     for (StoreAdmin.Row row : rows) {
       Stream.concat(ACTIONS.stream(), Stream.of("start-over"))
-          .filter(action -> row.label().filter(it -> fits(action, it)).isPresent())
+          .filter(action -> canChange(action, row, states))
           .forEach(action -> counts.merge(action, 1, Integer::sum));
     }
     return counts;
+  }
+
+  /// {@return the states of those workflows whose phase does not tell whether some actions change them}
+  private static Map<ActorId, Progress> statesOf(
+      StoreAdmin store, List<StoreAdmin.Row> rows, Set<String> actions) {
+    Predicate<String> needsState =
+        phase ->
+            (actions.contains("retry") && fits("retry", phase) && !phase.equals(StoreAdmin.STUCK))
+                || (actions.contains("start-over") && fits("start-over", phase))
+                || (actions.contains("fork") && fits("fork", phase));
+    Map<ActorId, Progress> states = new HashMap<>();
+    Positions.heads(
+            store,
+            rows.stream()
+                .filter(it -> it.label().filter(needsState).isPresent())
+                .map(StoreAdmin.Row::actor)
+                .toList())
+        .forEach((workflow, head) -> states.put(workflow, head.state()));
+    return states;
+  }
+
+  private static boolean canChange(
+      String action, StoreAdmin.Row row, Map<ActorId, Progress> states) {
+    Progress state = states.get(row.actor());
+    return row.label().filter(it -> fits(action, it)).isPresent()
+        && (state == null
+            || switch (action) {
+              case "retry" ->
+                  state.phase() == WorkflowStatus.Phase.STUCK
+                      || state.failures().findAny().isPresent()
+                      || ExecutionStateParser.of(state) instanceof ExecutionState.BackingOff;
+              case "start-over" -> successorOf(state).isEmpty() && state.ties().parents().isEmpty();
+              case "fork" -> successorOf(state).isEmpty();
+              default -> true;
+            });
+  }
+
+  private static Optional<String> successorOf(Progress state) {
+    return state.parts().lineage().successor().or(state.parts().lineage()::fork);
+  }
+
+  /// {@return why a tool does not request a new start or a fork; empty for any other change} The workflow
+  /// would accept a repeated request, although nothing changes.
+  public static Optional<String> obstacle(StoreAdmin store, Intervention wanted) {
+    Set<Operation.Verb> renaming =
+        Set.of(Operation.Verb.START_OVER, Operation.Verb.FORK, Operation.Verb.OVERRIDE);
+    List<String> names =
+        Operation.of(wanted)
+            .filter(it -> renaming.contains(it.verb()))
+            .map(Operation::arguments)
+            .orElse(List.of());
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    if (names.get(1).isBlank()) {
+      return Optional.of("The new workflow needs a name that is not blank");
+    }
+    var workflow = new ActorId(wanted.type(), names.getFirst());
+    return WorkflowJson.read(store, workflow)
+        .flatMap(Remedy::successorOf)
+        .map(
+            it ->
+                "The workflow %s stays as it is, because %s has taken its place"
+                    .formatted(workflow, new ActorId(wanted.type(), it)));
   }
 
   static boolean fits(String action, String phase) {
@@ -62,10 +133,10 @@ public record Remedy(String action, String step, String suffix) {
     return action.equals("fork") || action.equals("skip-undo");
   }
 
-  /// Whether an action for all matches would let this workflow run again after its cancellation.
-  public boolean revives(StoreAdmin store, StoreAdmin.Row row) {
-    return row.label().equals(Optional.of(WorkflowStatus.Phase.CANCELLED.name()))
-        && includes(store, row);
+  /// {@return how many of the [selected][#select] workflows would run again after their cancellation}
+  public static int countRevived(List<StoreAdmin.Row> selected) {
+    Optional<String> cancelled = Optional.of(WorkflowStatus.Phase.CANCELLED.name());
+    return (int) selected.stream().filter(it -> it.label().equals(cancelled)).count();
   }
 
   /// {@return the change of a workflow}
@@ -104,16 +175,26 @@ public record Remedy(String action, String step, String suffix) {
     return value;
   }
 
-  /// {@return whether an action for all matches includes this one} The search also meets the
+  /// {@return those listed workflows that an action for all matches can change} The search also meets the
   /// workflows that the action has made, and must not run them again.
-  public boolean includes(StoreAdmin store, StoreAdmin.Row row) {
-    String name = row.actor().name();
-    boolean isOwnWork =
-        (action.equals("fork") || action.equals("start-over"))
-            && name.endsWith(suffix)
-            && WorkflowJson.read(store, row.actor())
-                .flatMap(it -> it.parts().lineage().origin())
-                .equals(Optional.of(name.substring(0, name.length() - suffix.length())));
-    return !isOwnWork && row.label().filter(it -> fits(action, it)).isPresent();
+  public List<StoreAdmin.Row> select(StoreAdmin store, List<StoreAdmin.Row> rows) {
+    Map<ActorId, Progress> states = statesOf(store, rows, Set.of(action));
+    return rows.stream()
+        .filter(row -> canChange(action, row, states) && !isOwnWork(row.actor(), states))
+        .toList();
+  }
+
+  private boolean isOwnWork(ActorId workflow, Map<ActorId, Progress> states) {
+    return (action.equals("fork") || action.equals("start-over"))
+        && Optional.ofNullable(states.get(workflow))
+            .flatMap(it -> it.parts().lineage().origin())
+            .filter(origin -> workflow.name().equals(origin + suffix))
+            .isPresent();
+  }
+
+  /// Whether this action would be rejected for a selected workflow without a confirmation. Reads its journal.
+  public boolean needsConfirmation(StoreAdmin store, ActorId workflow) {
+    return action.equals("start-over")
+        && Inspection.read(store, workflow).filter(Inspection::needsConfirmation).isPresent();
   }
 }

@@ -9,6 +9,7 @@ import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Remains;
 import dev.talma.workflow.internal.model.Timing;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.Set;
 ///
 /// @param number its place, from 1; 0 for an open call whose place is not known
 /// @param outcome `ok`, `failed`, `timeout`, `cancelled` or `skipped`; without a result, `open`,
-///   `failing`, `stuck` or `unknown`
+///   `failing`, `stuck`, `abandoned` or `unknown`
 /// @param value the result as JSON, or the exception; may be an empty text
 /// @param begin empty in data of format 2
 /// @param millis the time until the result; empty if there is none
@@ -105,6 +106,22 @@ public record Step(
         text(call.failure()),
         call.since(),
         Optional.empty(),
+        call.attempts(),
+        call.failure().flatMap(Failure::trace),
+        keyOf(call));
+  }
+
+  /// @param end when the workflow was abandoned
+  static Step abandoned(Pending call, Optional<Instant> end) {
+    return new Step(
+        0,
+        words(call.toCall()),
+        call.toCall().name(),
+        "abandoned",
+        text(call.failure()),
+        call.since(),
+        call.since()
+            .flatMap(from -> end.map(to -> Math.max(0, Duration.between(from, to).toMillis()))),
         call.attempts(),
         call.failure().flatMap(Failure::trace),
         keyOf(call));

@@ -9,6 +9,7 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.StepFailureCompactor;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
 /// What a workflow has done, and what it does now.
 ///
 /// @param steps the journal. The start of a parallel step has its result, or its present failure
-/// @param open the waiting calls that are not among the steps
+/// @param open the waiting and the abandoned calls that are not among the steps
 /// @param progress the published progress as JSON
 /// @param origin the workflow of which this one is a fork or a new start
 /// @param fork the workflow that goes on in the place of this one
@@ -61,6 +62,14 @@ public record Timeline(
     state
         .pending()
         .ifPresent(it -> open.add(Step.of(isWhole ? journal.size() + 1L : 0, it, isStuck)));
+    for (Pending each : state.abandonedCalls()) {
+      Step call = Step.abandoned(each, state.ended());
+      IntStream.range(0, steps.size())
+          .filter(it -> call.key().isPresent() && steps.get(it).key().equals(call.key()))
+          .filter(it -> steps.get(it).outcome().equals("unknown"))
+          .findFirst()
+          .ifPresentOrElse(it -> steps.set(it, steps.get(it).with(call)), () -> open.add(call));
+    }
     Extras parts = state.parts();
     return new Timeline(
         steps,

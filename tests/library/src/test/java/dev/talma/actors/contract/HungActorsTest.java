@@ -8,6 +8,8 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Handler;
 import dev.talma.Selection;
 import dev.talma.internal.LocalSystem;
 import dev.talma.observation.Gauge;
@@ -121,6 +123,48 @@ class HungActorsTest {
     gate.open();
     assertEquals(25, checkAfter(5), "without a busy actor, the next check is the next walk");
     assertEquals(0, gauge("hung"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("V-23")
+  void actorThatHangsInItsInitializationCodeIsHung(boolean isLoop) {
+    Actor<Poll> handler =
+        Actor.handler(
+            () ->
+                new Handler<>() {
+                  @Override
+                  public void init(Context<Poll> ctx) throws InterruptedException {
+                    gate.pass();
+                  }
+
+                  @Override
+                  public void handle(Poll poll, Context<Poll> ctx) {}
+                });
+    Actor<Poll> loop = (mailbox, ctx) -> handler.run(mailbox, ctx);
+    system
+        .actor(ActorType.of("rates", Poll.class, () -> isLoop ? loop : handler), "eur")
+        .send(new Poll());
+    gate.awaitArrival();
+    checkAfter(30);
+    assertEquals(1, gauge("hung"));
+    assertEquals(
+        List.of("INFO Hung actor: shop:/rates:eur has been in its initialization code for 30 s"),
+        lines());
+
+    gate.open();
+    checkAfter(5);
+    assertEquals(0, gauge("hung"));
+  }
+
+  @Test
+  @Tag("V-23")
+  void loopThatNeedsNoMailboxIsNotHung() {
+    Actor<Poll> producer = (_, _) -> gate.pass();
+    system.spawn(producer);
+    gate.awaitArrival();
+    checkAfter(35);
+    assertEquals(List.of(), lines());
   }
 
   @Test

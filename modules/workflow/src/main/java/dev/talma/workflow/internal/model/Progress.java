@@ -104,6 +104,22 @@ public record Progress(
     return phase() != Phase.NOT_STARTED && !phase().isEnded();
   }
 
+  /// Whether the function's own code has made the workflow stuck, and no call has failed.
+  public boolean isStuckInFunction() {
+    return phase() == Phase.STUCK
+        && parts().bug().isPresent()
+        && pending.flatMap(Pending::failure).isEmpty();
+  }
+
+  /// {@return the calls at which the workflow was abandoned or forked}
+  public List<Pending> abandonedCalls() {
+    return parts()
+        .abandoned()
+        .filter(it -> phase() == Phase.ABANDONED && it.id().equals(id))
+        .map(Extras.Abandoned::calls)
+        .orElse(List.of());
+  }
+
   /// Whether the state says that the call after so many calls has not begun.
   public boolean saysNotBegun(long calls) {
     return frontier

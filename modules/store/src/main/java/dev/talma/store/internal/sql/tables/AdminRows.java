@@ -8,6 +8,7 @@ import dev.talma.durable.StoreAdmin.Row;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.postgres.PostgresSession;
 import dev.talma.store.internal.sql.postgres.VacuumBlockerDetector;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,12 +26,17 @@ import java.util.Set;
 public final class AdminRows {
   public static final int LONGEST_STATE = 2_000;
 
+  /// The last change of the state `s`. For an ended workflow, that is its end: a new start or a discarded signal
+  /// also writes its row.
+  static final String CHANGED =
+      "coalesce((select m.at from talma_ended as m where m.type = s.type and m.name = s.name and m.label = s.label), s.changed)";
+
   private static final String NEXT_TYPE =
       "select type from talma_state where type > ? order by type limit 1";
   private static final String NEXT_LABEL =
       "select label from talma_state where type = ? and label > ? order by label limit 1";
   private static final String COUNT =
-      "select count(*) from (select 1 from talma_state where type = ? and %s limit ?) as counted";
+      "select count(*) from (select 1 from talma_state where type = ? and %s %s limit ?) as counted";
   private static final String REMINDERS =
       """
       select t.type, t.name, t.key, t.due, t.period, t.message
@@ -65,23 +71,31 @@ public final class AdminRows {
         .formatted(MapRows.hasTable(session) ? " or not rows_expire" : "");
   }
 
+  /// As [#CHANGED], also for a tool that looks at the tables of format 3 or earlier.
+  static String changed(JdbcSession session) throws SQLException {
+    return session.finds("$exists", "talma_ended") ? CHANGED : "s.changed";
+  }
+
   /// See [StoreAdmin#groups].
   public static List<Group> groups(JdbcSession session, int most) throws SQLException {
     List<Group> groups = new ArrayList<>();
     String hasData = hasData(session);
+    // Without an order, PostgreSQL may scan a million rows of another type for the first row of
+    // this one.
+    String order = most == Integer.MAX_VALUE ? "" : "order by name";
     for (String type : distinct(session, NEXT_TYPE)) {
       List<String> labels = distinct(session, NEXT_LABEL, type);
       // Among workflows, a search for rows without a label would read all rows of the type.
       if (labels.isEmpty() || most == Integer.MAX_VALUE) {
         session.read(
-            COUNT.formatted("label is null and " + hasData),
+            COUNT.formatted("label is null and " + hasData, order),
             row -> groups.add(new Group(type, Optional.empty(), row.getLong(1))),
             type,
             most);
       }
       for (String label : labels) {
         session.read(
-            COUNT.formatted("label = ?"),
+            COUNT.formatted("label = ?", order),
             row -> groups.add(new Group(type, Optional.of(ColumnText.read(label)), row.getLong(1))),
             type,
             label,
@@ -114,12 +128,16 @@ public final class AdminRows {
     parameters.addAll(List.of(ColumnText.write(after), limit));
     List<Row> rows = new ArrayList<>();
     session.read(
-        """
-        select type, name, label, changed,
+        PostgresSession.PLANNED
+            + """
+        select type, name, label, %s,
           case when expires <= ? then null else substr(cast(body as text), 1, %d) end
-        from talma_state where type = ? and %s and name > ? order by name limit ?\
+        from talma_state as s where type = ? and %s and name > ? order by name limit ?\
         """
-            .formatted(LONGEST_STATE, label.isPresent() ? "label = ?" : hasData(session)),
+                .formatted(
+                    changed(session),
+                    LONGEST_STATE,
+                    label.isPresent() ? "label = ?" : hasData(session)),
         row -> rows.add(row(session, row)),
         parameters.toArray());
     return rows;

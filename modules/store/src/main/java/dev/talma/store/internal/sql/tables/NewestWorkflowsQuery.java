@@ -5,6 +5,7 @@ import dev.talma.durable.StoreAdmin.Row;
 import dev.talma.durable.StoreAdmin.Search;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
+import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,11 +31,11 @@ public final class NewestWorkflowsQuery {
   private static final String SORTED =
       """
       select n.type, n.name, n.label, n.changed,
-        (select %s from talma_state as s where s.type = n.type and s.name = n.name)
-      from (select s.type, s.name, s.label, s.changed from talma_state as s
-        where %s and s.name like ? escape '!' and (? = '' or lower(cast(s.body as text)) like ?)
-          and s.changed <= ? and (s.changed < ? or s.name > ?) %s
-        order by s.changed desc, s.name limit ?) as n\
+        (select %1$s from talma_state as s where s.type = n.type and s.name = n.name)
+      from (select s.type, s.name, s.label, %4$s as changed from talma_state as s
+        where %2$s and s.name like ? escape '!' and (? = '' or lower(cast(s.body as text)) like ?)
+          and %4$s <= ? and (%4$s < ? or s.name > ?) %3$s
+        order by 4 desc, s.name limit ?) as n\
       """;
 
   /// A workflow has no mark if it has ended in format 3 or earlier.
@@ -68,7 +69,7 @@ public final class NewestWorkflowsQuery {
       session.read(
           String.join(
               " union all ",
-              Collections.nCopies(open.size(), SORTED.formatted(STATE, SELECTED, ""))),
+              Collections.nCopies(open.size(), SORTED.formatted(STATE, SELECTED, "", "s.changed"))),
           row -> openRows.add(AdminRows.row(session, row)),
           open.stream().flatMap(it -> parametersOfSorted(it, limit)).toArray());
     }
@@ -112,8 +113,11 @@ public final class NewestWorkflowsQuery {
           MARKED, reader, type, label, name, until, until, after, search.inState(), state, limit);
     }
     if (rows.size() < limit) {
+      boolean lacksMarks = usesMarks || RecentWorkflowsQuery.OPEN_LABELS.contains(label);
+      String changed = lacksMarks ? "s.changed" : AdminRows.changed(session);
       session.read(
-          SORTED.formatted(STATE, SELECTED, usesMarks ? UNMARKED : ""),
+          PostgresSession.PLANNED
+              + SORTED.formatted(STATE, SELECTED, usesMarks ? UNMARKED : "", changed),
           reader,
           parametersOfSorted(search, limit).toArray());
     }

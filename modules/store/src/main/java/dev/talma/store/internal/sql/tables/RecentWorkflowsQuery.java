@@ -6,6 +6,7 @@ import dev.talma.durable.StoreAdmin.Row;
 import dev.talma.store.internal.sql.jdbc.ColumnText;
 import dev.talma.store.internal.sql.jdbc.JdbcSession;
 import dev.talma.store.internal.sql.jdbc.ParameterTable;
+import dev.talma.store.internal.sql.postgres.PostgresSession;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Iterator;
@@ -35,11 +36,12 @@ public final class RecentWorkflowsQuery {
   private static final String ENDED =
       "select name from talma_ended where type = ? and at >= ? order by at limit ?";
   private static final String ROWS =
-      """
-      select s.type, s.name, s.label, s.changed, substr(cast(s.body as text), 1, %d)
+      PostgresSession.PLANNED
+          + """
+      select s.type, s.name, s.label, %s, substr(cast(s.body as text), 1, %d)
       from $rows as r join talma_state as s on s.type = $type and s.name = r.name\
       """
-          .formatted(AdminRows.LONGEST_STATE);
+              .formatted(AdminRows.CHANGED, AdminRows.LONGEST_STATE);
 
   private RecentWorkflowsQuery() {}
 

@@ -75,7 +75,11 @@ public record WorkflowsByKeyQuery(
 
     static Query ofPage(String start) {
       return new Query()
-          .add(PostgresSession.PLANNED + "select s.type, s.name, s.label, s.changed,")
+          .add(
+              PostgresSession.PLANNED
+                  + "select s.type, s.name, s.label, "
+                  + AdminRows.CHANGED
+                  + ",")
           .add("substr(cast(s.body as text), 1, " + AdminRows.LONGEST_STATE + "), r.started")
           .add("from (select c.type, c.name, " + start + " as started");
     }
@@ -223,7 +227,7 @@ public record WorkflowsByKeyQuery(
       query.add("and substr(c.name, 1, length(?)) = ?", prefix, prefix);
     }
     query.add(
-        "and (select s.changed >= ? and s.changed < ?",
+        "and (select %1$s >= ? and %1$s < ?".formatted(AdminRows.CHANGED),
         selection.changed().since(),
         selection.changed().before());
     addLabels(query, selection);
