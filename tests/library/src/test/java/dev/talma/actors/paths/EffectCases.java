@@ -216,8 +216,7 @@ final class EffectCases {
   }
 
   private static EffectPair timerWithoutKey(String call, PathCase.Code code, String ticks) {
-    return timer(call, code, ticks)
-        .both(it -> it.orRefused(ExecutionPath::canMove));
+    return timer(call, code, ticks).both(it -> it.orRefused(ExecutionPath::canMove));
   }
 
   private static List<EffectPair> watches() {

@@ -1,6 +1,5 @@
 package dev.talma.actors.paths;
 
-
 /// The faults of Talma that the cases show. Never add one to let a change pass.
 ///
 /// Each fault names its exact paths, and its cases say what these paths see. So it hides no other

@@ -118,7 +118,9 @@ final class PathSystems implements AutoCloseable {
   private static String typeNameOf(PathCell cell) {
     ExecutionPath path = cell.path;
     if (cell.pathCase.mayRefuse.test(path)
-        && (cell.pathCase.mayBeReported || path.is(ActorPlace.TRIAL) || (path.is(ActorPlace.DURABLE) && path.hasMutableState()))) {
+        && (cell.pathCase.mayBeReported
+            || path.is(ActorPlace.TRIAL)
+            || (path.is(ActorPlace.DURABLE) && path.hasMutableState()))) {
       return cell.id;
     }
     return path.style() + "-" + path.place() + (cell.pathCase.hasStoredData ? "-data" : "");
@@ -225,7 +227,11 @@ final class PathSystems implements AutoCloseable {
       cluster.close();
     } catch (IllegalStateException reports) {
       List<PathCell> reported =
-          PathCell.ID.matcher(reports.getMessage()).results().map(it -> cellOf(it.group())).toList();
+          PathCell.ID
+              .matcher(reports.getMessage())
+              .results()
+              .map(it -> cellOf(it.group()))
+              .toList();
       if (reported.isEmpty() || !reported.stream().allMatch(it -> it.pathCase.mayBeReported)) {
         throw new AssertionError("Reported: " + reported, reports);
       }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Checks that [PathsTest] fails when it should.
 @ExtendWith(PathConverters.class)
 class PathVerdictsTest {
-  private static final ExecutionPath PATH = new ExecutionPath(SERVER, MOVED_DURABLE, IMMUTABLE, THREAD);
+  private static final ExecutionPath PATH =
+      new ExecutionPath(SERVER, MOVED_DURABLE, IMMUTABLE, THREAD);
 
   private static PathVerdicts run(PathCase pathCase) {
     return new PathVerdicts(List.of(new PathCell(pathCase, PATH, Set.of())));
@@ -58,8 +59,7 @@ class PathVerdictsTest {
 
   @Test
   void knownFaultHidesNoOtherResult() {
-    expectFailure(
-        "sees \"ok [a]\"", addition().sees("ok [b]").but(LOST_AFTER_A_REPORT, "ok []"));
+    expectFailure("sees \"ok [a]\"", addition().sees("ok [b]").but(LOST_AFTER_A_REPORT, "ok []"));
   }
 
   /// @param before runs before the step is refused on the durable path

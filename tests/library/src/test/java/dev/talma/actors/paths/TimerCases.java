@@ -1,17 +1,16 @@
 package dev.talma.actors.paths;
 
-import static dev.talma.actors.paths.Word.ask;
-import static dev.talma.actors.paths.KnownFault.LOST_AFTER_A_REPORT;
-import static dev.talma.actors.paths.ActorPlace.MOVED_DURABLE;
 import static dev.talma.actors.paths.ActorPlace.RESTARTED;
 import static dev.talma.actors.paths.ActorStyle.MACHINE;
 import static dev.talma.actors.paths.IntendedDifference.NEW_START;
 import static dev.talma.actors.paths.IntendedDifference.NOT_STORED;
 import static dev.talma.actors.paths.IntendedDifference.ROLLBACK;
 import static dev.talma.actors.paths.IntendedDifference.STORED_TIMEOUT;
+import static dev.talma.actors.paths.KnownFault.LOST_AFTER_A_REPORT;
 import static dev.talma.actors.paths.PathCase.LATER;
 import static dev.talma.actors.paths.PathCase.SOON;
 import static dev.talma.actors.paths.PathCase.thenThrows;
+import static dev.talma.actors.paths.Word.ask;
 import static dev.talma.actors.paths.Word.tell;
 
 import java.util.List;

@@ -1,11 +1,5 @@
 package dev.talma.cluster.moves;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import dev.talma.durable.ActorId;
-import dev.talma.Supervision;
-import dev.talma.ExitReason;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Level;
 import dev.talma.ActorType;
 import dev.talma.AskException;
+import dev.talma.ExitReason;
 import dev.talma.Request;
+import dev.talma.Supervision;
+import dev.talma.durable.ActorId;
 import dev.talma.otp.CallResult;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.Event;
@@ -29,10 +26,13 @@ import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The first events of a server or a machine, which starts with a saved state.
 @Tag("GS-4")

@@ -1,8 +1,5 @@
 package dev.talma.cluster.moves;
 
-import dev.talma.testkit.TestSystem;
-import dev.talma.testkit.TestActors;
-import dev.talma.observation.Problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,12 +14,15 @@ import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.Supervision;
+import dev.talma.observation.Problem;
 import dev.talma.otp.CallResult;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.TestActors;
+import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -270,7 +270,8 @@ class RejectedTimersTest {
     assertEquals(List.of(0, 1), List.of(seat.ask(new Add(1)), seat.ask(new Add(1))));
 
     Problem problem = cluster.oldest().problems().now().getFirst();
-    assertEquals(List.of(Problem.Kind.UNMOVABLE, "seat"), List.of(problem.kind(), problem.subject()));
+    assertEquals(
+        List.of(Problem.Kind.UNMOVABLE, "seat"), List.of(problem.kind(), problem.subject()));
     assertEquals(1, log.all("[problem unmovable]").size());
     cluster.roll();
     assertEquals(
