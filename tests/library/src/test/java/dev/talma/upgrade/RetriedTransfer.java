@@ -31,6 +31,8 @@ final class RetriedTransfer {
     return balance + credit.cents();
   }
 
+  /// Runs the transfer.
+  ///
   /// @param args the file of the store, and after how many credits the process is killed
   public static void main(String[] args) {
     int lastCredit = Integer.parseInt(args[1]);

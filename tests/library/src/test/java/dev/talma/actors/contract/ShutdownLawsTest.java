@@ -75,7 +75,7 @@ class ShutdownLawsTest {
     static Program of(long seed) {
       var random = new Random(seed * 7_919);
       return new Program(
-          Style.values()[random.nextInt(Style.values().length)],
+          List.of(Style.values()).get(random.nextInt(Style.values().length)),
           some(random, Hop.values()),
           some(random, Noise.values()),
           1 + random.nextInt(4),

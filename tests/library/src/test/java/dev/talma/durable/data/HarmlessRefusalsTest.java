@@ -87,7 +87,7 @@ class HarmlessRefusalsTest extends DataTestBase {
     var ada =
         ada(
             ctx -> {
-              for (String name : unbilled) {
+              for (String name : List.copyOf(unbilled)) {
                 int _ = credit(ctx, name, 10) + credit(ctx, name, 1);
                 if (name.equals("kim") && fails.getAndSet(false)) {
                   throw new IllegalStateException("the table is locked");

@@ -152,17 +152,20 @@ public final class PassedOnRequests implements UnitOfWorkChangeSource {
 
   /// {@return why the work has failed; null if it has succeeded, or was only cut off}
   private static @Nullable Throwable failureIn(PassedOnRequest passed) {
-    if (!(passed.outcome() instanceof AskFailure failure)) {
-      return null;
-    }
-    return switch (failure) {
+    return switch (passed.outcome()) {
       case AskFailure.Failed(Throwable cause) -> cause;
       case AskFailure.Stopped(_, ExitReason.Crashed(Throwable cause)) -> cause;
       case AskFailure.NoProcess(_, ExitReason.Crashed(Throwable cause)) -> cause;
-      case AskFailure.Full _, AskFailure.Refused _, AskFailure.NotUnderstood _ ->
+      case AskFailure failure when isNotTaken(failure) ->
           failure.exception(passed.request(), "its worker", Duration.ZERO);
-      default -> null;
+      case null, default -> null;
     };
+  }
+
+  private static boolean isNotTaken(AskFailure failure) {
+    return failure instanceof AskFailure.Full
+        || failure instanceof AskFailure.Refused
+        || failure instanceof AskFailure.NotUnderstood;
   }
 
   @Override
