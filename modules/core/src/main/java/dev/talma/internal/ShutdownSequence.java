@@ -100,7 +100,7 @@ final class ShutdownSequence {
 
   private void finishAcceptedWork() {
     if (!losses.isAllowed) {
-      work.begin(/* includesNamed= */ !movesWork(), /* marks= */ true);
+      work.begin(/* includesNamed= */ !movesWork());
       new ShutdownWorkDrain(system, work, deadline).awaitAccepted(losses);
     }
   }
@@ -108,7 +108,7 @@ final class ShutdownSequence {
   /// Marks nothing, because a later `close()` accepts the work that arrives until then.
   private void awaitWorkAtExit() {
     var ofHook = new ShutdownAcceptedWork(system);
-    ofHook.begin(/* includesNamed= */ true, /* marks= */ false);
+    ofHook.begin(/* includesNamed= */ true);
     var time = new ShutdownDeadline(system.settings(), System::nanoTime);
     new ShutdownWorkDrain(system, ofHook, time).awaitOnePeriod(() -> !hasBegun.get());
   }

@@ -1,5 +1,7 @@
 package dev.talma.actors.contract;
 
+import dev.talma.testkit.Await;
+import dev.talma.observation.ActorSnapshot.State;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -55,6 +57,7 @@ class ShutdownLawsTest {
     TIMER,
     TIMER_WITH_ASYNC,
     POLL,
+    POLLING_LOOP,
     SESSION,
     OPEN_ASK
   }
@@ -161,6 +164,18 @@ class ShutdownLawsTest {
                     poll.run();
                     mailbox.forEach(_ -> poll.run());
                   }));
+      case POLLING_LOOP ->
+          system
+              .spawn(
+                  Actor.of(
+                      String.class,
+                      (mailbox, _) -> {
+                        while (true) {
+                          var _ = mailbox.poll(Duration.ZERO);
+                          work(3);
+                        }
+                      }))
+              .send("begin");
       case SESSION ->
           system
               .spawn(
@@ -212,6 +227,54 @@ class ShutdownLawsTest {
     }
     assertTrue(hasThrown || done.get() == program.items, () -> done + " items of " + program);
     assertTrue(system.isTerminated());
+  }
+
+  /// The rows take 12 s, which is longer than the first wait and a stop timeout together.
+  @Test
+  @Tag("long")
+  @Tag("CL-6")
+  void rowsThatAHandlerSendsThroughAnotherThreadAreAccepted() {
+    var rows = new AtomicInteger();
+    try (ActorSystem system = ActorSystem.create("batch", s -> s.withShutdownTimeout(AGES))) {
+      ActorRef<String> writer =
+          system.spawn(
+              Style.HANDLER.of(
+                  (_, _) -> {
+                    work(100);
+                    rows.incrementAndGet();
+                  }));
+      Runnable parse = () -> IntStream.range(0, 120).forEach(_ -> writer.send("row"));
+      system
+          .spawn(
+              Style.HANDLER.<String>of(
+                  (_, _) -> {
+                    work(100);
+                    Thread.startVirtualThread(parse).join();
+                  }))
+          .send("file");
+    }
+    assertEquals(120, rows.get());
+  }
+
+  @Test
+  @Tag("CL-8")
+  void messageToAnActorThatHadEndedBeforeIsNoLoss() throws InterruptedException {
+    var done = new AtomicInteger();
+    try (ActorSystem system = ActorSystem.create("batch", s -> s.withStopTimeout(STOP))) {
+      ActorRef<String> gone = system.spawn(Style.HANDLER.of((_, _) -> {}));
+      gone.kill();
+      assertTrue(gone.awaitTermination(AGES));
+      Handler<String> slow =
+          (_, _) -> {
+            Await.until(
+                "the stop has begun",
+                () -> system.snapshot().children().stream().anyMatch(it -> it.state() == State.STOPPING));
+            gone.send("finished");
+            done.incrementAndGet();
+          };
+      system.spawn(Style.HANDLER.of(slow).stopTimeout(Duration.ofSeconds(9))).send("work");
+    }
+    assertEquals(1, done.get());
   }
 
   enum Endless {
