@@ -1,7 +1,5 @@
 package dev.talma.actors.contract;
 
-import dev.talma.testkit.Await;
-import dev.talma.observation.ActorSnapshot.State;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,7 +15,9 @@ import dev.talma.Request;
 import dev.talma.TaskResult;
 import dev.talma.UnfinishedWorkException;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.otp.Task;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -268,7 +268,9 @@ class ShutdownLawsTest {
           (_, _) -> {
             Await.until(
                 "the stop has begun",
-                () -> system.snapshot().children().stream().anyMatch(it -> it.state() == State.STOPPING));
+                () ->
+                    system.snapshot().children().stream()
+                        .anyMatch(it -> it.state() == State.STOPPING));
             gone.send("finished");
             done.incrementAndGet();
           };

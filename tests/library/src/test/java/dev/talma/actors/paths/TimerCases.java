@@ -76,6 +76,29 @@ final class TimerCases {
             .orReported()
             .but(NOT_STORED, "ok [held] peer:debit")
             .but(LOST_AFTER_A_REPORT, "ok [held] peer:debit"),
+        new PathCase("a timer without a key replaces one with a key")
+            .only(path -> !path.startsAgain())
+            .on("hold", TimerCases::startTimer)
+            .on(
+                "extend",
+                actor -> {
+                  cancelTimer(actor);
+                  actor.ctx.schedule(tell("later"), SOON);
+                })
+            .client(client -> client.ask("hold").ask("extend").waitAMinute().read())
+            .sees("ok ok [later]")
+            .orReported(),
+        new PathCase("a timer without a key follows one with a key")
+            .only(path -> !path.startsAgain())
+            .on(
+                "hold",
+                actor -> {
+                  startTimer(actor);
+                  actor.ctx.schedule(tell("later"), SOON.multipliedBy(2));
+                })
+            .client(client -> client.ask("hold").waitAMinute().read())
+            .sees("ok [free, later]")
+            .orReported(),
         new PathCase("a handler catches the exceptions of a timer without a key")
             .on("hold", TimerCases::holdDespiteExceptions)
             .client(client -> client.ask("a").ask("hold").waitAMinute().read())

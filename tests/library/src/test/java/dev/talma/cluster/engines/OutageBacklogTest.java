@@ -13,6 +13,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.AskTimeoutException;
 import dev.talma.MailboxFullException;
+import dev.talma.Overflow;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Outbound;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Senders continue while the cluster has no database. Each writer counts the lines that come in order.
@@ -50,28 +52,32 @@ class OutageBacklogTest {
 
   private final Gate gate = Gate.closed("the writer", LONG);
   private final ActorType<Writer> writers =
-      ActorType.stateful(
-          "writer",
-          Writer.class,
-          Integer.class,
-          () -> 0,
-          (lines, message, ctx) -> {
-            switch (message) {
-              case Count count -> ctx.reply(count, lines);
-              case Pause _ -> gate.pass();
-              case Line _ -> {}
-            }
-            return message instanceof Line line && line.number() == lines ? lines + 1 : lines;
-          });
+      ActorType.of("writer", Writer.class, this::writer).withState(Integer.class);
+  private final ActorType<Writer> boundedWriters =
+      ActorType.of("bounded", Writer.class, () -> writer().bounded(5, Overflow.BLOCK))
+          .withState(Integer.class);
 
   private PGSimpleDataSource source;
   private Nodes nodes;
+
+  private Actor<Writer> writer() {
+    return Actor.<Writer, Integer>stateful(
+        () -> 0,
+        (lines, message, ctx) -> {
+          switch (message) {
+            case Count count -> ctx.reply(count, lines);
+            case Pause _ -> gate.pass();
+            case Line _ -> {}
+          }
+          return message instanceof Line line && line.number() == lines ? lines + 1 : lines;
+        });
+  }
 
   private Cluster start(int count) throws Exception {
     Outbound limits =
         Outbound.defaults().withFrames(MAX_MESSAGES).withBytes(1_000_000).withPatience(MOMENT);
     source = TestPostgres.newDatabase("");
-    nodes = on(source, s -> s.withTypes(writers).withOutbound(limits)).start(count);
+    nodes = on(source, s -> s.withTypes(writers, boundedWriters).withOutbound(limits)).start(count);
     nodes.awaitEndOfMoves();
     return nodes.get(0);
   }
@@ -164,9 +170,26 @@ class OutageBacklogTest {
   }
 
   @Test
-  void actorWaitsUntilTheOutageEnds() throws Exception {
-    Cluster node = start(1);
-    ActorRef<Writer> writer = node.actor(writers, "main");
+  void boundedMailboxDropsNoMessageThatHasWaited() throws Exception {
+    ActorRef<Writer> writer = start(1).actor(boundedWriters, "main");
+    beginOutage(1);
+
+    writer.send(new Pause());
+    IntStream.range(0, 50).forEach(i -> writer.send(new Line(i, "")));
+
+    allowConnections(source, true);
+    Await.until("the lines are in the mailbox", LONG, () -> writer.waiting() == 50);
+    gate.open();
+    assertEquals(50, writer.ask(new Count(), LONG));
+  }
+
+  /// Another node holds the sender back for one busy actor, before that node is full.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void actorWaitsUntilTheOutageEnds(int count) throws Exception {
+    Cluster node = start(count);
+    ActorRef<Writer> writer = writersOn(nodes.get(count - 1), 1).getFirst();
+    String text = "x".repeat(50_000);
     var sent = new AtomicInteger();
     ActorRef<Integer> reader =
         node.spawn(
@@ -174,21 +197,19 @@ class OutageBacklogTest {
                 () ->
                     (lines, _) -> {
                       while (sent.get() < lines) {
-                        writer.send(new Line(sent.get(), ""));
+                        writer.send(new Line(sent.get(), text));
                         sent.incrementAndGet();
                       }
                     }));
-    beginOutage(1);
+    beginOutage(count);
 
-    reader.send(3 * MAX_MESSAGES);
-    Await.until("the limit is reached", LONG, () -> sent.get() == MAX_MESSAGES);
-    for (int i = 0; i < 3; i++) { // the patience of a thread ends each time
-      assertThrows(MailboxFullException.class, () -> writer.send(new Pause()));
-    }
-    assertEquals(MAX_MESSAGES, sent.get());
+    reader.send(MAX_MESSAGES);
+    Await.until("the reader has begun", LONG, () -> sent.get() >= 10);
+    assertFalse(reader.awaitTermination(MOMENT.multipliedBy(10)));
+    assertTrue(sent.get() < MAX_MESSAGES, sent + " lines");
 
     allowConnections(source, true);
-    Await.untilPasses(LONG, () -> assertEquals(3 * MAX_MESSAGES, writer.ask(new Count(), LONG)));
+    Await.untilPasses(LONG, () -> assertEquals(MAX_MESSAGES, writer.ask(new Count(), LONG)));
   }
 
   @Test

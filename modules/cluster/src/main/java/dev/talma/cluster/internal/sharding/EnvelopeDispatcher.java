@@ -79,7 +79,9 @@ public final class EnvelopeDispatcher {
   /// @param source the node of the sender
   public boolean deliver(RoutableEnvelope envelope, ActorRef<?> here, NodeId source) {
     if (envelope.kind().isMessage()) {
-      return gateway.deliver(here, envelope);
+      return source.equals(encoder.self())
+          ? gateway.deliverAccepted(here, envelope)
+          : gateway.deliver(here, envelope);
     }
     Optional<ActorRef<?>> from = envelope.from();
     boolean isLink = envelope.kind() == RoutableEnvelope.Kind.LINK;

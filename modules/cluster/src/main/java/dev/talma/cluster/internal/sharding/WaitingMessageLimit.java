@@ -31,6 +31,8 @@ import java.util.function.Consumer;
 final class WaitingMessageLimit {
   private static final Duration SWEEP_PERIOD = Duration.ofSeconds(1);
 
+  private static final long LOOK_NANOS = Duration.ofMillis(20).toNanos();
+
   /// The memory that a message needs in addition to its encoded bytes, roughly.
   private static final int MESSAGE_OVERHEAD = 100;
 
@@ -211,5 +213,11 @@ final class WaitingMessageLimit {
   SenderBackPressure.Wait nextChange() {
     long seen = changes.get();
     return nanos -> signal.await(() -> changes.get() != seen, nanos);
+  }
+
+  /// {@return as [#nextChange()], for room that comes without a signal, such as that of a link}
+  SenderBackPressure.Wait nextLook() {
+    SenderBackPressure.Wait change = nextChange();
+    return nanos -> change.await(Math.min(nanos, LOOK_NANOS)) || nanos > LOOK_NANOS;
   }
 }
