@@ -57,6 +57,7 @@ class MovesTest {
 
   static Actor<Gate> gate() {
     return (mailbox, ctx) -> {
+      ctx.onRestore(Integer.class, (Integer saved) -> saved); // the adapter may be lost
       int sum = ctx.saved(Integer.class).orElse(0);
       for (var msg : mailbox) {
         switch (msg) {

@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.spi.PlainText;
 
 /// Fails a message whose handler makes a call that would do harm, such as an ask after a save.
@@ -26,9 +25,8 @@ public final class Refusals {
   }
 
   private static boolean hasSomethingToKeep(ActorRuntime<?> cell) {
-    DurableActor durable = DurableEffectGate.of(cell);
-    if (durable != null) {
-      return durable.isInHandler();
+    if (ActorSavedState.isStored(cell)) {
+      return DurableAskCheck.isInHandler(cell);
     }
     return cell.moveStage != HandoffUnmovableChecks.UNWATCHED
         && !isCleaningUp(cell)

@@ -15,10 +15,10 @@
 /// |---|---|---|
 /// | one actor, and its references | [ActorCell] | `Actor*`, `AbstractActorRef`, `Adapter`, `Blueprint` |
 /// | the two styles | [HandlerCell], [LoopCell] | `Handler*`, `Loop*` |
-/// | life cycle and supervision | [LifecycleState] | `Lifecycle*`, `Crash*`, `Restart*`, `Rejection*`, `Kill*` |
+/// | life cycle and supervision | [LifecycleState] | `Lifecycle*`, `Crash*`, `Restart*`, `Rejection*`, `Refusals`, `Kill*` |
 /// | children | [ChildrenContainer] | `Child*` |
 /// | monitors and links | [DeathWatch] | `DeathWatch*` |
-/// | messages and signals | [Envelope] | `Envelope`, `Message*`, `Signal*` |
+/// | messages and signals | [Envelope] | `Envelope`, `MarkableEnvelope`, `Message*`, `Signal*` |
 /// | asks and replies | [PendingAsk] | `Ask*`, `*Ask`, `OpenAsks`, `Request*`, `Replies` |
 /// | load shedding | [LoadShedder] | `LoadShed*` |
 /// | timers | [Timer] | `Time*` |
@@ -29,7 +29,7 @@
 /// | other nodes | [ClusterGateway] | `Cluster*`, `RemoteRef` |
 /// | handoffs: the moves of named actors | [Handoff] | `Handoff*` |
 /// | the system | [LocalSystem] | `LocalSystem`, `System*`, `ClassInitializer` |
-/// | shutdown | [ShutdownSequence], [ShutdownDeadline] | `Shutdown*` |
+/// | shutdown | [ShutdownSequence], [ShutdownDeadline] | `Shutdown*`, `UnfinishedWork` |
 /// | metrics and traces | [Telemetry] | `Telemetry*` |
 /// | messages between nodes | [RuntimeProtocol] | `RuntimeProtocol`, `*Probe`, `CastDelivery`, `Delivery`, `InboxFilled`, `MovedTime*`, `RepeatableRequest`, `RetryParked`, `TopicMessages`, `WakeUp` |
 ///

@@ -68,6 +68,7 @@ class NamedReferenceTest extends AtDesk {
   @Tag("DU-27")
   void selfSenderAndMonitorGiveTheSameReference() {
     List<ActorRef<?>> seen = new CopyOnWriteArrayList<>();
+    desk.atStart = ctx -> ctx.onRestore(Object.class, saved -> saved); // no actor moves
     desk.on(
         "look",
         ctx -> {

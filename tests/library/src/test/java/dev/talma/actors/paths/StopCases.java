@@ -10,6 +10,7 @@ import static dev.talma.actors.paths.PathCase.SOON;
 import static dev.talma.actors.paths.PathCase.thenThrows;
 import static dev.talma.actors.paths.Word.tell;
 
+import dev.talma.Actor;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import java.util.List;
@@ -52,7 +53,7 @@ final class StopCases {
                 "bye",
                 actor -> {
                   actor.ctx.deferReply(actor.request());
-                  WatchCases.monitorPeer(actor);
+                  actor.ctx.spawn(Actor.<String>handler(() -> (_, _) -> {}));
                   actor.stops = true;
                 })
             .client(client -> client.ask("bye"))

@@ -36,7 +36,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Senders continue while the cluster has no database. Each writer counts the lines that come in order.
 @Tag("long")
-@Tag("C-83")
 @Timeout(180)
 class OutageBacklogTest {
   private static final int MAX_MESSAGES = 100;
@@ -131,6 +130,7 @@ class OutageBacklogTest {
   }
 
   @ParameterizedTest
+  @Tag("C-83")
   @CsvSource({"1, 100", "100000, 10"})
   void threadIsRefusedAtTheLimitOfAllNames(int length, int accepted) throws Exception {
     List<ActorRef<Writer>> all = writersOn(start(1), 2 * MAX_MESSAGES);
@@ -142,6 +142,7 @@ class OutageBacklogTest {
   }
 
   @Test
+  @Tag("C-83")
   void ownerNodeHoldsTheSendersOfAnotherNodeBack() throws Exception {
     start(2);
     List<ActorRef<Writer>> all = writersOn(nodes.get(1), 20 * MAX_MESSAGES);
@@ -154,6 +155,7 @@ class OutageBacklogTest {
   }
 
   @Test
+  @Tag("C-83")
   void mailboxOfAnActorThatIsPausedInAMessageCounts() throws Exception {
     ActorRef<Writer> writer = start(1).actor(writers, "main");
     writer.send(new Pause());
@@ -170,6 +172,7 @@ class OutageBacklogTest {
   }
 
   @Test
+  @Tag("C-83")
   void boundedMailboxDropsNoMessageThatHasWaited() throws Exception {
     ActorRef<Writer> writer = start(1).actor(boundedWriters, "main");
     beginOutage(1);
@@ -185,6 +188,7 @@ class OutageBacklogTest {
 
   /// Another node holds the sender back for one busy actor, before that node is full.
   @ParameterizedTest
+  @Tag("C-83")
   @ValueSource(ints = {1, 2})
   void actorWaitsUntilTheOutageEnds(int count) throws Exception {
     Cluster node = start(count);
@@ -213,6 +217,7 @@ class OutageBacklogTest {
   }
 
   @Test
+  @Tag("C-83")
   void requestWhoseAskerHasLeftIsFreedAndMakesRoom() throws Exception {
     Cluster node = start(1);
     List<ActorRef<Writer>> all = writersOn(node, 2 * MAX_MESSAGES);

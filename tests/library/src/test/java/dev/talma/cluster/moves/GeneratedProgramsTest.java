@@ -2,6 +2,8 @@ package dev.talma.cluster.moves;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.talma.ActorSystem;
@@ -33,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs generated programs on one machine and through moves, which reload the durable ones. The law:
-/// **callers see the same, unless a warning has named the program's type before the move.** A program
-/// gets that warning if and only if it has used something that the manual lists as lost.
+/// **callers see the same, unless the log has named the program's type before the move.** A program
+/// gets that warning, report or refusal if and only if it has used something that the manual lists as lost.
 @Tag("C-64")
 @Tag("C-65")
 @Tag("gate")
@@ -147,14 +149,17 @@ class GeneratedProgramsTest {
   void eachDifferenceInAClusterWasAnnounced(long seed) {
     generate(seed, 100);
     List<Map<Program, String>> expected = withoutMoves();
-    try (var log = new LoggedErrors(Level.WARN);
-        var cluster =
-            new Deploys(
-                2, Stream.concat(types.values().stream(), Stream.of(Program.ECHO)).toList())) {
+    var cluster =
+        new Deploys(2, Stream.concat(types.values().stream(), Stream.of(Program.ECHO)).toList());
+    try (var log = new LoggedErrors(Level.WARN)) {
       ActorSystem system = cluster.caller();
       for (int round = 0; round < ROUNDS; round++) {
         for (Call call : rounds.get(round)) {
-          call(system, round, call);
+          try {
+            call(system, round, call);
+          } catch (AskException refused) {
+            assertTrue(call.program.losesByTheManual(call.feature), refused::toString);
+          }
         }
         Set<Program> losing = losing(round);
         Await.untilPasses(Deploys.PATIENCE, () -> assertEquals(losing, warned(log)));
@@ -167,6 +172,8 @@ class GeneratedProgramsTest {
           types.keySet().stream()
               .allMatch(it -> show(system, it).equals(expected.getLast().get(it))),
           "no program has lost anything, so the moves have tested nothing");
+    } finally {
+      assertThrows(IllegalStateException.class, cluster::close, "some types were reported");
     }
   }
 

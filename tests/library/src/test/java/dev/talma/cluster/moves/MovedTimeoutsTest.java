@@ -57,11 +57,7 @@ class MovedTimeoutsTest {
   final class Machine extends GenStateMachine<Seat, String, Integer> {
     @Override
     protected MachineInit<String, Integer> init() {
-      return ok(
-          "free",
-          0,
-          timeout("start", MINUTE, 1),
-          timeout("again", Duration.ofDays(1), new Stranger()));
+      return ok("free", 0, timeout("start", MINUTE, 1));
     }
 
     @Override

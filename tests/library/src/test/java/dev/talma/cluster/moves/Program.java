@@ -100,7 +100,11 @@ record Program(
     if (isDurable) { // a durable actor cannot store these collections at all
       features.removeAll(Set.of(Feature.TREE_MAP_IN_MAP, Feature.SET_IN_COLLECTION));
     }
-    return new Program(name, style, isDurable, random.nextInt(4) > 0, features);
+    boolean hasHook = random.nextInt(4) > 0;
+    if (hasHook) { // Talma trusts the hook, which does not set these timers again
+      features.removeAll(Set.of(Feature.TIMER_WITHOUT_KEY, Feature.TIMER_WITH_IDENTITY_KEY));
+    }
+    return new Program(name, style, isDurable, hasHook, features);
   }
 
   /// Whether the manual says that a move loses a feature of this program.

@@ -249,6 +249,7 @@ class BlockingAsksTest extends DataTestBase {
   void ownAsksOfTalmaAreNotRejectedAndCommitNothing(Style style) {
     var news = TopicType.of("news", Add.class);
     start(style, news.actors());
+    purses.hasRestoreHook = true;
     purses.scripts.put(
         "ada",
         (balance, pay, ctx) -> {

@@ -59,7 +59,11 @@ class DownOrderTest extends DataTestBase {
 
   private Actor<Collector> collector() {
     return Actor.<Collector, Integer>stateful(
-            () -> 0,
+            Collector.class,
+            ctx -> {
+              ctx.onRestore(Integer.class, (Integer count) -> count); // no collector moves
+              return 0;
+            },
             (count, message, ctx) -> {
               String name = ctx.self().name();
               switch (message) {

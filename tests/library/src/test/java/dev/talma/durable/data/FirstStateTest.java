@@ -95,7 +95,8 @@ class FirstStateTest extends DataTestBase {
     Actor<Add> loop = (mailbox, ctx) -> blind.handle(mailbox.take(), ctx);
     for (Actor<Add> actor : List.of(Actor.handler(() -> blind), loop)) {
       var type = ActorType.of("purse", Add.class, () -> actor).withState(Integer.class).durable();
-      assertContains("before ctx.saved", assertThrows(AskException.class, () -> ask(type, 1)));
+      assertContains(
+          "has not begun with ctx.saved", assertThrows(AskException.class, () -> ask(type, 1)));
       crash();
       int _ = ask(purses(), 5);
       crash();

@@ -36,6 +36,9 @@ final class Purses {
   /// By the name of the purse.
   final Map<String, Script> scripts = new ConcurrentHashMap<>();
 
+  /// Whether a script may set up what a move would end.
+  volatile boolean hasRestoreHook;
+
   Purses(Style style) {
     type =
         ActorType.of("purse", Add.class, () -> actor(style).supervised(Restart.always()))
@@ -53,11 +56,15 @@ final class Purses {
 
   private Actor<Add> actor(Style style) {
     return switch (style) {
-      case FUNCTION -> Actor.stateful(() -> 100, this::next);
+      case FUNCTION ->
+          hasRestoreHook
+              ? Actor.stateful(Add.class, this::start, this::next)
+              : Actor.stateful(() -> 100, this::next);
       case SERVER -> GenServer.actor(Server::new);
       case LOOP ->
           (mailbox, ctx) -> {
-            int balance = ctx.saved(Integer.class).orElse(100);
+            int first = start(ctx);
+            int balance = ctx.saved(Integer.class).orElse(first);
             for (Add add : mailbox) {
               int next = next(balance, add, ctx);
               if (next != balance) {
@@ -67,6 +74,13 @@ final class Purses {
             }
           };
     };
+  }
+
+  private Integer start(Context<Add> ctx) {
+    if (hasRestoreHook) {
+      ctx.onRestore(Integer.class, (Integer balance) -> balance);
+    }
+    return 100;
   }
 
   /// Returns the same object if the balance stays, because a new one counts as a change.
@@ -82,7 +96,7 @@ final class Purses {
   private final class Server extends GenServer<Add, Integer> {
     @Override
     protected InitResult<Integer> init() {
-      return ok(100);
+      return ok(Purses.this.start(ctx()));
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.talma.internal;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.DeclaredState;
 import java.util.Optional;
 
@@ -11,16 +10,15 @@ import java.util.Optional;
 /// deploy.
 ///
 /// *Threading*: only the actor.
-final class SavedStateChecks {
-  private SavedStateChecks() {}
+final class ActorSavedStateChecks {
+  private ActorSavedStateChecks() {}
 
-  static void beforeSave(ActorRuntime<?> cell, Object state) {
-    DurableActor durable = DurableEffectGate.of(cell);
-    if (durable != null) {
-      requireRead(cell, durable.data().state.isRead());
-      requireDeclaredClass(cell, durable.type(), state);
-      return;
-    }
+  static void beforeStore(ActorRuntime<?> cell, ActorType<?> type, boolean isRead, Object state) {
+    requireRead(cell, isRead);
+    requireDeclaredClass(cell, type, state);
+  }
+
+  static void beforeSaveInMemory(ActorRuntime<?> cell, Object state) {
     ActorResources has = cell.resources();
     boolean isWatched = cell.moveStage != HandoffUnmovableChecks.UNWATCHED;
     if (isWatched && !has.hasReadState && has.timeoutSource == null) { // a server reads it later
