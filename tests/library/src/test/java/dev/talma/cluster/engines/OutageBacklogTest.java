@@ -120,12 +120,21 @@ class OutageBacklogTest {
         .toList();
   }
 
+  /// {@return -1 while the outage still refuses the request}
+  private static int linesOf(ActorRef<Writer> writer) {
+    try {
+      return writer.ask(new Count(), LONG);
+    } catch (MailboxFullException _) {
+      return -1;
+    }
+  }
+
   private void assertOnlyTheseHaveALine(List<ActorRef<Writer>> all, int sent) throws Exception {
     allowConnections(source, true);
     for (int i = 0; i <= sent; i++) {
       ActorRef<Writer> writer = all.get(i);
       int expected = i < sent ? 1 : 0;
-      Await.untilPasses(LONG, () -> assertEquals(expected, writer.ask(new Count(), LONG)));
+      Await.untilPasses(LONG, () -> assertEquals(expected, linesOf(writer)));
     }
   }
 
@@ -168,7 +177,7 @@ class OutageBacklogTest {
 
     gate.open();
     allowConnections(source, true);
-    Await.untilPasses(LONG, () -> assertEquals(MAX_MESSAGES, writer.ask(new Count(), LONG)));
+    Await.untilPasses(LONG, () -> assertEquals(MAX_MESSAGES, linesOf(writer)));
   }
 
   @Test
@@ -213,7 +222,7 @@ class OutageBacklogTest {
     assertTrue(sent.get() < MAX_MESSAGES, sent + " lines");
 
     allowConnections(source, true);
-    Await.untilPasses(LONG, () -> assertEquals(MAX_MESSAGES, writer.ask(new Count(), LONG)));
+    Await.untilPasses(LONG, () -> assertEquals(MAX_MESSAGES, linesOf(writer)));
   }
 
   @Test
