@@ -221,6 +221,35 @@ class RepairsBrowserTest extends OperatorDesk {
   }
 
   @Test
+  void nextSignalDialogOffersTheIdOfATryWithAnUnknownOutcome() {
+    start("A", "approval", Phase.WAITING);
+    open("#workflows/shop/%2Forder:A");
+    press("//button[.='Send signal']");
+    String id = browser.findElement(By.name("id")).getDomProperty("value");
+    browser.findElement(By.name("json")).sendKeys("{\"by\":null}"); // so that it keeps waiting
+    loseNextReply();
+    confirm();
+    shows("dialog .refusal", "another try is safe");
+    fill("//dialog//button[.='Close']");
+
+    press("//button[.='Send signal']");
+    shows("dialog .refusal", "may have arrived");
+    assertEquals(id, browser.findElement(By.name("id")).getDomProperty("value"));
+  }
+
+  @Test
+  void retriedWorkflowIsNoLongerBlamedForItsBug() {
+    start("A", "bug", Phase.STUCK);
+    isBroken = false;
+    orders.on(shop, "A").retry();
+    open("#workflows");
+    shows(".summary", "running", "step store");
+    assertFalse(text(browser, "main").contains("coupon"));
+    depot.countDown();
+    assertEquals("bug", orders.on(shop, "A").result(SOON));
+  }
+
+  @Test
   void cancellationWhoseReplyIsLostIsUnknown() {
     start("A", "approval", Phase.WAITING);
     start("B", "approval", Phase.WAITING);

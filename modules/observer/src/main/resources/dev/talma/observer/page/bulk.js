@@ -137,7 +137,8 @@ async function extent(act, selection, remedy) {
   const sums = () => {
     const cancelled = revived > 0 ? ` Cancelled among them, which would run again: ${revived}.` : "";
     const unconfirmed = leftOut > 0 ? ` Left out, because each needs a confirmation on its own page: ${number(leftOut)}.` : "";
-    return `${count(total, "workflow", "workflows")}.${cancelled}${unconfirmed}`;
+    const ownWork = remedy.suffix ? " Workflows that this suffix has made are left out; another suffix includes them." : "";
+    return `${count(total, "workflow", "workflows")}.${cancelled}${unconfirmed}${ownWork}`;
   };
   for (let after = START, pages = 0; after; pages++) {
     if (pages === MAX_PAGES) return { size: `${number(total)}+`, text: `This changes at least ${sums()}`, counted: null };

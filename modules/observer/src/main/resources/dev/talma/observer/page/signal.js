@@ -21,6 +21,17 @@ const { button, dialog, div, form, h2, label, option, p, select, textarea } = ta
 let open = null;
 
 /**
+ * For each workflow, the id of its last try with an unknown outcome. The next dialog offers that id again.
+ * @type {Map<string, string>}
+ */
+const unknownIds = new Map();
+
+const SAME_ID = "With the same id, another try is safe.";
+
+/** @param {import("./mend.js").ActorId} workflow */
+const keyOf = (workflow) => `${workflow.type}:${workflow.name}`;
+
+/**
  * The id is chosen now, so a second try after a lost reply cannot send a second signal.
  * @param {Act} act
  * @param {import("./mend.js").ActorId} workflow
@@ -28,8 +39,10 @@ let open = null;
  * @param {Signal} chosen
  */
 export function askSignal(act, workflow, signals, chosen) {
-  const id = `operator-${crypto.getRandomValues(new Uint32Array(1))[0].toString(16)}`;
-  open = { workflow, signals, chosen, id, refusal: "", isSending: false, unconfirmed: new Set() };
+  const unknown = unknownIds.get(keyOf(workflow));
+  const id = unknown ?? `operator-${crypto.getRandomValues(new Uint32Array(1))[0].toString(16)}`;
+  const refusal = unknown ? `An earlier signal to this workflow may have arrived, and this is its id. ${SAME_ID} For another signal, change the id.` : "";
+  open = { workflow, signals, chosen, id, refusal, isSending: false, unconfirmed: new Set(unknown ? [unknown] : []) };
   dropResults();
   act.show();
 }
@@ -55,8 +68,10 @@ export function signalDialog(act) {
       reply = { type: "Done", effect: "The earlier try has arrived, with the JSON of that try. Nothing was sent again." };
     } else if (isUnknown(reply.reason ?? "")) {
       shown.unconfirmed.add(id);
-      reply.reason += "\nWith the same id, another try is safe.";
+      unknownIds.set(keyOf(workflow), id);
+      reply.reason += `\n${SAME_ID}`;
     }
+    if (reply.type === "Done") unknownIds.delete(keyOf(workflow));
     Object.assign(shown, { isSending: false, refusal: reply.reason ?? "" });
     if (reply.type !== "Done" && open === shown) return act.show();
     close();
@@ -84,7 +99,7 @@ export function signalDialog(act) {
         textField({ name: "id", label: "Id: the workflow takes each id once", value: shown.id, isRequired: true }),
         textField(REASON),
       ),
-      p({ class: `refusal ${isUnknown(shown.refusal) ? "caution" : "error"}`, role: "alert" }, shown.refusal),
+      p({ class: `refusal ${shown.refusal.includes(SAME_ID) ? "caution" : "error"}`, role: "alert" }, shown.refusal),
       div(
         { class: "actions" },
         button({ type: "submit", class: "primary", disabled: shown.isSending || connection.trouble !== null }, "Send"),

@@ -104,9 +104,10 @@ public record Progress(
     return phase() != Phase.NOT_STARTED && !phase().isEnded();
   }
 
-  /// Whether the function's own code has made the workflow stuck, and no call has failed.
+  /// Whether the function's own code has made the workflow stuck, and no call has failed. That
+  /// still holds after an operator's retry, until the function has come further.
   public boolean isStuckInFunction() {
-    return phase() == Phase.STUCK
+    return (phase() == Phase.STUCK || (phase() == Phase.RUNNING && status().detail().isEmpty()))
         && parts().bug().isPresent()
         && pending.flatMap(Pending::failure).isEmpty();
   }
