@@ -483,6 +483,7 @@ final class EachCall implements References {
     var _ = admin.reminders(PAGE);
     var _ = admin.parkedAfter("", PAGE);
     var _ = admin.parked("none");
+    var _ = admin.parkedOf(actor);
     admin.request(wanted);
     var _ = admin.requested();
     var _ = admin.remove(wanted);
