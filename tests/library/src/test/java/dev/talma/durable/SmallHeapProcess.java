@@ -78,7 +78,13 @@ final class SmallHeapProcess {
       };
     }
     return Actor.stateful(
-        () -> new Page(0, ""),
+        Visit.class,
+        ctx -> {
+          if (name.equals("timer") || name.equals("watcher")) {
+            ctx.onRestore(Page.class, (Page page) -> page); // no page moves
+          }
+          return new Page(0, "");
+        },
         (page, visit, ctx) -> {
           if (name.equals("timer")) {
             Cancellable _ = ctx.schedule(visit, Duration.ofDays(1));
