@@ -45,10 +45,16 @@ public final class Refusals {
     return has != null && has.isRefused && cell.escalation == null;
   }
 
-  /// Called when the actor continues its run after a failed message.
+  /// Called when the actor continues its run after a failed message. A refused request fails even if its
+  /// handler has deferred the reply, which `ctx.fail` does, too.
   static void forget(ActorRuntime<?> cell) {
     ActorResources has = cell.resourcesIfAny();
     if (has != null) {
+      if (has.isRefused
+          && cell.latest() instanceof AskEnvelope ask
+          && ask.duty == AskEnvelope.Duty.DEFERRED) {
+        ask.duty = AskEnvelope.Duty.OPEN;
+      }
       has.pendingFailure = null;
       has.isRefused = false;
     }

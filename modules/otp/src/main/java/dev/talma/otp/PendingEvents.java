@@ -120,11 +120,22 @@ final class PendingEvents<M> {
 
   void postpone(Object event) {
     postponed.addLast(event);
+    ctx.onRollback(() -> postponed.removeIf(it -> it == event));
     ctx.staysWhile(() -> !postponed.isEmpty());
   }
 
-  /// Moves all postponed messages and events to the front of this queue, in their order.
+  /// Moves all postponed messages and events to the front of this queue, in their order. A rollback
+  /// takes the change of the state back, so it postpones the events again, also those that were handled.
   void retryPostponed() {
+    for (Object event : postponed) { // a rollback runs its undos in reverse
+      if (!(event instanceof PostponedMessage)) {
+        ctx.onRollback(
+            () -> {
+              inserted.removeIf(it -> it == event);
+              postponed.addFirst(event);
+            });
+      }
+    }
     postponed.reversed().forEach(inserted::addFirst);
     postponed.clear();
   }

@@ -1,5 +1,9 @@
 package dev.talma.workflows;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.StepOptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -278,6 +282,29 @@ class KeptCallsTest extends WorkflowTestBase {
     job().retry();
     assertEquals("mailtext", mail.result(PATIENCE));
     await(Phase.CANCELLED, "");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("WF-51")
+  void cancellationStaysIfTheFunctionCatchesAFailureAndThrowsAnotherException(boolean fails) {
+    startWith(
+        flow -> {
+          flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> effect("refund")));
+          try {
+            return flow.receive(Approved.class);
+          } catch (WorkflowCancelledException _) {
+            try {
+              return wallet(flow).askOnce("all", new Debit(TOO_MUCH));
+            } catch (RequestFailedException e) {
+              throw fails ? new WorkflowFailedException("no fee") : new IllegalStateException(e);
+            }
+          }
+        });
+    await(Phase.WAITING, "Approved");
+    job().cancel();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("debit 999", "refund"), effects);
   }
 
   @Test

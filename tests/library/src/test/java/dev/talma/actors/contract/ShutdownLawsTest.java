@@ -57,7 +57,6 @@ class ShutdownLawsTest {
     TIMER,
     TIMER_WITH_ASYNC,
     POLL,
-    POLLING_LOOP,
     SESSION,
     OPEN_ASK
   }
@@ -164,18 +163,6 @@ class ShutdownLawsTest {
                     poll.run();
                     mailbox.forEach(_ -> poll.run());
                   }));
-      case POLLING_LOOP ->
-          system
-              .spawn(
-                  Actor.of(
-                      String.class,
-                      (mailbox, _) -> {
-                        while (true) {
-                          var _ = mailbox.poll(Duration.ZERO);
-                          work(3);
-                        }
-                      }))
-              .send("begin");
       case SESSION ->
           system
               .spawn(

@@ -1,5 +1,6 @@
 package dev.talma.actors.paths;
 
+import dev.talma.ReplyTo;
 import static dev.talma.actors.paths.ActorPlace.RESTARTED;
 import static dev.talma.actors.paths.ActorStyle.MACHINE;
 import static dev.talma.actors.paths.IntendedDifference.NEW_START;
@@ -105,6 +106,18 @@ final class TimerCases {
             .sees("ok ok [a, held, free] peer:held")
             .orRefused(ExecutionPath::canMove)
             .but(NOT_STORED, "ok ok [a, held] peer:held"),
+        new PathCase("a timer without a key follows a deferred reply")
+            .only(path -> !path.startsAgain())
+            .on(
+                "hold",
+                actor -> {
+                  ReplyTo<Bag> asker = actor.ctx.deferReply(actor.request());
+                  actor.ctx.schedule(tell("free"), SOON);
+                  asker.reply(Bag.of("ok"));
+                })
+            .client(client -> client.ask("hold").waitAMinute().read())
+            .sees("ok [free]")
+            .orRefused(ExecutionPath::canMove),
         new PathCase("a poll of the start sets its next timer")
             .only(path -> !path.startsAgain())
             .start(actor -> actor.ctx.schedule(tell("poll"), SOON))
