@@ -390,4 +390,47 @@ class RejectionTest {
     system.advanceThrough(Duration.ofSeconds(1));
     assertEquals(List.of("held " + new Event.EventTimeout<Do>("idle")), seen);
   }
+
+  /// Postpones payouts until it is "open". It rejects a check, and each payout while it is "frozen".
+  private final class Payouts extends GenStateMachine<Do, String, Integer> {
+    @Override
+    protected MachineInit<String, Integer> init() {
+      return ok("shut", 0);
+    }
+
+    @Override
+    protected Transition<String, Integer> handleEvent(Event<Do> event, String state, Integer paid) {
+      return switch (event) {
+        case Event.Call<Do>(Do it) ->
+            switch (it.what) {
+              case "pay" -> keepStateAndData(reply(it, paid), nextEvent(new Do("payout")));
+              case "pay and check" ->
+                  keepStateAndData(
+                      reply(it, paid), nextEvent(new Do("payout")), nextEvent(new Do("check")));
+              case "read" -> keepStateAndData(reply(it, paid));
+              default -> nextState(it.what, reply(it, paid));
+            };
+        case Event.Internal<Do>(Do it) when it.what.equals("check") || state.equals("frozen") ->
+            throw new NotFound();
+        default -> state.equals("shut") ? keepStateAndData(postpone()) : keepState(paid + 100);
+      };
+    }
+  }
+
+  @Test
+  @Tag("DU-66")
+  void rollbackOfAMachineLeavesItsPostponedEventsAsTheyWere() {
+    start(
+        ActorType.of("payouts", Do.class, () -> GenStateMachine.actor(Payouts::new))
+            .withGenericState(StateAndData.class, String.class, Integer.class));
+    assertRejected("pay and check");
+    ask("open");
+    assertEquals(0, ask("read"));
+
+    ask("shut");
+    ask("pay");
+    assertRejected("frozen");
+    ask("open");
+    assertEquals(100, ask("read"));
+  }
 }

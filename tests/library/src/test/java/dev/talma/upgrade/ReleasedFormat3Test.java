@@ -191,7 +191,7 @@ class ReleasedFormat3Test extends ReleasedDatabase {
   }
 
   @Test
-  void restartedWorkflowContinuesAndItsForkKeepsItsKeys() {
+  void restartedWorkflowContinuesAndItsForkKeepsItsKeys() throws IOException {
     assumeRestarted();
     start(MINUTE);
     WorkflowHandle<?, ?> _ = order("restarted").withOverride().fork("second", "ship");
@@ -206,13 +206,12 @@ class ReleasedFormat3Test extends ReleasedDatabase {
     assertEquals(Set.of(last.key()), keys(attempts, "restarted", "ship"));
   }
 
-  /// Only release 12 and earlier restart workflows.
-  private void assumeRestarted() {
-    assumeFalse(keys(oldAttempts, "restarted", "ship").isEmpty());
+  private void assumeRestarted() throws IOException {
+    assumeFalse(since(9).contains(released), "this release restarts no workflow");
   }
 
   @Test
-  void undoOfARestartedWorkflowHasAnotherKeyThanItsFirstUndo() {
+  void undoOfARestartedWorkflowHasAnotherKeyThanItsFirstUndo() throws IOException {
     assumeRestarted();
     start(MINUTE);
     order("restarted").cancel();

@@ -70,7 +70,8 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 shipments.basket,
                 shipments.shipment.actors(),
                 new Vaults().type,
-                new Lockers().locker)
+                new Lockers().locker,
+                Labels.TYPE.actors())
             .withIgnored(
                 "locker-fee", "locker-tenant") // need Jackson, or are unreadable on purpose
             .run();
@@ -91,6 +92,9 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     }
     if (since(9).contains(released)) {
       withEnded.addFirst("shipment");
+    }
+    if (since(10).contains(released)) {
+      withEnded.add("label");
     }
     assertEquals(
         withEnded.stream().map(type -> type + ": ended workflows").toList(),

@@ -1,9 +1,5 @@
 package dev.talma.workflows;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.talma.workflow.WorkflowFailedException;
-import dev.talma.workflow.StepOptions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,8 +19,10 @@ import dev.talma.otp.GenServer;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.NotDeliveredException;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowCancelledException;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
@@ -35,7 +33,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A function calls other actors outside of a step, and is replayed. The receivers are erased before the
 /// replay, so only the journal has their answers. In a cluster, the receivers are on another node than the workflow.

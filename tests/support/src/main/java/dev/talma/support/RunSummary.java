@@ -65,6 +65,7 @@ public final class RunSummary {
           "./talma soak runs it",
           "this user can read every folder",
           "OPTIONAL requirement",
+          "this release restarts no workflow", // the fixtures of earlier releases run these
           "needs PostgreSQL 14", // the soak also runs on the oldest supported version
           "the instruments need the class path", // the stage tests runs these on the module path
           "this checkout has no git history");

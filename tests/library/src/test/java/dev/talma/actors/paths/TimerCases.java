@@ -1,6 +1,5 @@
 package dev.talma.actors.paths;
 
-import dev.talma.ReplyTo;
 import static dev.talma.actors.paths.ActorPlace.RESTARTED;
 import static dev.talma.actors.paths.ActorStyle.MACHINE;
 import static dev.talma.actors.paths.IntendedDifference.NEW_START;
@@ -14,6 +13,7 @@ import static dev.talma.actors.paths.PathCase.thenThrows;
 import static dev.talma.actors.paths.Word.ask;
 import static dev.talma.actors.paths.Word.tell;
 
+import dev.talma.ReplyTo;
 import java.util.List;
 
 /// The cases about deadlines and idle timeouts. [EffectCases] has each method that sets a timer.

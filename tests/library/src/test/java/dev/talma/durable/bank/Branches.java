@@ -141,7 +141,11 @@ final class Branches {
         yield book;
       }
       case Teller.PayNow(Transfer transfer) -> {
-        deferred(ctx).remove(transfer.id()).reply(book.paid().size());
+        ReplyTo<Integer> payer = deferred(ctx).remove(transfer.id());
+        if (payer == null) {
+          yield book; // the timer has moved without the request, which its caller repeats
+        }
+        payer.reply(book.paid().size());
         credit(transfer, book, ctx);
         yield book.pay(transfer);
       }
@@ -221,7 +225,8 @@ final class Branches {
       case TRANSACTION -> throw new IllegalArgumentException("the caller books " + transfer);
       case DEFER -> {
         deferred(ctx).put(transfer.id(), ctx.deferReply(pay));
-        var _ = ctx.schedule(new Teller.PayNow(transfer), Duration.ofMillis(20));
+        ctx.timers()
+            .start("pay " + transfer.id(), new Teller.PayNow(transfer), Duration.ofMillis(20));
         return book;
       }
     }
