@@ -40,6 +40,11 @@ public class OutputGuard {
     return ScopedValue.where(CURRENT, guard).call(code);
   }
 
+  /// {@return the result of Talma's own code, which serves other work than that of the guarded thread}
+  public static <T> T without(Supplier<T> code) {
+    return isPresent() ? with(NONE, code::get) : code.get();
+  }
+
   /// Whether a message without a reply is sent. If not, the caller returns normally.
   public boolean allowsSend(Object message) {
     return true;
