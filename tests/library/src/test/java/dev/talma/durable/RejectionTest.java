@@ -392,7 +392,7 @@ class RejectionTest {
   }
 
   /// Postpones payouts until it is "open". It rejects a check, and each payout while it is "frozen".
-  private final class Payouts extends GenStateMachine<Do, String, Integer> {
+  private static final class Payouts extends GenStateMachine<Do, String, Integer> {
     @Override
     protected MachineInit<String, Integer> init() {
       return ok("shut", 0);

@@ -26,8 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests messages that wait until this node follows a view.
 class HeldMessagesTest {
@@ -82,15 +80,32 @@ class HeldMessagesTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(
-      value = Overflow.class,
-      names = {"BLOCK", "REJECT"})
+  @Test
   @Tag("C-11")
-  void messagesThatHaveWaitedForFullMailboxAreRefused(Overflow overflow) throws Exception {
+  void mailboxThatBlocksTakesAllMessagesThatHaveWaited() throws Exception {
     CountDownLatch open = new CountDownLatch(1);
     ActorType<Next> type =
-        ActorType.of("counter", Next.class, () -> counter(open).bounded(ROOM, overflow));
+        ActorType.of("counter", Next.class, () -> counter(open).bounded(ROOM, Overflow.BLOCK));
+    try (var node = new OneNode(type)) {
+      ActorRef<Next> actor = node.actor(type, "it");
+      var asked = ask(actor, ROOM + 3);
+      node.form();
+      Await.until("all are in the mailbox", () -> actor.waiting() == ROOM + 3);
+      open.countDown();
+      for (int i = 0; i < ROOM + 3; i++) {
+        assertEquals(i, asked.get(i).get(20, TimeUnit.SECONDS));
+      }
+    } finally {
+      open.countDown();
+    }
+  }
+
+  @Test
+  @Tag("C-11")
+  void mailboxThatRejectsRefusesMessagesThatHaveWaited() throws Exception {
+    CountDownLatch open = new CountDownLatch(1);
+    ActorType<Next> type =
+        ActorType.of("counter", Next.class, () -> counter(open).bounded(ROOM, Overflow.REJECT));
     try (var node = new OneNode(type)) {
       var asked = ask(node.actor(type, "it"), ROOM + 3);
       node.form();
