@@ -94,6 +94,7 @@ final class SlowShop {
         }
         Thread.sleep(Duration.ofSeconds(1));
       }
+      system.terminate(); // close() alone would wait for the whole backlog
     }
   }
 

@@ -82,6 +82,7 @@ final class Devices {
     }
   }
 
+  @SuppressWarnings("try") // the third gateway closes early
   private static void show(UnaryOperator<ClusterSettings> settings, Sink sink) throws IOException {
     long now = System.currentTimeMillis();
     try (var cluster = DevelopmentCluster.start(3, settings);
@@ -97,6 +98,7 @@ final class Devices {
       IO.println("oven gets: " + oven.awaitCommand());
 
       IO.println("The oven's node shuts down before the oven has confirmed the command");
+      third.close(); // its wait for the next client would never end
       cluster.leave(cluster.node(2));
       IO.println("oven gets: " + oven.answer());
       try (var again = new Client(second.port())) {
