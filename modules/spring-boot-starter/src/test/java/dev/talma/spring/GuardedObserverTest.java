@@ -104,8 +104,9 @@ class GuardedObserverTest {
     }
   }
 
-  private static ConfigurableApplicationContext start(String stack, String path, boolean control) {
-    SystemSettingsCustomizer store = s -> s.withStore(new MemoryStore());
+  private static ConfigurableApplicationContext start(
+      String stack, String path, boolean control, ActorType<?>... types) {
+    SystemSettingsCustomizer store = s -> s.withStore(new MemoryStore()).withTypes(types);
     return new SpringApplicationBuilder(stack.equals("servlet") ? Mvc.class : Flux.class)
         .initializers(it -> it.getBeanFactory().registerSingleton("store", store))
         .properties(
@@ -259,7 +260,7 @@ class GuardedObserverTest {
             .durable()
             .withRetries(new Retries(1, Backoff.standard()));
     ChromeDriver browser = Browsers.browser();
-    try (var app = start(stack, "/admin/talma", true);
+    try (var app = start(stack, "/admin/talma", true, mails);
         var log = new LoggedErrors(Level.INFO)) {
       ActorSystem system = app.getBean(ActorSystem.class);
       system.actor(mails, "welcome").send("write");
