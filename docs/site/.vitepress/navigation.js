@@ -61,6 +61,7 @@ const PARTS = {
     Examples: 'docs/reference/examples.md',
     Glossary: 'docs/reference/glossary.md',
     'Calls that look alike': 'docs/reference/choosing.md',
+    'What Talma cannot know': 'docs/reference/cannot-know.md',
     'Upgrade steps by release': 'docs/reference/releases.md',
     'Actors: special cases': 'docs/reference/actors.md',
     'Rejections and exceptions': 'docs/reference/rejections.md',
