@@ -4,9 +4,11 @@ import dev.talma.ExitReason;
 import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.Nanos;
+import dev.talma.internal.work.CommitHooks;
 import dev.talma.remote.Extension;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -36,17 +38,23 @@ final class ShutdownSequence {
 
   private final LocalSystem system;
   private final AtomicBoolean hasBegun = new AtomicBoolean();
-  private final Thread hook;
+  private final Thread hook = new Thread(null, this::onJvmExit, "talma-exit", 0, false);
   final ShutdownDeadline deadline;
   final ShutdownAcceptedWork work;
   final ShutdownLosses losses;
   final ShutdownJobDrain jobs = new ShutdownJobDrain();
   final ShutdownExitCallers exitCallers = new ShutdownExitCallers();
 
+  /// Durable actors have a budget of their own. Otherwise, a durable mailer whose server is down would
+  /// use up the time in which an audit log in memory has to restart for one bad line.
+  private final ShutdownRestartBudget durableRestarts;
+
+  private final ShutdownRestartBudget otherRestarts;
+
   /// Whether the exit hook has begun.
   volatile boolean isJvmExiting;
 
-  /// Null until `close()` has reached the streams. It stays null after a mere `terminate()`.
+  /// Null until `close()` stops the actors. It stays null after a mere `terminate()`.
   volatile @Nullable ShutdownOrder order;
 
   ShutdownSequence(LocalSystem system) {
@@ -54,7 +62,8 @@ final class ShutdownSequence {
     this.deadline = new ShutdownDeadline(system.settings(), System::nanoTime);
     this.work = new ShutdownAcceptedWork(system);
     this.losses = new ShutdownLosses(system);
-    this.hook = new Thread(null, this::onJvmExit, "talma-exit", 0, false);
+    this.durableRestarts = new ShutdownRestartBudget(system.settings());
+    this.otherRestarts = new ShutdownRestartBudget(system.settings());
   }
 
   void close() {
@@ -89,8 +98,7 @@ final class ShutdownSequence {
         boolean _ = Runtime.getRuntime().removeShutdownHook(hook);
       }
     } catch (IllegalStateException _) {
-      // The JVM is exiting. A new system belongs to a hook, and a running hook ends with its
-      // system.
+      // The JVM is exiting. A new system belongs to a hook, and a hook ends with its system.
     }
   }
 
@@ -126,8 +134,8 @@ final class ShutdownSequence {
   private void moveActors() {
     if (system.extension().isPresent()) {
       deadline.pauseDuring(system.extension().get()::leaveCluster);
-      if (!ShutdownLosses.busyOf(system.top().descendants(ShutdownAcceptedWork::concerns))
-          .isEmpty()) {
+      List<ActorRuntime<?>> remaining = system.top().descendants(ShutdownAcceptedWork::concerns);
+      if (!ShutdownLosses.busyOf(remaining).isEmpty()) {
         losses.watch();
       }
       jobs.await(system, deadline.forJobs()); // those of actors that could not move
@@ -137,14 +145,13 @@ final class ShutdownSequence {
   private void flushStreams() {
     var planned = new ShutdownOrder(system.top(), deadline.left());
     planned.streamFlush.flush(); // while named receivers can still start
-    planned.shutdownStartPolicy.isOpen = !system.isClosing();
+    planned.isOpen = !system.isClosing();
     order = planned;
   }
 
   private void stopActors() {
     system.stopActors();
-    ShutdownOrder planned = order;
-    ShutdownWaiter.await(system.root(), planned == null ? deadline.left() : planned.left());
+    ShutdownWaiter.await(system.root(), Objects.requireNonNull(order).left());
   }
 
   private void closeStore() {
@@ -155,10 +162,18 @@ final class ShutdownSequence {
     }
   }
 
+  /// Asks a child to stop. During `close()`, it may restart first.
+  void stop(ActorCell<?> child) {
+    if (order == null) {
+      child.stopAtOnce(ExitReason.shutdown());
+    } else {
+      (child.commitHooks() == CommitHooks.NONE ? otherRestarts : durableRestarts).stop(child);
+    }
+  }
+
   /// {@return the nanoseconds for which an owner waits for a child that it stops}
   long timeFor(ActorCell<?> child) {
-    ShutdownOrder planned = order;
-    return deadline.stopTimeoutOf(child) + (planned == null ? 0 : planned.restarts.spent());
+    return deadline.stopTimeoutOf(child) + durableRestarts.spent + otherRestarts.spent;
   }
 
   /// Stops the spawned actors in the usual order, while a node keeps waiting for its moves.

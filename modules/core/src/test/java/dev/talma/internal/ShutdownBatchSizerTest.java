@@ -20,10 +20,9 @@ class ShutdownBatchSizerTest {
     var pace = new ShutdownBatchSizer(10_000);
     pace.add("page", actors);
     int alone = 0;
-    for (long now = 0; alone < actors && pace.batch("page", now) == 1; alone++) {
+    for (long now = 0; alone < actors && pace.next("page", now) == 1; alone++) {
       long took = alone < 2 ? first : usual;
       pace.add("page", -1);
-      pace.onStopped("page", took);
       now += took;
     }
     assertEquals(expected, alone);
@@ -35,10 +34,9 @@ class ShutdownBatchSizerTest {
     var pace = new ShutdownBatchSizer(10_000);
     pace.add("page", actors);
     for (int stopped = 0, now = 0; stopped < slow; now += 50) {
-      int batch = pace.batch("page", now);
+      int batch = pace.next("page", now);
       assertTrue(batch <= largest && now < 9_000, batch + " at " + now);
       pace.add("page", -batch);
-      pace.onStopped("page", 50);
       stopped += batch;
     }
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Tests when [ShutdownOvertime] asks an actor to stop. The test makes that call itself, so it
+/// Tests when [ShutdownWaiter#giveExtraSecond] asks an actor to stop. The test makes that call itself, so it
 /// need not wait for the end of the shutdown timeout.
 class ExtraSecondTest {
   private static final Duration AGES = Duration.ofDays(1);
@@ -43,7 +43,7 @@ class ExtraSecondTest {
     Thread closing = Thread.startVirtualThread(system::close);
     try {
       Await.until("the shutdown waits for the reader", reader::hasOrder);
-      ShutdownOvertime.give(reader.system());
+      ShutdownWaiter.giveExtraSecond(reader.system());
       assertEquals(isAsked, AbstractActorRef.local(writer).hasOrder() || !writer.isAlive());
       if (isAsked) {
         assertTrue(writer.awaitTermination(PATIENCE));
