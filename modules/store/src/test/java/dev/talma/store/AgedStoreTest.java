@@ -213,7 +213,7 @@ class AgedStoreTest {
   /// The server shows the constants of a statement in two forms.
   private static String shortened(String sql) {
     return sql.replaceAll("\\s+", " ")
-        .replaceAll("\\(select \\* from unnest.*? as a\\(.*?\\)\\)", "rows")
+        .replaceAll("\\(select unnest.*? as \\w+\\)", "rows")
         .replaceAll("\\$?\\b\\d+\\b|'[^']*'|\\b(null|true|false)\\b", "?");
   }
 

@@ -12,15 +12,15 @@ public final class Utf16Surrogates {
   /// there is none}
   public static int halfPair(String text, int start) {
     for (int i = start; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isHighSurrogate(c)
-          && i + 1 < text.length()
-          && Character.isLowSurrogate(text.charAt(i + 1))) {
-        i++;
-      } else if (Character.isSurrogate(c)) {
+      if (Character.isSurrogate(text.charAt(i)) && !isInPair(text, i)) {
         return i;
       }
     }
     return -1;
+  }
+
+  private static boolean isInPair(String text, int index) {
+    int high = Character.isHighSurrogate(text.charAt(index)) ? index : index - 1;
+    return high >= 0 && Character.isSupplementaryCodePoint(text.codePointAt(high));
   }
 }

@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
+import dev.talma.durable.Change;
+import dev.talma.durable.Remarks;
 import dev.talma.durable.Store;
 import dev.talma.jdbc.DirectReads;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +50,38 @@ class StoreQueueTest {
       }
       assertEquals(size, queue.take().tasks.size());
     }
+  }
+
+  @Test
+  @Tag("DU-35")
+  void savesAreServedWhileOtherGroupsHang() {
+    StoreQueue queue = new StoreQueue(() -> true, 4);
+    for (int size : List.of(500, 500, 1, 1)) {
+      for (int i = 0; i < size; i++) {
+        ActorId actor = new ActorId("account", "n" + queue.actors());
+        assertTrue(queue.add(actor, save(actor)));
+      }
+      assertEquals(size, queue.take().tasks.size());
+    }
+  }
+
+  private static StoreTask save(ActorId actor) {
+    var change =
+        new Change(
+            actor,
+            1,
+            1,
+            new Change.StateChange.Replaced("1"),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
+    return new StoreTask.Save(
+        actor, change, Remarks.none(), Attachments.none(), new CompletableFuture<>());
   }
 
   private static StoreTask addSingle(StoreQueue queue, String name) {

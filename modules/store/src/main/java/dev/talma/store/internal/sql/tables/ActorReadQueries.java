@@ -183,7 +183,7 @@ public final class ActorReadQueries {
     session.read("$writable", _ -> {});
     Set<ActorId> locked = new HashSet<>();
     session.read(KNOWN, names(actors), row -> locked.add(actor(row)));
-    session.read(KNOWN + " $skip", names(actors), row -> locked.remove(actor(row)));
+    session.read(KNOWN + " $skipStates", names(actors), row -> locked.remove(actor(row)));
     return locked;
   }
 

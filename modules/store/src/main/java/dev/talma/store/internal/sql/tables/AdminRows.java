@@ -125,19 +125,22 @@ public final class AdminRows {
       throws SQLException {
     List<Object> parameters = new ArrayList<>(List.of(Instant.now(), ColumnText.write(type)));
     label.map(ColumnText::write).ifPresent(parameters::add);
-    parameters.addAll(List.of(ColumnText.write(after), limit));
+    // A search by prefix ends its bound with the last character, which the database has to supply.
+    String head = after.replaceFirst("\\x{10ffff}\\z", "");
+    parameters.addAll(List.of(ColumnText.write(head), limit));
     List<Row> rows = new ArrayList<>();
     session.read(
         PostgresSession.PLANNED
             + """
         select type, name, label, %s,
           case when expires <= ? then null else substr(cast(body as text), 1, %d) end
-        from talma_state as s where type = ? and %s and name > ? order by name limit ?\
+        from talma_state as s where type = ? and %s and name > %s order by name limit ?\
         """
                 .formatted(
                     changed(session),
                     LONGEST_STATE,
-                    label.isPresent() ? "label = ?" : hasData(session)),
+                    label.isPresent() ? "label = ?" : hasData(session),
+                    head.equals(after) ? "?" : "? || $lastText"),
         row -> rows.add(row(session, row)),
         parameters.toArray());
     return rows;

@@ -52,7 +52,7 @@ public final class EndedRows implements EndedActors {
   /// The lock on a state keeps its mark as it is. The next statement sees the last of both.
   private static final String LOCK =
       PostgresSession.BY_KEY
-          + "select s.type, s.name from $rows as r join talma_state as s on s.type = $type and s.name = r.name $skip";
+          + "select s.type, s.name from $rows as r join talma_state as s on s.type = $type and s.name = r.name $skipStates";
 
   private static final String FREE =
       PostgresSession.PLANNED

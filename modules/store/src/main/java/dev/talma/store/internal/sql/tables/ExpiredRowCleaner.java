@@ -101,7 +101,7 @@ public final class ExpiredRowCleaner {
       with running as materialized
         (select s.type, s.name, r.lease from $rows as r
         join talma_state as s on s.type = $type and s.name = r.name
-        where s.body is null or s.expires <= r.now $skip)
+        where s.body is null or s.expires <= r.now $skipStates)
       update talma_state set body = null, expires = r.lease from running as r
       where talma_state.type = $type and talma_state.name = r.name\
       """;

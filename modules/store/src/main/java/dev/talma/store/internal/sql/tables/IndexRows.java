@@ -245,7 +245,7 @@ public final class IndexRows implements IndexStore {
     ParameterTable names =
         ActorReadQueries.names(keys.keySet().stream().map(Stale::actor).toList());
     session.read(
-        ROWS + " $skip", names, row -> present.put(ActorReadQueries.actor(row), state(row)));
+        ROWS + " $skipStates", names, row -> present.put(ActorReadQueries.actor(row), state(row)));
     Map<Stale, Set<String>> locked = new HashMap<>();
     var replacement = new Replacement();
     for (var each : keys.entrySet()) {

@@ -22,7 +22,7 @@ public final class NewestWorkflowsQuery {
   private static final int MANY = 10_000;
 
   private static final String SELECTED =
-      "s.type = ? and s.label = ? and s.name >= ? and s.name < ?";
+      "s.type = ? and s.label = ? and s.name >= ? and s.name < ? || $lastText";
   private static final String STATE =
       "substr(cast(s.body as text), 1, %d)".formatted(AdminRows.LONGEST_STATE);
 
@@ -88,7 +88,6 @@ public final class NewestWorkflowsQuery {
     String type = ColumnText.write(search.type());
     String label = ColumnText.write(search.label());
     String first = ColumnText.write(search.prefix());
-    String end = endOfNames(search);
     String name = namePattern(search);
     String state = "%" + search.inState() + "%";
     Instant until = search.until();
@@ -103,7 +102,7 @@ public final class NewestWorkflowsQuery {
                 type,
                 label,
                 first,
-                end)
+                first)
             && session.finds("$exists", "talma_ended");
 
     List<Row> rows = new ArrayList<>();
@@ -129,7 +128,7 @@ public final class NewestWorkflowsQuery {
         ColumnText.write(search.type()),
         ColumnText.write(search.label()),
         ColumnText.write(search.prefix()),
-        endOfNames(search),
+        ColumnText.write(search.prefix()),
         namePattern(search),
         search.inState(),
         "%" + search.inState() + "%",
@@ -137,10 +136,6 @@ public final class NewestWorkflowsQuery {
         search.until(),
         ColumnText.write(search.after()),
         limit);
-  }
-
-  private static String endOfNames(Search search) {
-    return ColumnText.write(search.prefix()) + Character.toString(Character.MAX_CODE_POINT);
   }
 
   private static String namePattern(Search search) {

@@ -51,19 +51,17 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
           then null else e.body end""");
 
   private static final String LOCK =
-      "select s.type, s.name from $rows as r join talma_state as s on s.type = $type and s.name = r.name $skip";
+      "select s.type, s.name from $rows as r join talma_state as s on s.type = $type and s.name = r.name $skipStates";
 
   private static final String STARTS =
       "select e.type, e.name, $startMillis from $rows as r join talma_entry as e on e.type = $type and e.name = r.name and e.number = 1";
 
   private static final String ORPHANS =
       """
-      select m.type, m.name from talma_indexed as m where m.type = ? and m.name > ? and m.name <= ?
+      select m.type, m.name from talma_indexed as m where m.type = ? and m.name > ?
+        and m.name <= coalesce(cast(? as text), $lastText)
         and (select 1 from talma_state as s where s.type = m.type and s.name = m.name) is null
       order by m.name limit ?""";
-
-  private static final String LAST_NAME =
-      Character.toString(Character.MAX_CODE_POINT).repeat(ColumnText.LONGEST_KEY);
 
   @Override
   public Scan scan(String type, String index, String after) {
@@ -73,7 +71,7 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
 
   private Scan page(String type, String after, String sql, Object... parameters) {
     Scan page = sessions.read("fill an index", session -> inputs(session, type, sql, parameters));
-    forgetOrphans(type, after, page.last().orElse(LAST_NAME));
+    forgetOrphans(type, after, page.last());
     return page;
   }
 
@@ -97,7 +95,7 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
   }
 
   /// A database can have the keys of a workflow that the retention of format 6 has deleted.
-  private void forgetOrphans(String type, String after, String last) {
+  private void forgetOrphans(String type, String after, Optional<String> last) {
     List<ActorId> found = orphans(type, after, last);
     while (!found.isEmpty()) {
       ParameterTable names = ActorReadQueries.names(found);
@@ -112,7 +110,7 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
     }
   }
 
-  private List<ActorId> orphans(String type, String after, String last) {
+  private List<ActorId> orphans(String type, String after, Optional<String> last) {
     return sessions.read(
         "check an index",
         session -> {
@@ -122,7 +120,7 @@ public record WorkflowInputIndexRows(Sessions sessions, IndexRows ofStates) impl
               row -> found.add(ActorReadQueries.actor(row)),
               type,
               ColumnText.write(after),
-              ColumnText.write(last),
+              last.<Object>map(ColumnText::write).orElse(JdbcSession.NO_TEXT),
               IndexRows.REPAIRED);
           return found;
         });
