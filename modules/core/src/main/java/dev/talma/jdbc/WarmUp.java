@@ -18,8 +18,8 @@ import org.slf4j.helpers.NOPLogger;
 /// Runs Talma's own code on temporary systems, so that the first real request need not load its
 /// classes. These systems get none of the program's settings. See [SystemSettings#withWarmUp].
 public final class WarmUp {
-  /// How long a start waits at most.
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  /// How long a start waits at most. Only tests change this field.
+  static Duration timeout = Duration.ofSeconds(10);
 
   /// The end of the timeout is reserved for closing the temporary systems.
   private static final Duration CLEAN_UP = Duration.ofSeconds(1);
@@ -27,7 +27,7 @@ public final class WarmUp {
   /// The [System#nanoTime()] at which the work ends. It is bound only on the thread of a warm-up.
   private static final ScopedValue<Long> DEADLINE = ScopedValue.newInstance();
 
-  private static final Set<Class<?>> BEGUN = ConcurrentHashMap.newKeySet();
+  static final Set<Class<?>> BEGUN = ConcurrentHashMap.newKeySet();
 
   /// The service through which the workflow module offers work for a warm-up.
   public interface Work {
@@ -110,7 +110,7 @@ public final class WarmUp {
 
   /// A new thread has neither the caller's transaction nor its trace.
   private static void await(List<Part> parts) {
-    long deadline = System.nanoTime() + TIMEOUT.minus(CLEAN_UP).toNanos();
+    long deadline = System.nanoTime() + timeout.minus(CLEAN_UP).toNanos();
     Thread thread =
         Thread.ofPlatform()
             .daemon()
@@ -119,7 +119,7 @@ public final class WarmUp {
             .start(
                 () -> ScopedValue.where(DEADLINE, deadline).run(() -> parts.forEach(WarmUp::run)));
     try {
-      boolean _ = thread.join(TIMEOUT);
+      boolean _ = thread.join(timeout);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -52,6 +52,15 @@ class NodeWarmUpTest {
     }
   }
 
+  /// Such a warm-up ends its nodes in the middle of their connections and moves.
+  @Test
+  @Timeout(180)
+  void warmUpThatRunsOutOfTimeLeavesNoTrace() throws Exception {
+    List<String> output = finish(start(Start.OUT_OF_TIME, "new", 0, ""));
+
+    assertTrue(output.contains("The warm-up has failed"), output::toString);
+  }
+
   @Test
   @Timeout(120)
   void restartedSeedWarmsUpAndRestoresALostMajority() throws Exception {

@@ -14,6 +14,7 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cluster.Timing;
+import dev.talma.jdbc.WarmUpTimeout;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import java.io.IOException;
@@ -46,7 +47,8 @@ final class WarmingNode {
     FIRST_TURNED_ON,
     CLIENT,
     DEVELOPMENT,
-    SECOND_IN_JVM
+    SECOND_IN_JVM,
+    OUT_OF_TIME
   }
 
   private WarmingNode() {}
@@ -58,6 +60,7 @@ final class WarmingNode {
     var root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     root.getLoggerContext().reset();
     root.addAppender(log);
+    WarmUpTimeout.set(PATIENCE);
     run(Start.valueOf(args[0]), settings(args[1], Integer.parseInt(args[2]), args[3]));
 
     // Talma's shared threads end only when all systems and all ports are closed.
@@ -122,6 +125,14 @@ final class WarmingNode {
       case FIRST_TURNED_ON -> join(first.withSystem(s -> s.withWarmUp(true)));
       case CLIENT -> join(joining.withClient());
       case DEVELOPMENT -> DevelopmentCluster.start(1, _ -> joining).close();
+      case OUT_OF_TIME -> {
+        ClusterSettings warming = first.withSystem(s -> s.withWarmUp(true));
+        join(warming);
+        for (int millis = 0; millis < 400; millis += 5) { // the clean-up gets the last second
+          WarmUpTimeout.set(Duration.ofSeconds(1).plusMillis(millis));
+          Cluster.join(_ -> warming).close();
+        }
+      }
       case SECOND_IN_JVM -> {
         try (var _ = Cluster.join(_ -> first)) {
           join(joining);

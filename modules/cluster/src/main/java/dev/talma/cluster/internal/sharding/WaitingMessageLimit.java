@@ -8,7 +8,6 @@ import dev.talma.cluster.internal.remoting.SenderBackPressure;
 import dev.talma.plumbing.ChangeSignal;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.RoutableEnvelope;
-import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -131,8 +130,8 @@ final class WaitingMessageLimit {
   }
 
   private void scheduleSweep() {
-    if (!isSweepScheduled && driver.closeReason().isEmpty()) {
-      var _ = TimeSource.system().schedule(SWEEP_PERIOD, () -> driver.runLater(this::sweepOnTime));
+    if (!isSweepScheduled) {
+      driver.runAfter(SWEEP_PERIOD, this::sweepOnTime);
       isSweepScheduled = true;
     }
   }

@@ -186,6 +186,7 @@ final class Connector {
   /// @param hasHeard is set whenever bytes arrive
   private void begin(
       Way way, InetAddress ip, CompletableFuture<Outcome> outcome, AtomicBoolean hasHeard) {
+    requireOpen();
     var _ =
         ConnectionOperations.bootstrap(loops, scope.settings())
             .handler(
@@ -213,6 +214,13 @@ final class Connector {
                     outcome.complete(new Outcome.Failed(kind(done.cause()), why));
                   }
                 });
+    requireOpen(); // an event loop that has ended calls no listener
+  }
+
+  private void requireOpen() {
+    if (loops.isShuttingDown()) {
+      throw new IllegalStateException("the network is closed");
+    }
   }
 
   /// Sets a flag when bytes arrive, until the attempt has its outcome.
