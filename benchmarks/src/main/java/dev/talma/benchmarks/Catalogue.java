@@ -82,14 +82,14 @@ final class Catalogue {
 
   private static Stream<Row> local() {
     return Stream.of(
-        standard(
+        hops(
             "ping-pong",
             "one ball between two actors; ns per round trip",
             jmh("ping-pong, 1 pair", PingPong.class, Map.of("pairs", "1"))
                 .with(BEAM, new Job.Beam("ping-pong"))
                 .target(EVENTS, ofPekko(0.5))
                 .target(LOOP, ofPekko(1))),
-        standard(
+        hops(
             "ping-pong-32",
             "32 pairs at the same time; ns per round trip",
             jmh("ping-pong, 32 pairs", PingPong.class, Map.of("pairs", "32"))
@@ -103,12 +103,12 @@ final class Catalogue {
                 .with(BEAM, new Job.Beam("fan-in"))
                 .target(EVENTS, ofPekko(0.4))
                 .target(LOOP, ofPekko(0.5))),
-        standard(
+        hops(
             "ring",
             "one token in a ring of 500 actors; ns per hop",
             jmh("ring of 500", Ring.class, Map.of())
                 .with(BEAM, new Job.Beam("ring"))
-                .target(EVENTS, ofPekko(1), ofTunedPekko(0.6))
+                .target(EVENTS, ofPekko(1), ofTunedPekko(0.3))
                 .target(LOOP, ofPekko(2.5), ofBeam(1.5))),
         standard(
             "spawn",
@@ -137,7 +137,7 @@ final class Catalogue {
         classic(
             "ask-async",
             "a thread makes 1,000 asks that return futures, and waits for all; ns per ask",
-            jmh("asks with futures", AskAsync.class, Map.of()).target(EVENTS, ofPekko(1))),
+            jmh("asks with futures", AskAsync.class, Map.of()).target(EVENTS, ofPekko(1), ofTunedPekko(1.4))),
         genServer(),
         heap(),
         blocked(
@@ -161,7 +161,7 @@ final class Catalogue {
             "120 actors ping each other at random; ns per ping with its pong",
             jmh("big", Big.class, Map.of())
                 .with(BEAM, new Job.Beam("big"))
-                .target(EVENTS, ofTunedPekko(0.6))),
+                .target(EVENTS, ofTunedPekko(0.6))).with(Row.Processes.MANY),
         skynet(),
         selective(),
         observer(),
@@ -383,6 +383,10 @@ final class Catalogue {
 
   private static Row standard(String name, String description, Line... lines) {
     return new Row(name, description, Row.Group.STANDARD, Row.Processes.SEVERAL, List.of(lines));
+  }
+
+  private static Row hops(String name, String description, Line line) {
+    return standard(name, description, line).with(Row.Processes.MANY);
   }
 
   private static Row classic(String name, String description, Line... lines) {

@@ -2,6 +2,7 @@ package dev.talma.benchmarks;
 
 import static dev.talma.benchmarks.Side.DBOS;
 import static dev.talma.benchmarks.Side.EVENTS;
+import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
 
 import java.io.IOException;
@@ -91,9 +92,10 @@ final class Pages {
             report.fact("effort"));
   }
 
-  /// {@return the README's table} The figures of one node are in the plot above that table.
+  /// {@return the README's table} The plot above that table has further figures of one node.
   private String headline() {
     return "| | Talma | other library |\n|---|---|---|\n"
+        + beside("round trip between loops, 32 pairs", "ping-pong-32-pairs", LOOP, PEKKO)
         + beside("ask to a handler on another node", "cluster-messages-ask", PEKKO)
         + beside(
             "stored changes of 1,000 handlers in PostgreSQL", "durable-postgres-changes", PEKKO)
@@ -101,12 +103,16 @@ final class Pages {
         + beside("the same, one caller", "workflows-one", DBOS);
   }
 
-  /// {@return a row with Talma's figure, and with that of the peer's best set-up}
   private String beside(String title, String key, Side library) {
+    return beside(title, key, EVENTS, library);
+  }
+
+  /// {@return a row with Talma's figure, and with that of the peer's best set-up}
+  private String beside(String title, String key, Side talma, Side library) {
     Side peer = report.bestSetup(key, library);
-    Set<Side> best = report.best(key, List.of(EVENTS, peer));
+    Set<Side> best = report.best(key, List.of(talma, peer));
     return "| %s | %s | %s: %s |\n"
-        .formatted(title, figure(key, EVENTS, best), library.title(), figure(key, peer, best));
+        .formatted(title, figure(key, talma, best), library.title(), figure(key, peer, best));
   }
 
   private String figure(String key, Side side, Set<Side> best) {

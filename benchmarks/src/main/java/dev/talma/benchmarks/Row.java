@@ -49,6 +49,8 @@ record Row(String name, String description, Group group, Processes processes, Li
     ONE,
     /// Several processes, because the figures differ between processes.
     SEVERAL,
+    /// At least five processes, because a peer's figure can differ by a factor of two between them.
+    MANY,
     /// Many processes, because each process gives only one sample.
     ONE_PER_SAMPLE;
 
@@ -56,6 +58,7 @@ record Row(String name, String description, Group group, Processes processes, Li
       return switch (this) {
         case ONE -> 1;
         case SEVERAL -> effort.forks();
+        case MANY -> Math.max(5, effort.forks());
         case ONE_PER_SAMPLE -> effort.rounds();
       };
     }

@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.function.Function;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// A PostgreSQL server with its default settings.
@@ -107,29 +105,22 @@ final class PostgresDatabase implements Database {
   @Override
   public String table() {
     return """
-    (select u.* from (
-      select * from unnest(?::text[], ?::bigint[], ?::bigint[], ?::text[]::timestamptz[], ?::text[]::json[])
-      as a(name, epoch, revision, changed, body)) as u
-    join talma_state as s on s.type = 'jdbc' and s.name = u.name
-    order by s.type, s.name for update of s)\
+    (select unnest(?::text[]) as name, unnest(?::bigint[]) as epoch, unnest(?::bigint[]) as revision,
+      (select ?::text::timestamptz) as changed, unnest(?::text[])::json as body)\
     """;
   }
 
   @Override
   public List<Object[]> parameters(Connection connection, List<Row> group) throws SQLException {
-    var now = Collections.nCopies(group.size(), Instant.now().toString());
     return List.<Object[]>of(
         new Object[] {
-          connection.createArrayOf("text", column(group, Row::name)),
-          connection.createArrayOf("bigint", column(group, Row::epoch)),
-          connection.createArrayOf("bigint", column(group, Row::revision)),
-          connection.createArrayOf("text", now.toArray()),
-          connection.createArrayOf("text", column(group, Row::body))
+          connection.createArrayOf("text", group.stream().map(Row::name).toArray(String[]::new)),
+          connection.createArrayOf("bigint", group.stream().map(Row::epoch).toArray(Long[]::new)),
+          connection.createArrayOf(
+              "bigint", group.stream().map(Row::revision).toArray(Long[]::new)),
+          Instant.now().toString(),
+          connection.createArrayOf("text", group.stream().map(Row::body).toArray(String[]::new))
         });
-  }
-
-  private static Object[] column(List<Row> group, Function<Row, Object> value) {
-    return group.stream().map(value).toArray();
   }
 
   @Override

@@ -112,15 +112,15 @@ final class Writers implements AutoCloseable {
       this.accounts = new ArrayList<>(accounts);
       this.group = group;
       connection.setAutoCommit(false);
-      // the statement with which Talma's store writes states
+      // The shortest statement with the fence of Talma's store. It takes no further lock, sorts
+      // nothing, and returns only a count.
       statement =
           connection.prepareStatement(
               """
               update talma_state set revision = r.revision, changed = r.changed, body = r.body
               from %s as r
               where talma_state.type = 'jdbc' and talma_state.name = r.name
-                and talma_state.epoch = r.epoch and talma_state.revision = r.revision - 1
-              returning talma_state.type, talma_state.name\
+                and talma_state.epoch = r.epoch and talma_state.revision = r.revision - 1\
               """
                   .formatted(database.table()));
     }
@@ -154,11 +154,7 @@ final class Writers implements AutoCloseable {
         for (int i = 0; i < parameters.length; i++) {
           statement.setObject(i + 1, parameters[i]);
         }
-        try (var result = statement.executeQuery()) {
-          while (result.next()) {
-            written++;
-          }
-        }
+        written += statement.executeUpdate();
       }
       if (written != rows.size()) {
         throw new IllegalStateException(

@@ -19,10 +19,12 @@ class ReadmeFiguresTest {
   @Test
   void readmeHasTheFiguresOfThePerformancePage() {
     String changes = "PostgreSQL: changes";
+    String pairs = "ping-pong, 32 pairs";
     String flows = "200 callers";
     String ask = "ask, one after the other, median";
     var expected =
         List.of(
+            List.of(figure(pairs, "Talma loop"), best(pairs, "Pekko", HIGHER.reversed())),
             List.of(figure(ask, "Talma"), best(ask, "Pekko", HIGHER.reversed())),
             List.of(figure(changes, "Talma"), best(changes, "Pekko", HIGHER)),
             List.of(figure(flows, "Talma"), best(flows, "DBOS", HIGHER)),
