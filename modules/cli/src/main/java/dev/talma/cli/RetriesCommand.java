@@ -21,7 +21,12 @@ final class RetriesCommand {
       var change =
           new InterventionClient.Change(
               Intervention.releaseRetries(type, InterventionClient.BY), type);
-      return requests.make(List.of(change), store, output);
+      int exitCode = requests.make(List.of(change), store, output);
+      if (exitCode == 0) {
+        output.remark(
+            "The release is stored, and each node follows it within about 5 s. It is unknown whether any retry was waiting.");
+      }
+      return exitCode;
     }
   }
 }

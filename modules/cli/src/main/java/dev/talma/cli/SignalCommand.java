@@ -4,6 +4,7 @@ import dev.talma.admin.Operation;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoreException;
 import dev.talma.workflow.inspect.Inspection;
 import java.util.List;
 import java.util.Optional;
@@ -66,16 +67,11 @@ final class SignalCommand implements Callable<Integer> {
   /// Withdraws the request at Ctrl-C. Otherwise, the next program that can send signals would take it,
   /// perhaps days after the operator has settled the matter in another way.
   private int send(Intervention signal, StoreAdmin store) throws InterruptedException {
-    var withdrawal =
-        new Thread(
-            () ->
-                output.remark(
-                    store.remove(signal)
-                        ? "The request is withdrawn, so the signal is not sent."
-                        : "The program may have sent the signal. See: talma actions show"));
+    var withdrawal = new Thread(() -> output.remark(withdraw(signal, store)));
     Runtime.getRuntime().addShutdownHook(withdrawal);
     try {
-      return requests.make(List.of(new InterventionClient.Change(signal, name)), store, output);
+      var change = new InterventionClient.Change(signal, name, Optional.of(id));
+      return requests.make(List.of(change), store, output);
     } finally {
       try {
         Runtime.getRuntime().removeShutdownHook(withdrawal);
@@ -83,6 +79,18 @@ final class SignalCommand implements Callable<Integer> {
         withdrawal.join(); // the JVM shuts down, and the hook still needs the store
       }
     }
+  }
+
+  private String withdraw(Intervention signal, StoreAdmin store) {
+    try {
+      if (store.remove(signal)) {
+        return "The request is withdrawn, so the signal is not sent.";
+      }
+    } catch (StoreException _) {
+      // The request may still be there.
+    }
+    return "The program may have sent the signal, or may still send it. A repeat is safe only with --id "
+        + id;
   }
 
   private int printExamples(StoreAdmin store) throws InterruptedException {

@@ -41,10 +41,13 @@ class JobsCommandTest {
           () -> run.apply("jobs list").prints("report", "active", "30 2 * * * (Europe/Berlin)"));
       run.apply("jobs pause reprot").fails(3, "Its jobs are [report]");
       run.apply("jobs pause report --reason audit").prints("Done: pause the job report");
+      run.apply("jobs pause report")
+          .fails(1, "Not done: pause the job report. The job report is already paused");
       run.apply("jobs list --json").prints("\"paused\"", "2027-03-02T01:30:00Z");
       run.apply("jobs run report").prints("Done");
       Await.until("the job has run", () -> runs.get() == 1);
       run.apply("jobs resume report").prints("Done");
+      run.apply("jobs resume report").fails(1, "The job report is not paused");
       run.apply("jobs list").prints("active");
     }
   }

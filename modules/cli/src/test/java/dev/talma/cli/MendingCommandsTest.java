@@ -2,6 +2,7 @@ package dev.talma.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
@@ -247,7 +248,9 @@ class MendingCommandsTest {
 
   @Test
   void releaseOfRetriesIsCarriedOutAndRecorded() {
-    run("retries release order").prints("Done: release the waiting retries of the type order");
+    Run release = run("retries release order");
+    release.prints("Done: release the waiting retries of the type order");
+    assertTrue(release.err().contains("unknown whether any retry was waiting"), release.err());
     run("actions list").prints("release-retries");
   }
 
@@ -259,6 +262,7 @@ class MendingCommandsTest {
     run("limits set depot --running 1 --rate 5/0s").fails(2, "A rate is like");
     run("limits set depot --rate 5/99999d").fails(1, "these bounds");
     run("limits set depot --rate 5/90s").prints("Done: change the limit depot");
+    run("limits set depot --rate 5/1m30s").fails(1, "already has these bounds");
     run("limits list --json").prints("\"running\":\"10\"", "5/1m30s", "\"asInCode\":false");
     run("limits set depot --running none --running-per-key 2").prints("Done");
     assertEquals("2 at once for each key, 5 in PT1M30S", DEPOT.status(shop).bounds());

@@ -75,7 +75,7 @@ record WorkflowReader(ActorSystem system) {
             !workflow.hasMoreThan(Integer.MAX_VALUE),
             KeyFilter.keysOf(store, actor),
             workflow.uncompensated(),
-            Optional.of(workflow.calls(store).shortened(EVENTS, longest)),
+            Optional.of(workflow.calls(store, here).shortened(EVENTS, longest)),
             AllowedSignal.of(system, actor.type()),
             Optional.of(parkedSignals(store, actor, workflow)));
     return new Reply.Workflow(

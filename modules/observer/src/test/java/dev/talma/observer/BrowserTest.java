@@ -115,7 +115,7 @@ class BrowserTest {
             headings.add(text(browser, "h1"));
             return headings.contains("1 problem needs attention");
           });
-      assertFalse(headings.contains("All actors keep up"), headings.toString());
+      assertFalse(headings.contains("No problem was found"), headings.toString());
       Object isBehindName =
           browser.executeScript(
               """

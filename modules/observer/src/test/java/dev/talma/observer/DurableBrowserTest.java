@@ -278,7 +278,7 @@ class DurableBrowserTest extends OperatorDesk {
     go("#overview");
     allowConnections(database, false);
     shows("main", "The store is down", "The node has no quorum");
-    assertFalse(text(browser, "h1").contains("keep up"));
+    assertFalse(text(browser, "h1").contains("No problem"));
     shows("main", "south cannot be asked", "Without a quorum, north", "works again: it could not");
     picture("outage");
     go("#store");
@@ -286,7 +286,7 @@ class DurableBrowserTest extends OperatorDesk {
     shows("main", "The store cannot be read");
     go("#overview");
     allowConnections(database, true);
-    shows(".attention", "All actors keep up");
+    shows(".attention", "No problem was found");
     Await.until(
         "no node has a problem",
         SOON,

@@ -72,7 +72,7 @@ class EvidenceBrowserTest extends OperatorDesk {
     ActorRef<String> checkout =
         shop.spawn("checkout", Actor.handler(() -> (order, _) -> bank.send(order)));
     open("#overview");
-    shows("h1", "All actors keep up");
+    shows("h1", "No problem was found");
     checkout.send("negative amount");
     shows("main .facts", "1 crash");
 
@@ -90,13 +90,22 @@ class EvidenceBrowserTest extends OperatorDesk {
           return headings.contains("3 problems need attention");
         });
     assertTrue(headings.contains("Looking at the actors…"), headings.toString());
-    assertFalse(headings.contains("All actors keep up"), headings.toString());
+    assertFalse(headings.contains("No problem was found"), headings.toString());
     assertTrue(text(browser, ".attention").matches("(?s).*sms-0.*sms-1.*sms-2.*"));
 
     go("#failures");
     shows("main", "The earlier dead letters of shop are no longer listed");
     fill("//div[@class='crashes']//span[@class='cause']");
     shows(".crashes", "/checkout handled String");
+  }
+
+  @Test
+  void loopThatBlocksBeforeItsFirstMessageIsAProblemOnlyWhileAMessageWaits() {
+    ActorRef<String> reader = shop.spawn("reader", (Actor<String>) (_, _) -> socket.await());
+    open("#overview");
+    shows(".attention", "No problem was found", "A loop that blocks outside of a message");
+    reader.send("close");
+    shows(".attention", "1 problem needs attention", "/reader", "its initialization code");
   }
 
   @Test

@@ -211,6 +211,23 @@ class FiguresBrowserTest extends OperatorDesk {
     open("#actors");
     shows(".tables", "No data from old", "Actors, at least");
     shows(".tables tbody tr", "no data");
+
+    String scope = "On the nodes that have answered, no ";
+    shows(".tables", scope + "collection");
+    go("#overview");
+    shows("main", scope + "message waits");
+    go("#failures");
+    shows("main", scope + "actor has crashed", scope + "message has become a dead letter");
+  }
+
+  @Test
+  void reasonOfADeadLetterSaysNothingOfTheTimeOfItsSend() {
+    ActorRef<String> feed = shop.spawn("feed", CRASHING);
+    feed.kill();
+    Await.until("the actor has ended", SOON, () -> feed.exitReason().isPresent());
+    feed.send("late");
+    open("#failures");
+    shows("main", "1 because no running actor could take the message");
   }
 
   @Test

@@ -114,7 +114,7 @@ class KeysBrowserTest extends OperatorDesk {
       assertFalse(text(browser, "main").contains("volt/s3"));
       fill("//main//div[contains(@class,'bulk')]//summary[.='More actions']");
       fill("//main//button[.='Abandon 2']");
-      confirm("with the key tenant=" + ODD, "This changes 2 workflows");
+      confirm("with the key tenant=" + ODD, "This changes up to 2 workflows");
       shows(".notice", "2 done, 0 not done.");
       assertEquals(List.of("volt/s3"), sessions.list(shop, Phase.STUCK, "", 9));
 

@@ -147,19 +147,50 @@ class OnCallBrowserTest extends OperatorDesk {
     fill("//button[.='Refresh']");
     shows(".listing", "A-1000", "Cancel 4");
     fill("//button[.='Cancel 4']");
-    shows("dialog:modal", "This changes 4 workflows.");
+    shows("dialog:modal", "This changes up to 4 workflows.");
     new Actions(browser).sendKeys(Keys.ESCAPE).perform();
 
     fill("//a[.='← Summary']");
     fill(CHARGE + "//button[.='Retry 4']");
-    shows("dialog:modal", "This changes 4 workflows.");
+    shows("dialog:modal", "This changes up to 4 workflows.");
     start("A-0", "charge", Phase.STUCK); // the operator does not confirm this one
     isDown = false;
-    confirm("at \"step charge\" with IOException", "This changes 4 workflows.");
+    confirm("at \"step charge\" with IOException", "This changes up to 4 workflows.");
     shows(".notice", "4 done, 0 not done.");
     Await.until(
         "the charges are done", SOON, () -> orders.list(shop, Phase.DONE, "", 9).size() == 4);
     assertEquals(List.of("A-0", "B-1"), orders.list(shop, Phase.STUCK, "", 9));
+  }
+
+  @Test
+  @Timeout(300)
+  void openDialogCountsAgainAndTakesNoLaterMatch() {
+    List.of("A-1", "A-2").forEach(it -> start(it, "charge", Phase.STUCK));
+    open("#workflows?phase=STUCK");
+    fill("//button[.='Cancel 2']");
+    shows("dialog:modal", "This changes up to 2 workflows.");
+    orders.on(shop, "A-2").abandon();
+    start("A-3", "charge", Phase.STUCK);
+    shows("dialog:modal", "This changes up to 1 workflow.", "since this dialog opened: 1.", "Cancel 1");
+
+    browser.executeScript(
+        """
+        window.realFetch = window.fetch;
+        window.fetch = (address, request) =>
+          request.body.includes("CountMatches") ? Promise.reject(new TypeError("cut")) : realFetch(address, request);
+        """);
+    shows("dialog:modal", "These figures are old");
+    assertTrue(holds("document.querySelector('dialog [type=submit]').disabled"));
+    browser.executeScript("window.fetch = window.realFetch");
+    Await.until(
+        "the figures are current",
+        SOON,
+        () -> holds("!document.querySelector('dialog [type=submit]').disabled"));
+    confirm();
+    shows(".notice", "1 done, 0 not done.");
+    Await.until(
+        "A-1 is cancelled", SOON, () -> orders.list(shop, Phase.CANCELLED, "", 9).contains("A-1"));
+    assertEquals(List.of("A-3"), orders.list(shop, Phase.STUCK, "", 9));
   }
 
   @Test
@@ -174,7 +205,7 @@ class OnCallBrowserTest extends OperatorDesk {
 
     browser.executeScript("location.hash = '#workflows?name=&phase=STUCK'");
     fill("//button[.='Cancel 1']");
-    shows("dialog:modal", "for all stuck workflows of all types?", "This changes 1 workflow.");
+    shows("dialog:modal", "for all stuck workflows of all types?", "This changes up to 1 workflow.");
     start("A-2", "charge", Phase.STUCK);
     confirm();
     shows(".notice", "1 done, 0 not done.");

@@ -61,7 +61,7 @@ class OverviewBrowserTest extends OperatorDesk {
       filter("name", "eu");
       shows("main", "Changed since (Asia/Tokyo)", "3 workflows of all types named eu*");
       fill("//main//button[.='Retry 2']");
-      confirm("This changes 2 workflows."); // without the one that is done
+      confirm("This changes up to 2 workflows."); // without the one that is done
       shows(".notice", "2 done");
       assertEquals(List.of(), errors(browser));
     }

@@ -3,12 +3,15 @@ package dev.talma.observer;
 import static dev.talma.support.Browsers.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -39,7 +42,11 @@ import org.openqa.selenium.WebElement;
 class RepairsBrowserTest extends OperatorDesk {
   record Approved(String by) {}
 
+  record Declined(String why) {}
+
   record Paid(String reference) {}
+
+  private static final Limit PAUSED = Limit.of("packing").withMaxRunning(0);
 
   @TempDir static Path folder;
 
@@ -50,15 +57,18 @@ class RepairsBrowserTest extends OperatorDesk {
 
   private final WorkflowType<String, String> orders =
       WorkflowType.resilient("order", String.class, String.class, this::order)
-          .withMessages(Approved.class, Paid.class)
-          .withOperatorMessages(Approved.class);
+          .withMessages(Approved.class, Declined.class, Paid.class)
+          .withOperatorMessages(Approved.class, Declined.class);
 
   private ActorSystem shop = startShop();
 
   private ActorSystem startShop() {
     return ActorSystem.create(
         "shop",
-        s -> s.withStore(Stores.sqlite(file)).withAskTimeout(SOON).withTypes(orders.actors()));
+        s ->
+            s.withStore(Stores.sqlite(file))
+                .withAskTimeout(SOON)
+                .withTypes(orders.actors(), PAUSED.actors()));
   }
 
   private String order(String kind, Workflow flow) {
@@ -69,6 +79,9 @@ class RepairsBrowserTest extends OperatorDesk {
       case "approval" -> {
         return flow.receive(Approved.class).by();
       }
+      case "two signals" -> {
+        return flow.receive(Approved.class).by() + flow.receive(Declined.class).why();
+      }
       case "bug" -> {
         flow.run("reserve", _ -> {});
         if (isBroken) {
@@ -76,6 +89,8 @@ class RepairsBrowserTest extends OperatorDesk {
         }
         flow.run("store", _ -> depot.await());
       }
+      case "queued" ->
+          flow.async("pack", String.class, _ -> "box", StepOptions.limit(PAUSED)).get();
       case "label" -> flow.run("label", this::print, Retry.upTo(1).thenWaitForHelp());
       default -> {
         if (isBroken) {
@@ -122,7 +137,7 @@ class RepairsBrowserTest extends OperatorDesk {
     isBroken = false;
     open("#workflows?phase=FAILED");
     fill("//main//button[.='Start over 3']", "-again");
-    confirm("This changes 2 workflows.", "needs a confirmation on its own page: 1.");
+    confirm("This changes up to 2 workflows.", "needs a confirmation on its own page: 1.");
     shows(".notice", "2 done, 0 not done.");
     shows(".bulk", "Start over 1");
     assertEquals(3, text(browser, ".rows").split("ended 3\\d min ago", -1).length - 1);
@@ -146,17 +161,18 @@ class RepairsBrowserTest extends OperatorDesk {
     shop.close();
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = connection.createStatement()) { // the next try is due
-      assertEquals(1, statement.executeUpdate("update talma_state set wake = changed"));
+      assertEquals(
+          1, statement.executeUpdate("update talma_state set wake = changed where type = 'order'"));
       assertEquals(
           1,
           statement.executeUpdate(
-              "update talma_timer set due = (select changed from talma_state)"));
+              "update talma_timer set due = (select changed from talma_state where type = 'order') where type = 'order'"));
     }
     isBroken = false;
     shop = startShop();
     open("#workflows/shop/%2Forder:A");
     shows(".head", "running", "the step \"store\", attempt 1");
-    shows(".calls", "store");
+    shows(".calls", "store", "running");
     assertFalse(text(browser, ".workflow").matches("(?s).*(stuck|coupon|Retry now).*"));
     go("#workflows");
     shows(".summary", "running", "step store");
@@ -235,6 +251,53 @@ class RepairsBrowserTest extends OperatorDesk {
     press("//button[.='Send signal']");
     shows("dialog .refusal", "may have arrived");
     assertEquals(id, browser.findElement(By.name("id")).getDomProperty("value"));
+  }
+
+  @Test
+  void idOfALostTryBelongsToItsClass() {
+    start("A", "two signals", Phase.WAITING);
+    open("#workflows/shop/%2Forder:A");
+    press("//button[.='Send signal']");
+    String id = browser.findElement(By.name("id")).getDomProperty("value");
+    browser.findElement(By.name("json")).sendKeys("{\"by\":\"grace\"}");
+    loseNextReply();
+    confirm();
+    shows("dialog .refusal", "another try is safe");
+    fill("//dialog//button[.='Close']");
+    shows(".calls", "Declined");
+
+    fill("//button[.='Send signal']");
+    shows("dialog .refusal", "An earlier Approved may have arrived. Choose its class");
+    assertNotEquals(id, browser.findElement(By.name("id")).getDomProperty("value"));
+    fill("//dialog//option[.='Approved']");
+    shows("dialog .refusal", "this is its id");
+    assertEquals(id, browser.findElement(By.name("id")).getDomProperty("value"));
+
+    fill("//dialog//option[.='Declined']");
+    shows("dialog .refusal", "Choose its class");
+    browser.findElement(By.name("json")).sendKeys("{\"why\":\"late\"}");
+    browser.findElement(By.name("id")).sendKeys(Keys.chord(Keys.CONTROL, "a"), id);
+    confirm();
+    shows("dialog .refusal", "(class Approved)", "nothing was sent again");
+    assertFalse(text(browser, "body").contains("Done: Send"));
+  }
+
+  @Test
+  void stuckIsExplainedAndRetryPromisesOnlyAnUpperBound() {
+    start("A", "label", Phase.STUCK);
+    open("#workflows");
+    shows(".summary", "making an automatic attempt now");
+    shows(".listing", "making an automatic attempt now");
+    fill("//div[@class='summary']//button[.='Retry 1']");
+    shows("dialog:modal", "This changes up to 1 workflow.", "unless an attempt is already running");
+  }
+
+  @Test
+  void parallelStepThatWaitsForALimitIsNotShownAsRunning() {
+    start("A", "queued", Phase.WAITING);
+    open("#workflows/shop/%2Forder:A");
+    shows(".calls", "pack", "open");
+    assertFalse(text(browser, ".calls").contains("running"));
   }
 
   @Test

@@ -68,7 +68,7 @@ class StartOverBrowserTest extends OperatorDesk {
 
       go("#workflows?name=C");
       fill("//main//button[.='Start over 1']", "-again");
-      confirm("This changes 1 workflow.");
+      confirm("This changes up to 1 workflow.");
       shows(".notice", "1 done, 0 not done");
       assertEquals("tea", orders.on(shop, "C-again").result(SOON));
       assertEquals(List.of(), errors(browser));

@@ -11,14 +11,22 @@ import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowType;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /// A search by the beginning of a name finds exactly its actors, also among their closest neighbours.
 @Tag("gate")
@@ -56,6 +64,42 @@ class StoredNamesTest {
         }
       }
       assertEquals(List.of(), find(admin, "user7"));
+    }
+  }
+
+  @Test
+  void searchesWorkInADatabaseWithTheEncodingLatin1() throws SQLException {
+    PGSimpleDataSource source = TestPostgres.newDatabase("select 1");
+    String database = source.getDatabaseName() + "_latin1";
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "create database " + database + " template template0 locale 'C' encoding 'LATIN1'");
+    }
+    source.setDatabaseName(database);
+    Store store = Stores.postgres(source);
+    var orders = WorkflowType.resilient("order", String.class, String.class, (item, _) -> item);
+    List<String> matches = List.of("user5", "user50", "user5ü", "user5ÿÿ");
+    try (var shop =
+        ActorSystem.create("shop", s -> s.withStore(store).withTypes(USERS, orders.actors()))) {
+      for (String name :
+          Stream.concat(Stream.of("user4ü", "user4ÿ", "user4ÿÿ", "user6"), matches.stream())
+              .toList()) {
+        shop.actor(USERS, name).send("hello");
+        assertEquals("tea", orders.on(shop, name).start("tea").result(Duration.ofMinutes(1)));
+      }
+      StoreAdmin admin = store.admin().orElseThrow();
+      Await.until("all are stored", () -> find(admin, "").size() == 8);
+      assertEquals(matches, find(admin, "user5"));
+      assertEquals(List.of("user5ÿÿ"), find(admin, "user5ÿ"));
+      Instant until = Instant.now().plus(Duration.ofDays(1));
+      var search = new StoreAdmin.Search("order", "DONE", "user5", "", "", until, "");
+      assertEquals(
+          matches,
+          admin.newest(search, 9).orElseThrow().stream()
+              .map(it -> it.actor().name())
+              .sorted()
+              .toList());
     }
   }
 

@@ -182,7 +182,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       shows("main", "order:A1025");
       picture("outage-of-supplier");
       fill("//main//button[.='Retry 1,000']");
-      confirm("This changes 1,000 workflows.");
+      confirm("This changes up to 1,000 workflows.");
       shows(".notice", "1,000 done, 0 not done.");
       Await.until("all orders are done", SOON, () -> inPhase(shop, Phase.DONE) == 1_000);
       assertEquals(List.of(1_000, 0), List.of(charges.get(), refunds.get()));
@@ -292,8 +292,11 @@ class WorkflowsBrowserTest extends OperatorDesk {
       picture("parked-trace");
       isDown = false;
       fill("//button[.='Retry all 25+']");
-      confirm("This retries 60 items.");
-      shows(".notice", "60 done, 0 not done.");
+      shows("dialog:modal", "This retries 60 items.");
+      assertTrue(shop.parkedWork().retry(shop.parkedWork().list(1).getFirst().id()));
+      shows("dialog:modal", "This retries 59 items.", "Retry 59");
+      confirm();
+      shows(".notice", "59 done, 0 not done.");
       Await.until("the mails are sent", SOON, () -> sent.get() == 60);
       assertEquals(List.of(), errors(browser));
     }

@@ -167,7 +167,7 @@ class GuardedClusterBrowserTest {
   private void retriesAndApproves(String loan) {
     go("#workflows");
     click("//button[.='Retry 1']");
-    confirm("This changes 1 workflow.");
+    confirm("This changes up to 1 workflow.");
     shows(".notice", "1 done, 0 not done.");
     go("#workflows/north/%2Floan:" + loan);
     shows(".head", "waiting");

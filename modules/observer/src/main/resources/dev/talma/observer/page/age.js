@@ -49,3 +49,10 @@ export const silentNodes = (replies, type) => Object.keys(replies).filter((node)
  * @param {string[]} nodes
  */
 export const without = (nodes) => (nodes.length === 0 ? null : p({ class: "caution" }, `No data from ${nodes.join(", ")}.`));
+
+/**
+ * Stands in for an empty list that the nodes fill. It gives no all-clear for a node that has not answered.
+ * @param {string} sentence
+ * @param {string[]} silent
+ */
+export const noneFound = (sentence, silent) => nothing(silent.length === 0 ? sentence : `On the nodes that have answered, ${sentence[0].toLowerCase()}${sentence.slice(1)}`);

@@ -104,10 +104,22 @@ async function changeMatches(act, selection, action) {
   if (given === null) return;
   const remedy = { action, step: given.step ?? "", suffix: given.suffix?.trimEnd() ?? "" };
   const what = `${title}${remedy.step ? ` "${remedy.step}"` : ""}, for all ${inWords(selection.fields)}`;
-  const { size, text, counted } = await extent(act, selection, remedy);
-  if (counted?.size === 0) return void askOperator(act, { title: `${what}: nothing to change`, text });
-  const reason = await askReason(act, { title: `${what}?`, text: `${text}${counted === null ? "" : " It changes no other workflow, and none that has stopped matching."} ${effect}`, confirm: `${verb} ${size}`, isDangerous: action !== "retry" });
+  const first = await extent(act, selection, remedy, null);
+  if (first.counted?.size === 0) return void askOperator(act, { title: `${what}: nothing to change`, text: first.text });
+  let [shown, allowed] = [first, first.counted];
+  const renew = async () => {
+    const next = await extent(act, selection, remedy, allowed);
+    if (allowed !== null && next.counted === null) throw new Error(next.text);
+    [shown, allowed] = [next, allowed ?? next.counted];
+  };
+  const now = () => ({
+    text: `${shown.text}${shown.counted === null ? "" : " It changes no other workflow, and none that has stopped matching or rejects the action."} ${effect}`,
+    confirm: `${verb} ${shown.size}`,
+    obstacle: shown.counted?.size === 0 ? "None of the counted workflows matches any more." : null,
+  });
+  const reason = await askReason(act, { title: `${what}?`, now, renew, isDangerous: action !== "retry" });
   if (reason === null) return;
+  const { counted } = shown;
   await changeAll(act, what, counted === null ? allMatches(act, selection, remedy, reason) : countedMatches(act, selection, remedy, reason, counted));
 }
 
@@ -129,28 +141,35 @@ const countAfter = (act, { fields, node }, remedy, after) =>
  * @param {Act} act
  * @param {Selection} selection
  * @param {Remedy} remedy
+ * @param {Set<string> | null} allowed the keys of the first count. A dialog takes no later match, so "Cancel 2" cannot turn
+ *   into "Cancel 22" just before the click
  */
-async function extent(act, selection, remedy) {
-  let [total, revived, leftOut] = [0, 0, 0];
+async function extent(act, selection, remedy, allowed) {
+  let [total, revived, leftOut, later] = [0, 0, 0, 0];
   /** @type {Set<string>} */
   const keys = new Set();
   const sums = () => {
-    const cancelled = revived > 0 ? ` Cancelled among them, which would run again: ${revived}.` : "";
+    const cancelled = revived > 0 ? ` Cancelled among them, which would run again: ${later > 0 ? "up to " : ""}${revived}.` : "";
+    const newer = later > 0 ? ` Left out, because they have come to match since this dialog opened: ${number(later)}.` : "";
     const unconfirmed = leftOut > 0 ? ` Left out, because each needs a confirmation on its own page: ${number(leftOut)}.` : "";
     const ownWork = remedy.suffix ? " Workflows that this suffix has made are left out; another suffix includes them." : "";
-    return `${count(total, "workflow", "workflows")}.${cancelled}${unconfirmed}${ownWork}`;
+    return `${count(total, "workflow", "workflows")}.${cancelled}${unconfirmed}${newer}${ownWork}`;
   };
   for (let after = START, pages = 0; after; pages++) {
-    if (pages === MAX_PAGES) return { size: `${number(total)}+`, text: `This changes at least ${sums()}`, counted: null };
+    if (pages === MAX_PAGES) return { size: `${number(total)}+`, text: `This is tried on at least ${sums()}`, counted: null };
     const reply = await countAfter(act, selection, remedy, after);
     if (reply.type === "Failed") return { size: "all", text: `Their number is unknown: ${reply.reason}.`, counted: null };
-    for (const each of reply.counted) keys.add(keyOf(each));
-    total += reply.done;
+    /** @type {string[]} */
+    const taken = reply.counted.map(keyOf).filter((/** @type {string} */ key) => allowed?.has(key) ?? true);
+    for (const key of taken) keys.add(key);
+    const newcomers = reply.counted.length - taken.length;
+    later += newcomers;
+    total += reply.done - newcomers;
     revived += reply.revived;
     leftOut += reply.refusals.length;
     after = reply.next;
   }
-  return { size: number(total), text: `This changes ${sums()}`, counted: keys.size === total ? keys : null };
+  return { size: number(total), text: `This changes ${total > 0 ? "up to " : ""}${sums()}`, counted: keys.size === total ? keys : null };
 }
 
 /**

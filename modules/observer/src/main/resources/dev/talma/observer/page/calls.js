@@ -44,7 +44,7 @@ export function callLines(view, { lines, leftOut }, now) {
   const gap = (/** @type {string} */ what) => p({ class: "soft gap" }, `… talma-cli shows ${what}`);
   return [
     h3(null, "Calls", times.length === 0 ? null : span({ class: "note" }, `${duration(whole)} from ${date(scale.first)}`)),
-    lines.every(({ call }) => call.begin) ? null : p({ class: "soft" }, "Calls without a bar have no times, because an older Talma has stored them."),
+    lines.every(({ call }) => call.begin) ? null : p({ class: "soft" }, "Calls without a bar have no times: an older Talma has stored them, or the store lacks the beginning of their first attempt."),
     div(
       { class: "calls" },
       lines.length === 0 ? p({ class: "soft" }, "The function has made no call.") : null,
@@ -79,7 +79,8 @@ function line(view, { call, valueEntry, other, status }, place, { first, last, n
   const isWell = WELL.includes(outcome) && status?.phase !== "STUCK";
   const tone = !isWell ? "end" : attempts > 1 ? "retried" : WAITS.includes(kind) ? "wait" : kind === "undo" ? "undo" : outcome;
   const isJson = outcome === "ok" || outcome === "unread";
-  const words = [outcome === "open" ? (WAITS.includes(kind) ? "waiting" : "running") : outcome === "ok" ? "" : outcome, attempts > 1 ? `${attempts} attempts` : ""];
+  const isRunning = view.shown.facts.running.some((step) => step.name === name); // an open step may also wait for a limit
+  const words = [outcome === "open" ? (WAITS.includes(kind) ? "waiting" : isRunning ? "running" : "open") : outcome === "ok" ? "" : outcome, attempts > 1 ? `${attempts} attempts` : ""];
   const cause = status === null ? (isJson ? "" : brief(call.value)) : status.phase === "STUCK" ? status.detail : "";
   return details(
     { key: `${place} ${kind} ${name}`, class: tone },

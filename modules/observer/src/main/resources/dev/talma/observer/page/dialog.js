@@ -11,16 +11,40 @@ const { button, dialog, div, form, h2, input, label, p, pre } = tag;
  * @typedef {import("./store.js").Act} Act
  * @typedef {{ name: string, label: string, value?: string, isRequired?: boolean }} Field
  * @typedef {{ title: string, text?: string, quote?: string, fields?: Field[], confirm?: string, isDangerous?: boolean,
- *   now?: () => { text?: string, obstacle?: string | null } }} Question
- *   Without `confirm`, the dialog only tells something. `now` gives the current text, and why the action is not possible now.
+ *   now?: () => { text?: string, confirm?: string, obstacle?: string | null }, renew?: () => Promise<void> }} Question
+ *   Without `confirm`, the dialog only tells something. `now` gives the current text and button, and why the action is not
+ *   possible now. `renew` reads the figures for `now` again, and throws an exception if it cannot.
  */
 
 /** @type {Field} */
 export const REASON = { name: "reason", label: "Your reason, for the record (optional)" };
 
-/** @type {{ question: Question, answer: (values: Record<string, string> | null) => void, key: number } | null} */
+/** @typedef {{ question: Question, answer: (values: Record<string, string> | null) => void, key: number, trouble?: string }} Open */
+
+/** @type {Open | null} */
 let open = null;
 let opened = 0;
+
+/** Between two renewals, a dialog waits `PAUSE` milliseconds, or `REST` times as long as the last one took. */
+const [PAUSE, REST] = [2000, 2];
+
+/**
+ * Renews the figures of a dialog until it is closed.
+ * @param {Act} act
+ * @param {Open} own
+ * @param {() => Promise<void>} renew
+ */
+async function keepCurrent(act, own, renew) {
+  for (let took = 0; ; ) {
+    await new Promise((resume) => setTimeout(resume, Math.max(PAUSE, REST * took)));
+    if (open !== own) return;
+    if (document.visibilityState === "hidden") continue;
+    const begin = Date.now();
+    own.trouble = await renew().then(() => undefined, (failure) => `These figures are old, because they cannot be renewed: ${failure.message}`);
+    took = own.trouble === undefined ? Date.now() - begin : 0;
+    act.show();
+  }
+}
 
 /**
  * Returns the values of the fields; null if the operator closes the dialog.
@@ -33,6 +57,7 @@ export function askOperator(act, question) {
   dropResults();
   return new Promise((answer) => {
     open = { question, answer, key: ++opened };
+    if (question.renew) void keepCurrent(act, open, question.renew);
     act.show();
   });
 }
@@ -62,14 +87,17 @@ export function submitted(event) {
 /** Closes the open dialog, so that the browser returns the focus to the button that has opened it. */
 export const closeModal = () => document.querySelector("dialog")?.close();
 
-/** @param {Field} field */
-export const textField = ({ name, label: title, value = "", isRequired = false }) =>
-  label({ key: name }, title, input({ name, defaultValue: value, required: isRequired, pattern: isRequired ? ".*\\S.*" : undefined, autocomplete: "off" }));
+/**
+ * @param {Field} field
+ * @param {string} [version] another one replaces what the operator has typed
+ */
+export const textField = ({ name, label: title, value = "", isRequired = false }, version = "") =>
+  label({ key: `${name} ${version}` }, title, input({ name, defaultValue: value, required: isRequired, pattern: isRequired ? ".*\\S.*" : undefined, autocomplete: "off" }));
 
 /** @param {Act} act */
 export function questionDialog(act) {
   if (open === null) return null;
-  const { question, answer, key } = open;
+  const { question, answer, key, trouble } = open;
   const end = (/** @type {Record<string, string> | null} */ values) => {
     if (open?.key !== key) return;
     open = null;
@@ -78,7 +106,7 @@ export function questionDialog(act) {
     answer(values);
   };
   const now = question.now?.() ?? {};
-  const obstacle = question.confirm === undefined ? null : (connection.trouble ?? now.obstacle ?? null);
+  const obstacle = question.confirm === undefined ? null : (connection.trouble ?? trouble ?? now.obstacle ?? null);
   return dialog(
     { key, class: "small", ref: showModal, onClose: () => end(null), "aria-label": question.title },
     form(
@@ -87,10 +115,10 @@ export function questionDialog(act) {
       question.quote === undefined ? null : pre(null, question.quote),
       p({ class: obstacle === null ? "" : "soft" }, now.text ?? question.text),
       obstacle === null ? null : p({ class: "caution", role: "status" }, obstacle),
-      div({ class: "filters" }, question.fields?.map(textField)),
+      div({ class: "filters" }, question.fields?.map((field) => textField(field))),
       div(
         { class: "actions" },
-        question.confirm === undefined ? null : button({ type: "submit", disabled: obstacle !== null, class: question.isDangerous ? "danger" : "primary" }, question.confirm),
+        question.confirm === undefined ? null : button({ type: "submit", disabled: obstacle !== null, class: question.isDangerous ? "danger" : "primary" }, now.confirm ?? question.confirm),
         button({ type: "button", class: "plain", onClick: () => end(null) }, "Close"),
       ),
     ),

@@ -1,6 +1,6 @@
 // What needs attention, the load, and the busiest actors.
 
-import { connection, silentNodes, without } from "./age.js";
+import { connection, noneFound, silentNodes, without } from "./age.js";
 import { bounds } from "./bounds.js";
 import { h } from "./preact.js";
 import { addressOf } from "./filter.js";
@@ -19,7 +19,10 @@ const LOOKING = "Looking at the actors…";
 const MAX_TROUBLES = 50;
 const MAX_ROWS = 12;
 
-const WELL = "All actors keep up";
+/** Says no more than a look can know: a loop that reads a socket forever is correct, and looks like one that hangs. */
+const WELL = "No problem was found";
+
+const UNSEEN = "A loop that blocks outside of a message may be missing here, and a leak or a hot name need not make a mailbox grow. ";
 
 export function overview(state, act) {
   const nodes = state.pulses();
@@ -29,7 +32,7 @@ export function overview(state, act) {
     null,
     attention(state, act, nodes),
     load(state),
-    types(nodes),
+    types(nodes, silentNodes(state.nodes, "Pulse")),
     div(
       { class: "columns" },
       card(
@@ -65,8 +68,9 @@ function work(state, nodes, field, order, none, columns) {
   const all = nodes
     .flatMap(([node, pulse]) => pulse[field].map((each) => ({ node, each })))
     .sort((one, other) => order(one.each) - order(other.each));
+  const silent = silentNodes(state.nodes, "Pulse");
   const rows = all.length === 0
-    ? nothing(none)
+    ? noneFound(none, none === LOOKING ? [] : silent)
     : list(
         [["Actor", "main"], ...columns],
         all.slice(0, MAX_ROWS).map(({ node, each }) => ({
@@ -77,7 +81,7 @@ function work(state, nodes, field, order, none, columns) {
           ],
         })),
       );
-  return [without(silentNodes(state.nodes, "Pulse")), rows, all.length > MAX_ROWS ? nothing(`These are the first ${MAX_ROWS}. The search finds each other actor.`) : null];
+  return [without(silent), rows, all.length > MAX_ROWS ? nothing(`These are the first ${MAX_ROWS}. The search finds each other actor.`) : null];
 }
 
 // --- attention
@@ -162,7 +166,7 @@ function attention(state, act, nodes) {
   return div(
     { class: "attention" },
     h1({ class: present > 0 ? "bad" : title === WELL ? "good" : "" }, title),
-    title === WELL ? p({ class: "soft hint" }, "A leak or a hot name need not make a mailbox grow. ", a({ class: "link", href: "#actors" }, "Show the types, and the busiest and largest actors")) : null,
+    title === WELL ? p({ class: "soft hint" }, UNSEEN, a({ class: "link", href: "#actors" }, "Show the types, and the busiest and largest actors")) : null,
     all.map(({ key, node, nodes: affected, trouble }) =>
       trouble.ended !== null ? ended(state, key, node, affected, trouble) : article(
         { key, class: `trouble ${SIGNS[trouble.kind]}` },

@@ -108,6 +108,13 @@ export const card = (title, note, ...content) =>
 /** @param {string} phase such as `STUCK` */
 export const phaseOf = (phase) => span({ class: `state phase ${phase.toLowerCase()}` }, phase.toLowerCase());
 
+/**
+ * Explains the phase "stuck" below a table that has it. The store does not change the phase for an attempt.
+ * @param {(string | null | undefined)[]} phases
+ */
+export const aboutStuck = (phases) =>
+  phases.includes("STUCK") ? tag.p({ class: "soft" }, "“Stuck” includes the workflows that are making an automatic attempt now. They keep this phase until they make progress.") : null;
+
 export const nothing = (text) => div({ class: "nothing" }, text);
 
 /** @param {string | null | undefined} trace */

@@ -13,23 +13,41 @@ const { button, dialog, div, form, h2, label, option, p, select, textarea } = ta
 /**
  * @typedef {import("./store.js").Act} Act
  * @typedef {{ name: string, receivedAs: string, example: string }} Signal
- * @typedef {{ workflow: import("./mend.js").ActorId, signals: Signal[], chosen: Signal, id: string, refusal: string, isSending: boolean,
- *   unconfirmed: Set<string> }} Form It has the ids of the tries whose answers were lost.
+ * @typedef {{ workflow: import("./mend.js").ActorId, signals: Signal[], chosen: Signal, id: string, refusal: string, isSending: boolean }} Form
  */
 
 /** @type {Form | null} */
 let open = null;
 
 /**
- * For each workflow, the id of its last try with an unknown outcome. The next dialog offers that id again.
- * @type {Map<string, string>}
+ * The tries whose outcomes are unknown, the oldest first. A dialog offers the id of such a try again, but only for its class.
+ * @type {{ workflow: string, name: string, id: string }[]}
  */
-const unknownIds = new Map();
+let lost = [];
 
 const SAME_ID = "With the same id, another try is safe.";
 
 /** @param {import("./mend.js").ActorId} workflow */
 const keyOf = (workflow) => `${workflow.type}:${workflow.name}`;
+
+/**
+ * Chooses a class, with the id and the warning that belong to it.
+ * @param {import("./mend.js").ActorId} workflow
+ * @param {Signal} chosen
+ * @param {string} [former] the id of the class that was chosen before
+ */
+function choice(workflow, chosen, former) {
+  const tries = lost.filter((each) => each.workflow === keyOf(workflow));
+  const own = tries.findLast(({ name }) => name === chosen.name);
+  if (own) return { chosen, id: own.id, refusal: `An earlier ${own.name} may have arrived, and this is its id. ${SAME_ID} For another signal, change the id.` };
+  const isFree = former !== undefined && tries.every(({ id }) => id !== former);
+  const others = [...new Set(tries.map(({ name }) => name))].join(" or ");
+  return {
+    chosen,
+    id: isFree ? former : `operator-${crypto.getRandomValues(new Uint32Array(1))[0].toString(16)}`,
+    refusal: others && `An earlier ${others} may have arrived. Choose its class to get its id. ${SAME_ID}`,
+  };
+}
 
 /**
  * The id is chosen now, so a second try after a lost reply cannot send a second signal.
@@ -39,10 +57,7 @@ const keyOf = (workflow) => `${workflow.type}:${workflow.name}`;
  * @param {Signal} chosen
  */
 export function askSignal(act, workflow, signals, chosen) {
-  const unknown = unknownIds.get(keyOf(workflow));
-  const id = unknown ?? `operator-${crypto.getRandomValues(new Uint32Array(1))[0].toString(16)}`;
-  const refusal = unknown ? `An earlier signal to this workflow may have arrived, and this is its id. ${SAME_ID} For another signal, change the id.` : "";
-  open = { workflow, signals, chosen, id, refusal, isSending: false, unconfirmed: new Set(unknown ? [unknown] : []) };
+  open = { workflow, signals, isSending: false, ...choice(workflow, chosen) };
   dropResults();
   act.show();
 }
@@ -64,21 +79,23 @@ export function signalDialog(act) {
     Object.assign(shown, { isSending: true, refusal: "" });
     act.show();
     let reply = await act.mend(workflow.type, { type: "Signal", workflow, id, messageClass: chosen.name, json }, reason);
-    if (shown.unconfirmed.has(id) && reply.reason?.includes("already has a message with the id")) {
+    const isThisTry = (/** @type {(typeof lost)[number]} */ each) => each.workflow === keyOf(workflow) && each.name === chosen.name && each.id === id;
+    const arrived = /already has a message with the id .* \(class (\S+)\), /s.exec(reply.reason ?? "")?.[1];
+    if (lost.some(isThisTry) && (arrived === chosen.name || arrived === chosen.receivedAs)) {
       reply = { type: "Done", effect: "The earlier try has arrived, with the JSON of that try. Nothing was sent again." };
     } else if (isUnknown(reply.reason ?? "")) {
-      shown.unconfirmed.add(id);
-      unknownIds.set(keyOf(workflow), id);
+      lost.push({ workflow: keyOf(workflow), name: chosen.name, id });
+      shown.id = id;
       reply.reason += `\n${SAME_ID}`;
     }
-    if (reply.type === "Done") unknownIds.delete(keyOf(workflow));
+    if (reply.type === "Done") lost = lost.filter((each) => !isThisTry(each));
     Object.assign(shown, { isSending: false, refusal: reply.reason ?? "" });
     if (reply.type !== "Done" && open === shown) return act.show();
     close();
     return changeOne(act, `Send ${chosen.name} to ${workflow.type}:${workflow.name}`, async () => reply);
   };
   const choose = (/** @type {{ target: HTMLSelectElement }} */ event) => {
-    Object.assign(shown, { chosen: signals[event.target.selectedIndex], refusal: "" });
+    Object.assign(shown, choice(workflow, signals[event.target.selectedIndex], shown.id));
     act.show();
   };
   const title = `Send a signal to ${workflow.type}:${workflow.name}`;
@@ -90,13 +107,13 @@ export function signalDialog(act) {
       p(null, "The workflow treats it as a message of your application. The record has its class, its id and your reason, but not its contents. A signal cannot be taken back."),
       div(
         { class: "filters" },
-        label(null, "Class", select({ value: chosen.name, onChange: choose }, signals.map(({ name }) => option({ value: name }, name)))),
+        label(null, "Class", select({ value: chosen.name, disabled: shown.isSending, onChange: choose }, signals.map(({ name }) => option({ value: name }, name)))),
         label(
           { key: chosen.name },
           "JSON, in the form of the example",
           textarea({ name: "json", rows: Math.min(14, Math.max(4, formatted(chosen.example).split("\n").length)), required: true, spellcheck: false, placeholder: formatted(chosen.example) }),
         ),
-        textField({ name: "id", label: "Id: the workflow takes each id once", value: shown.id, isRequired: true }),
+        textField({ name: "id", label: "Id: the workflow takes each id once", value: shown.id, isRequired: true }, shown.id),
         textField(REASON),
       ),
       p({ class: `refusal ${shown.refusal.includes(SAME_ID) ? "caution" : "error"}`, role: "alert" }, shown.refusal),

@@ -145,10 +145,18 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
     const onClick = async () => {
       const all = await allParked(act, type).catch((failure) => askOperator(act, { title: "The parked work cannot be listed", text: failure.message }));
       if (!Array.isArray(all)) return;
-      const items = all.filter((work) => !work.isPartlyDone).length;
-      const text = `This retries ${count(items, "item", "items")}. Partly done work stays parked.`;
-      const reason = await askReason(act, { title: `${what}?`, text, confirm: `Retry ${number(items)}` });
-      if (reason !== null) await changeAll(act, what, retries(act, all, reason));
+      let left = all;
+      const renew = async () => {
+        const ids = new Set((await allParked(act, type)).map(({ id }) => id));
+        left = all.filter(({ id }) => ids.has(id));
+      };
+      const now = () => {
+        const items = left.filter((work) => !work.isPartlyDone).length;
+        const text = `This retries ${count(items, "item", "items")}. Partly done work stays parked, and so does work that was parked after this dialog opened.`;
+        return { text, confirm: `Retry ${number(items)}`, obstacle: items === 0 ? "No item is left that this action can retry." : null };
+      };
+      const reason = await askReason(act, { title: `${what}?`, now, renew });
+      if (reason !== null) await changeAll(act, what, retries(act, left, reason));
     };
     const listed = parked.filter((work) => !work.isPartlyDone && (type === "" || work.receiver.startsWith(`/${type}:`))).length;
     return button({ onClick }, `Retry all ${number(listed)}${hasMoreParked ? "+" : ""}${type && ` for ${type}`}`);

@@ -4,7 +4,7 @@
 import { aged, pending } from "./age.js";
 import { bulkButton } from "./bulk.js";
 import { addressOf, inWords, NO_EXCEPTION, NONE } from "./filter.js";
-import { clock, date, duration, list, nothing, number, phaseOf, tag } from "./parts.js";
+import { aboutStuck, clock, date, duration, list, nothing, number, phaseOf, tag } from "./parts.js";
 import { storeNode } from "./store.js";
 
 const { a, div, p, span } = tag;
@@ -108,6 +108,7 @@ export function summaryTable(state, act, rows, old = oldness()) {
       [["Type", ""], ["Phase", ""], ["Count", "number"], ["At", ""], ["Cause, with one example", "example"], ["Oldest", "number oldest"], ["Newest", "number minor"], ["", "number"]],
       rows.map((row) => ({ key: addressOf(fieldsOf(row)), cells: cells(row) })),
     ),
+    aboutStuck(rows.map((row) => row.phase)),
     [...partial].map((what) => p({ key: what, class: "caution" }, `The summary has only the first 10,000 ${what}, by name. Their counts are lower bounds, and rows may be missing.`)),
   );
   return aged(old, table, known.took * REST > PAUSE ? p({ class: "soft read" }, `as of ${clock(known.time)}`) : null);

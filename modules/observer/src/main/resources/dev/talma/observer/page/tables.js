@@ -1,8 +1,8 @@
 // @ts-check
 // The types of actors on each node, the busiest actors and the largest actors.
 
-import { pending, without } from "./age.js";
-import { actor, bar, card, list, nothing, number, place, rate, shortName, simple, tag } from "./parts.js";
+import { noneFound, pending, without } from "./age.js";
+import { actor, bar, card, list, number, place, rate, shortName, simple, tag } from "./parts.js";
 
 const { button, div, p, span } = tag;
 
@@ -35,6 +35,9 @@ const whole = new Set();
  */
 const known = (state) => Object.entries(state.nodes).flatMap(([node, { tables }]) => (tables ? [/** @type {[string, Tables]} */ ([node, tables])] : []));
 
+/** @param {State} state */
+const silent = (state) => Object.keys(state.nodes).filter((node) => !state.nodes[node].tables);
+
 /**
  * Called with each reply in each view, so that the growth counts from the opening of the page.
  * @param {State} state
@@ -56,7 +59,7 @@ export function tables(state, act) {
   const names = Object.keys(state.nodes);
   if (names.length === 0) return card("Types", null, pending());
   const nodes = known(state);
-  const missing = names.filter((node) => !state.nodes[node].tables);
+  const missing = silent(state);
   return div(
     { class: "tables" },
     card("Types", "actors and their messages per second, with those of timers and stashed ones", without(missing), nodes.length === 0 ? null : types(names, nodes, act)),
@@ -83,7 +86,7 @@ function types(names, nodes, act) {
       return { type, rows, actors, growth: actors - nodes.reduce((sum, [node]) => sum + (first.get(node)?.get(type) ?? 0), 0) };
     })
     .sort((one, other) => other.actors - one.actors || one.type.localeCompare(other.type));
-  if (all.length === 0) return nothing("There are no actors.");
+  if (all.length === 0) return noneFound("There are no actors.", names.filter((node) => !byNode.has(node)));
   const onNode = (/** @type {string} */ node, /** @type {string} */ type) => {
     const rows = byNode.get(node);
     const row = rows?.get(type);
@@ -177,7 +180,7 @@ function inOrder(rows) {
 function busiest(state, act, nodes) {
   const rows = inOrder(nodes.flatMap(([node, each]) => (each.busiest ?? []).map((row) => ({ node, row }))));
   if (nodes.some(([, each]) => each.busiest === null)) return pending("Measuring…");
-  if (rows.length === 0) return nothing("No running actor has had a message in the last seconds.");
+  if (rows.length === 0) return noneFound("No running actor has had a message in the last seconds.", silent(state));
   return firstRows(
     act,
     "busiest",
@@ -199,7 +202,7 @@ function largest(state, act, nodes) {
   const growth = (/** @type {Large} */ row) => (row.growth === null ? span({ class: "soft" }, "unknown") : signed(row.growth) && `${signed(row.growth)}/s`);
   return [
     rows.length === 0
-      ? nothing("No collection that this page can see has an element.")
+      ? noneFound("No collection that this page can see has an element.", silent(state))
       : firstRows(
           act,
           "largest",

@@ -1,7 +1,8 @@
 // @ts-check
 // The rates and latencies of each type of actors.
 
-import { card, list, nothing, number, rate as perSecond, shortName, tag } from "./parts.js";
+import { noneFound, without } from "./age.js";
+import { card, list, number, rate as perSecond, shortName, tag } from "./parts.js";
 
 const { span } = tag;
 
@@ -51,8 +52,11 @@ const sum = (one, other) => ({
   streams: { open: open(one) + open(other), slow: slow(one) + slow(other) },
 });
 
-/** @param {[string, { loads: Load[] }][]} nodes */
-export function types(nodes) {
+/**
+ * @param {[string, { loads: Load[] }][]} nodes
+ * @param {string[]} silent
+ */
+export function types(nodes, silent) {
   /** @type {Map<string, Load>} */
   const all = new Map();
   for (const load of nodes.flatMap(([, pulse]) => pulse.loads)) {
@@ -66,8 +70,9 @@ export function types(nodes) {
   return card(
     "Types of actors",
     `${all.size > busiest.length ? `the ${busiest.length} busiest, ` : ""}in up to 10 s, without the messages of timers${nodes.length > 1 ? "; the times are those of the slowest node" : ""}`,
+    without(silent),
     busiest.length === 0
-      ? nothing("No actor has had a message in the last seconds.")
+      ? noneFound("No actor has had a message in the last seconds.", silent)
       : list(
           [["Type", "main"], ["Messages/s", "number"], ["Asks/s", "number"], ["Failed asks/s", "number minor"], ["Median ask", "number minor"], ["99 % of asks", "number"], ...streamColumns],
           busiest.map((load) => ({

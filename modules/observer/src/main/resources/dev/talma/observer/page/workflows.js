@@ -5,7 +5,7 @@ import { aged, dimmed, pending } from "./age.js";
 import { bulkButtons, countMatches } from "./bulk.js";
 import { addressOf, fieldsOf, filter, hasPosition, inWords, isFiltered, mistake, NO_EXCEPTION, NONE, START } from "./filter.js";
 import { limits } from "./limits.js";
-import { actor, brief, card, clock, duration, list, nothing, number, phaseOf, tag, ZONE } from "./parts.js";
+import { aboutStuck, actor, brief, card, clock, duration, list, nothing, number, phaseOf, tag, ZONE } from "./parts.js";
 import { OPEN, size, storeNode, unknownTypes } from "./store.js";
 import { lookAtSummary, summaryRows, wholeSummary } from "./summary.js";
 import { ago, dated } from "./times.js";
@@ -292,5 +292,6 @@ export function workflowList(state, node, entries, readAt) {
         cells: [actor(state, node, entry.path), phaseOf(entry.label ?? ""), span({ class: "cause" }, where(entry)), since(entry, readAt)],
       })),
     ),
+    aboutStuck(entries.map((entry) => entry.label)),
   );
 }

@@ -55,7 +55,7 @@ final class CallFolding {
     Set<String> shown = new HashSet<>();
     lines.stream()
         .map(Line::call)
-        .filter(it -> it.millis().isEmpty())
+        .filter(it -> it.millis().isEmpty() && !it.hasResult())
         .forEach(it -> shown.add(it.name()));
     running.stream().filter(it -> !shown.contains(it.name())).forEach(it -> lines.add(running(it)));
     inbox.values().stream()
@@ -207,6 +207,8 @@ final class CallFolding {
         times.key());
   }
 
+  /// Only the node that runs a first attempt knows its beginning. The store has the end of the last call,
+  /// after which the workflow may have been stuck, or may have waited for a limit.
   private static Line running(LiveStep step) {
     return Line.of(
         new Step(
@@ -215,7 +217,7 @@ final class CallFolding {
             step.name().isEmpty() ? "(the first step)" : step.name(),
             "open",
             "",
-            Optional.of(step.since()),
+            Optional.of(step.since()).filter(_ -> !step.runner().isEmpty()),
             Optional.empty(),
             0,
             Optional.empty(),

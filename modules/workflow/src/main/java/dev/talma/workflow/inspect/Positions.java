@@ -105,13 +105,17 @@ public final class Positions {
       return List.of(
           new Position(Position.FUNCTION, bug.exception(), bug.message(), Optional.empty()));
     }
-    List<Position> failing = state.failingCalls().map(this::failing).sorted(OLDEST_FIRST).toList();
+    List<Position> failing =
+        state.failingCalls().map(it -> failing(it, head)).sorted(OLDEST_FIRST).toList();
     return failing.isEmpty() ? List.of(withoutFailure(head)) : failing;
   }
 
-  private Position failing(Pending call) {
+  private Position failing(Pending call, Head head) {
     Failure failure = call.failure().orElseThrow();
-    return new Position(words(call), failure.exception(), failure.message(), call.since());
+    boolean isParallel = !head.state.pending().equals(Optional.of(call));
+    Optional<Instant> since =
+        call.since().filter(it -> isParallel || !Step.isLowerBound(it, head.last.stream().toList()));
+    return new Position(words(call), failure.exception(), failure.message(), since);
   }
 
   private Position withoutFailure(Head head) {
@@ -122,19 +126,17 @@ public final class Positions {
     // call.
     Optional<Entry> last = head.last.filter(it -> it.next().isPresent() || !isArrival(it));
     Optional<Instant> afterLast = since.or(() -> last.flatMap(Entry::endTime));
-    // Only the status names the step with which a repaired function has continued.
-    Optional<Call> afterRepair =
-        state
-            .frontier()
-            .flatMap(Frontier::call)
-            .filter(
-                it -> new ExecutionState.Running(Optional.of(it)).status().equals(state.status()));
+    // If that entry does not name the step, the function may have been stuck in between.
+    Optional<Instant> ofStep =
+        since.or(
+            () -> last.filter(it -> it.next().isPresent() || isStart(it)).flatMap(Entry::endTime));
+    Optional<Call> afterRepair = state.stepAfterRepair();
     return switch (ExecutionStateParser.of(state)) {
       case ExecutionState.Running _ when afterRepair.isPresent() ->
           new Position(words(afterRepair.orElseThrow()), "", why, Optional.empty());
       case ExecutionState.Queued _ -> new Position("limit withMaxRunning", "", why, afterLast);
       case ExecutionState.AwaitingPermit(String limit, _) ->
-          new Position("limit " + limit, "", why, afterLast);
+          new Position("limit " + limit, "", why, ofStep);
       case ExecutionState.AwaitingChild(String child, _) when !child.isEmpty() ->
           new Position(words(new Call(Call.Kind.CANCEL, child)), "", why, afterLast);
       case ExecutionState.BackingOff _ ->
@@ -142,7 +144,7 @@ public final class Positions {
       case ExecutionState _ when state.pending().isPresent() ->
           new Position(words(state.pending().orElseThrow()), "", why, since);
       case ExecutionState.Stuck _ -> new Position(Position.FUNCTION, "", why, Optional.empty());
-      default -> new Position(firstAttempt(state, last), "", why, afterLast);
+      default -> new Position(firstAttempt(state, last), "", why, ofStep);
     };
   }
 

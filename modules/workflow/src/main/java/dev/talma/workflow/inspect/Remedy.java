@@ -80,14 +80,17 @@ public record Remedy(String action, String step, String suffix) {
     return row.label().filter(it -> fits(action, it)).isPresent()
         && (state == null
             || switch (action) {
-              case "retry" ->
-                  state.phase() == WorkflowStatus.Phase.STUCK
-                      || state.failures().findAny().isPresent()
-                      || ExecutionStateParser.of(state) instanceof ExecutionState.BackingOff;
+              case "retry" -> hasFailure(state);
               case "start-over" -> successorOf(state).isEmpty() && state.ties().parents().isEmpty();
               case "fork" -> successorOf(state).isEmpty();
               default -> true;
             });
+  }
+
+  static boolean hasFailure(Progress state) {
+    return state.phase() == WorkflowStatus.Phase.STUCK
+        || state.failures().findAny().isPresent()
+        || ExecutionStateParser.of(state) instanceof ExecutionState.BackingOff;
   }
 
   private static Optional<String> successorOf(Progress state) {

@@ -11,6 +11,7 @@ import dev.talma.workflow.internal.model.Remains;
 import dev.talma.workflow.internal.model.Timing;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,7 @@ import java.util.Set;
 /// @param outcome `ok`, `failed`, `timeout`, `cancelled` or `skipped`; without a result, `open`,
 ///   `failing`, `stuck`, `abandoned` or `unknown`
 /// @param value the result as JSON, or the exception; may be an empty text
-/// @param begin empty in data of format 2
+/// @param begin empty if it is unknown, as in data of format 2
 /// @param millis the time until the result; empty if there is none
 /// @param key the idempotency key that the code of a step, an ask or an undo gets
 @KnownAs("dev.talma.observer.stored.Step")
@@ -65,15 +66,21 @@ public record Step(
     Optional<Failure> failure =
         Optional.of(value).filter(Encoded::isFailure).map(StoredJson.VALUES::failure);
     String mark = (value.isFailure() ? Encoded.FAILED : value.type()).replaceFirst("^!", "");
+    // Earlier releases have stored only the time of the skip.
+    Optional<Timing> timing =
+        entry
+            .timing()
+            .filter(
+                it -> !value.type().equals(Encoded.SKIPPED) || it.attempts() > 0 || it.millis() > 0);
     return new Step(
         number,
         isNote ? mark : words(entry.call()),
         entry.call().name(),
         isOk ? "ok" : mark,
         value.isMark() || value.is(Encoded.NOTHING) ? text(failure) : value.json(),
-        entry.timing().map(it -> Instant.ofEpochMilli(it.begin())),
-        entry.timing().map(Timing::millis),
-        entry.timing().filter(_ -> !isNote).map(Timing::attempts).orElse(0),
+        timing.map(it -> Instant.ofEpochMilli(it.begin())),
+        timing.map(Timing::millis),
+        timing.filter(_ -> !isNote).map(Timing::attempts).orElse(0),
         failure.flatMap(Failure::trace),
         key);
   }
@@ -130,6 +137,42 @@ public record Step(
   static Optional<String> keyOf(Pending call) {
     return Optional.of(call.key())
         .filter(it -> !it.isEmpty() && WITH_KEY.contains(call.toCall().kind()));
+  }
+
+  /// Whether the stored beginning of a step is only a lower bound, which tools must not show.
+  ///
+  /// After a crash, a step gets the end of the call before it as its beginning. That is true if an
+  /// entry names the step. Otherwise, the function may have been stuck for hours in between.
+  ///
+  /// @param before the entries before the step, or the last ones of them
+  static boolean isLowerBound(Instant begin, List<Entry> before) {
+    return before.reversed().stream()
+        .filter(it -> it.next().isPresent() || it.call().kind().isOfFunction())
+        .findFirst()
+        .filter(it -> it.next().isEmpty() && it.endTime().equals(Optional.of(begin)))
+        .isPresent();
+  }
+
+  /// {@return this step, without its times if they come from a [lower bound][#isLowerBound]} The
+  /// error is at most the duration, so a step of less than a second keeps them.
+  Step after(List<Entry> before) {
+    boolean isUnknown =
+        Set.of("step", "ask", "undo").contains(kind)
+            && millis.filter(it -> it < 1_000).isEmpty()
+            && begin.filter(it -> isLowerBound(it, before)).isPresent();
+    return isUnknown
+        ? new Step(
+            number,
+            kind,
+            name,
+            outcome,
+            value,
+            Optional.empty(),
+            Optional.empty(),
+            attempts,
+            trace,
+            key)
+        : this;
   }
 
   /// Whether the value is JSON, and not the text of an exception.

@@ -59,11 +59,17 @@ public record Timeline(
         open.add(branch);
       }
     }
+    // The entries of format 4 name no step, so they cannot tell a lower bound from a beginning. Each
+    // run of current code leaves one of these two marks.
+    boolean namesSteps =
+        state.parts().legacyCalls().isPresent()
+            || journal.stream().anyMatch(it -> it.value().is(Encoded.STRICT));
     state
         .pending()
-        .ifPresent(it -> open.add(Step.of(isWhole ? journal.size() + 1L : 0, it, isStuck)));
+        .map(it -> Step.of(isWhole ? journal.size() + 1L : 0, it, isStuck))
+        .ifPresent(it -> open.add(namesSteps ? it.after(journal) : it));
     for (Pending each : state.abandonedCalls()) {
-      Step call = Step.abandoned(each, state.ended());
+      Step call = Step.abandoned(each, state.ended()).after(journal);
       IntStream.range(0, steps.size())
           .filter(it -> call.key().isPresent() && steps.get(it).key().equals(call.key()))
           .filter(it -> steps.get(it).outcome().equals("unknown"))
@@ -116,7 +122,7 @@ public record Timeline(
           Optional.of(stored)
               .filter(it -> isKnown && Step.hasKey(it))
               .map(it -> state.parts().lineage().key(state.id(), it.call(), occurrence));
-      Step entry = Step.of(place + 1L, stored, key);
+      Step entry = Step.of(place + 1L, stored, key).after(journal.subList(0, place));
       Integer start = starts.get(entry.name());
       if (stored.isAsync()) {
         starts.put(Branch.label(starts.size() + 1, entry.name()), steps.size());

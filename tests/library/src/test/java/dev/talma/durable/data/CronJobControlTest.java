@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.admin.JobMarks;
 import dev.talma.admin.Operation;
@@ -166,8 +167,8 @@ class CronJobControlTest extends DataTestBase {
                 })));
     time.advance(Duration.ofDays(1));
     eventually(() -> assertEquals(List.of(NIGHT), runs));
-    (cluster == null ? List.of(system()) : cluster.nodes())
-        .forEach(node -> assertTrue(PAUSE.carryOut(node)));
+    List<? extends ActorSystem> nodes = cluster == null ? List.of(system()) : cluster.nodes();
+    nodes.forEach(node -> assertEquals(node.equals(nodes.getFirst()), PAUSE.carryOut(node)));
     mayFail.countDown();
     awaitPostponed();
     assertEquals(List.of(NIGHT), runs);
@@ -329,7 +330,7 @@ class CronJobControlTest extends DataTestBase {
     start(NIGHTLY.job("report", recorded((_, _) -> failTheFirstAttempt())));
     make(PAUSE);
     requestARunThatFails();
-    make(PAUSE);
+    assertContains("is already paused", PAUSE.attempt(system()));
     eventually(() -> assertEquals(2, runs.size()));
   }
 }

@@ -127,12 +127,14 @@ record CancellationDecider(
         : state.journalCache.cancellation(state.phase());
   }
 
-  /// Whether a caller's cancellation would reach the function.
+  /// Whether a caller's cancellation would reach the function, and is no mere repeat.
   boolean canCancel() {
+    Cancels cancels = state.cancels();
+    boolean forces = state.phase() == Phase.STUCK && !cancels.isForced();
     return state.isOpen()
         && (hasStaleRefusal()
             || (pivot().isEmpty()
                 && !state.journalCache.hasEnding()
-                && (state.phase() == Phase.STUCK || state.cancels().byCaller() == 0 || isSpent())));
+                && (forces || cancels.byCaller() == 0 || isSpent())));
   }
 }

@@ -36,10 +36,9 @@ record OpenCallFinder(WorkflowState state) {
   private Pending firstAttempt(Call call) {
     List<Entry> journal = state.journalCache.entries();
     int earlier = (int) journal.stream().filter(it -> it.call().equals(call)).count();
-    return Pending.of(
-        call,
-        state.extras().lineage().key(state.progress().id(), call, earlier + 1),
-        Entry.endOfLastCall(journal).orElse(state.now()),
-        Optional.empty());
+    String key = state.extras().lineage().key(state.progress().id(), call, earlier + 1);
+    return Pending.of(call, key, state.now(), Optional.empty())
+        .begunAt(
+            Entry.endOfLastCall(journal).filter(_ -> state.progress().stepAfterRepair().isEmpty()));
   }
 }

@@ -50,6 +50,10 @@ record LimitInterventions(ActorId limit, Actor<LimitCommand> code)
     } catch (UnreadableStateException wrong) {
       throw new IllegalArgumentException(operation.notFor(limit.type()).getMessage(), wrong);
     }
+    if (actor(system).ask(new LimitCommand.ShowLimit()).bounds().equals(rules.toString())) {
+      return Optional.of(
+          "The limit %s already has these bounds: %s".formatted(limit.type(), rules));
+    }
     return actor(system).ask(new LimitCommand.ChangeLimit(rules)).refusal();
   }
 

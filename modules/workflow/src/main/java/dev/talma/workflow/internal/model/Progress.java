@@ -112,6 +112,16 @@ public record Progress(
         && pending.flatMap(Pending::failure).isEmpty();
   }
 
+  /// {@return the step with which a repaired function has continued, during its first attempt} Only the
+  /// status names that step. The store does not know when it began: the workflow was stuck after its
+  /// last call.
+  public Optional<Call> stepAfterRepair() {
+    return frontier
+        .flatMap(Frontier::call)
+        .filter(
+            it -> new ExecutionState.Running(Optional.of(it)).status().equals(ofFunction().status));
+  }
+
   /// {@return the calls at which the workflow was abandoned or forked}
   public List<Pending> abandonedCalls() {
     return parts()

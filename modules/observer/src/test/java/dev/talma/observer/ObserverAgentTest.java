@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests what an agent sees, on virtual time.
 @Tag("gate")
-class AgentTest {
+class ObserverAgentTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration AGES = Duration.ofDays(1);
 
@@ -133,7 +133,7 @@ class AgentTest {
     Trouble stuck = troubles(snapshotAt(Duration.ofSeconds(9), first)).getFirst();
     assertEquals(Kind.STUCK, stuck.kind());
     assertEquals("/payments has been in one message for at least 9 s", stuck.title());
-    assertTrue(stuck.detail().startsWith("It handles AgentTest.Text, at "), stuck.detail());
+    assertTrue(stuck.detail().startsWith("It handles ObserverAgentTest.Text, at "), stuck.detail());
     gate.open();
   }
 
@@ -169,7 +169,7 @@ class AgentTest {
     Trouble flooded = troubles(snapshotAt(SECOND, first)).getFirst();
     assertEquals("/reports has 3,000 waiting messages", flooded.title());
     assertEquals(
-        "The mailbox grows by 3,000 messages per second. Most of them are AgentTest.Text.",
+        "The mailbox grows by 3,000 messages per second. Most of them are ObserverAgentTest.Text.",
         flooded.detail());
     actor.kill();
     gate.open();
@@ -298,7 +298,7 @@ class AgentTest {
     assertEquals("Text[text=first]", details.message());
     assertEquals(Map.of(Text.class.getName(), 1), details.waiting());
     assertEquals("reminder", details.timers().getFirst().key());
-    assertTrue(details.stack().stream().anyMatch(line -> line.contains("AgentTest")));
+    assertTrue(details.stack().stream().anyMatch(line -> line.contains("ObserverAgentTest")));
     gate.open();
   }
 
@@ -338,7 +338,7 @@ class AgentTest {
         () -> {
           Details details = ask(Details.class, new Question.Details("/mute"));
           assertEquals(Mute.class.getName() + " (its toString does not return)", details.message());
-          assertTrue(details.stack().stream().anyMatch(line -> line.contains("AgentTest")));
+          assertTrue(details.stack().stream().anyMatch(line -> line.contains("ObserverAgentTest")));
         });
     end.countDown();
   }
