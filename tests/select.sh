@@ -10,7 +10,7 @@ subjects='tests/actors tests/cluster tests/docs tests/durable tests/upgrade test
 tools=$root/tests/support/src/main/java/dev/talma/support
 
 all_modules() {
-  sed -n 's|.*<module>\(.*\)</module>|\1|p' "$root/pom.xml"
+  sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$root/pom.xml"
 }
 
 # Prints subject $1 without a final slash; nothing if there is no such subject.

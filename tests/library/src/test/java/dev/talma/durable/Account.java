@@ -8,7 +8,7 @@ import dev.talma.Request;
 
 /// The messages of an account, which is a durable actor. [#LOOP] and [#STATEFUL] are accounts in
 /// different styles of actors.
-sealed interface Account {
+public sealed interface Account {
   record Deposit(int amount) implements Account, Request<Account, Integer> {}
 
   record Balance() implements Account, Request<Account, Integer> {}

@@ -7,10 +7,10 @@ import org.junit.jupiter.params.Parameter;
 
 /// The base of tests that run in both styles of actors, alone and in a cluster.
 @FirstSetupIsQuick
-abstract class AtDesk {
+public abstract class AtDesk {
   @Parameter Desk.Setup setup;
 
-  Desk desk;
+  public Desk desk;
 
   @BeforeEach
   void open() {

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /// Durable accounts, and clients that use these accounts. At the end, [#check] finds out whether a
 /// change, a message or a reminder was lost or handled twice.
-final class Bank {
+public final class Bank {
   private static final List<String> NAMES = IntStream.range(0, 20).mapToObj(i -> "a" + i).toList();
 
   sealed interface Message {
@@ -44,7 +44,7 @@ final class Bank {
   /// @param reminded the number of reminders that the account has got
   record Totals(int deposits, int given, int reminded) {}
 
-  static final ActorType<Message> ACCOUNT =
+  public static final ActorType<Message> ACCOUNT =
       ActorType.of("account", Message.class, Bank::account).withState(Totals.class).durable();
 
   private static Actor<Message> account() {
@@ -78,7 +78,7 @@ final class Bank {
   private final Queue<String> faults = new ConcurrentLinkedQueue<>();
 
   /// @param clients the number of clients
-  Bank(int clients) {
+  public Bank(int clients) {
     confirmed = new int[clients];
   }
 
@@ -117,7 +117,7 @@ final class Bank {
   /// @param client the number of the client
   /// @param first the number of the client's first deposit
   /// @param confirmed gets the reply to each deposit
-  static void deposit(
+  public static void deposit(
       ActorSystem system, int client, int first, BooleanSupplier goesOn, IntConsumer confirmed) {
     int number = first;
     while (goesOn.getAsBoolean()) {
@@ -137,7 +137,7 @@ final class Bank {
 
   /// Records a reply that a client has got. The reply belongs to the client's oldest unconfirmed
   /// deposit.
-  synchronized void confirm(int client, int reply) {
+  public synchronized void confirm(int client, int reply) {
     Step step = new Step(client, confirmed[client]++);
     BitSet known = replies.get(step.account());
     if (known.get(reply)) {
@@ -148,7 +148,7 @@ final class Bank {
 
   /// Waits until all messages and reminders have arrived, and compares the accounts with the
   /// replies that the clients got. All clients must have stopped before this call.
-  void check(ActorSystem system) {
+  public void check(ActorSystem system) {
     for (int client = 0; client < confirmed.length; client++) {
       confirm(client, new Step(client, confirmed(client)).run(system)); // it may be handled already
     }

@@ -19,7 +19,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// A process with the accounts of a [Bank] and many clients, which runs until the test kills it.
 /// The process prints the reply to each deposit.
-final class BankProcess implements AutoCloseable {
+public final class BankProcess implements AutoCloseable {
   static final int CLIENTS = 16;
 
   /// Separates two numbers. The first number is the number of a client. In the arguments of the
@@ -135,7 +135,7 @@ final class BankProcess implements AutoCloseable {
     }
   }
 
-  static ActorSystem alone(String store) {
+  public static ActorSystem alone(String store) {
     return ActorSystem.create(
         "bank", settings -> settings.withStore(open(store)).withTypes(Bank.ACCOUNT));
   }

@@ -17,21 +17,21 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// A node on PostgreSQL with the accounts and some clients of a [Bank], as a process in a
 /// [Namespace]. Released code runs [#main], too.
-final class BankReplica implements AutoCloseable {
-  static final int CLIENTS = 4;
+public final class BankReplica implements AutoCloseable {
+  public static final int CLIENTS = 4;
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String REPLY = "reply ";
   private static final String READY = "ready ";
 
-  final Namespace network;
+  public final Namespace network;
   private final Process process;
   private final Thread reader;
   private final AtomicIntegerArray confirmed = new AtomicIntegerArray(CLIENTS);
   private volatile boolean isReady;
 
   /// @param index each replica of a bank has another one
-  BankReplica(Bank bank, int index, String classPath, String database) throws IOException {
+  public BankReplica(Bank bank, int index, String classPath, String database) throws IOException {
     network = new Namespace(10 + index);
     List<String> command = new ArrayList<>(network.launcher());
     command.addAll(
@@ -56,12 +56,12 @@ final class BankReplica implements AutoCloseable {
     }
   }
 
-  void awaitReady(boolean expected) {
+  public void awaitReady(boolean expected) {
     Await.until(network.address + " is ready: " + expected, PATIENCE, () -> isReady == expected);
   }
 
   /// Waits for so many deposits of each client that they need the accounts of all owners.
-  void awaitService() {
+  public void awaitService() {
     int[] goals = IntStream.range(0, CLIENTS).map(i -> confirmed.get(i) + 50).toArray();
     Await.until(
         network.address + " serves its clients",
@@ -69,7 +69,7 @@ final class BankReplica implements AutoCloseable {
         () -> isReady && IntStream.range(0, CLIENTS).allMatch(i -> confirmed.get(i) >= goals[i]));
   }
 
-  void leave() throws IOException {
+  public void leave() throws IOException {
     process.getOutputStream().close();
     Await.until(network.address + " has left", PATIENCE, () -> !process.isAlive());
     close();

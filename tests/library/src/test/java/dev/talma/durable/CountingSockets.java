@@ -25,7 +25,7 @@ public final class CountingSockets extends SocketFactory {
 
   /// {@return gets the stack of each later round trip, with elements like
   /// `StoreBatchExecutor.save`}
-  static List<List<String>> watch(PGSimpleDataSource source) {
+  public static List<List<String>> watch(PGSimpleDataSource source) {
     source.setSocketFactory(CountingSockets.class.getName());
     source.setSocketFactoryArg(source.getCurrentSchema());
     return BY_SCHEMA.computeIfAbsent(source.getCurrentSchema(), _ -> new CopyOnWriteArrayList<>());

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 
 /// Durable actors whose code a test writes, on virtual time, with a store in memory. The state of
 /// each actor is the list of the jobs that it has done.
-final class Desk implements AutoCloseable {
-  sealed interface Job {
+public final class Desk implements AutoCloseable {
+  public sealed interface Job {
     record Do(String what) implements Job {}
 
     /// The reply is the list of the jobs that were done before.
@@ -62,26 +62,26 @@ final class Desk implements AutoCloseable {
     }
   }
 
-  interface Code {
+  public interface Code {
     void run(Context<Job> ctx) throws Exception;
   }
 
   /// The style of the actors, and whether they run in a cluster.
-  enum Setup {
+  public enum Setup {
     LOOP,
     HANDLER,
     LOOP_IN_CLUSTER,
     HANDLER_IN_CLUSTER
   }
 
-  final MemoryStore store = new MemoryStore();
-  final VirtualTime time = new VirtualTime();
+  public final MemoryStore store = new MemoryStore();
+  public final VirtualTime time = new VirtualTime();
 
   /// Runs at each start of an actor.
-  volatile Code atStart = _ -> {};
+  public volatile Code atStart = _ -> {};
 
   /// Runs in the factory of the type, with the name of the actor.
-  volatile Consumer<String> inFactory = _ -> {};
+  public volatile Consumer<String> inFactory = _ -> {};
 
   private final Setup setup;
   private final Map<String, Code> codes = new ConcurrentHashMap<>();
@@ -96,24 +96,24 @@ final class Desk implements AutoCloseable {
     this.type = ActorType.<Job>of("desk", Job.class, this::actor).withState(Jobs.class).durable();
   }
 
-  void changeType(UnaryOperator<ActorType<Job>> change) {
+  public void changeType(UnaryOperator<ActorType<Job>> change) {
     type = change.apply(type);
   }
 
-  void addType(ActorType<?> other) {
+  public void addType(ActorType<?> other) {
     others.add(other);
   }
 
-  void useStore(Store other) {
+  public void useStore(Store other) {
     used = other;
   }
 
-  ActorType<Job> type() {
+  public ActorType<Job> type() {
     return type;
   }
 
   /// {@return the system, started at the first call}
-  synchronized ActorSystem system() {
+  public synchronized ActorSystem system() {
     if (system == null) {
       ActorType<?>[] types =
           Stream.concat(Stream.of(type), others.stream()).toArray(ActorType<?>[]::new);
@@ -127,7 +127,7 @@ final class Desk implements AutoCloseable {
     return system;
   }
 
-  void restart() {
+  public void restart() {
     close();
     ActorSystem _ = system();
   }
@@ -142,21 +142,21 @@ final class Desk implements AutoCloseable {
     }
   }
 
-  ActorRef<Job> at(String name) {
+  public ActorRef<Job> at(String name) {
     return system().actor(type, name);
   }
 
-  ActorRef<Job> at(Context<?> ctx, String name) {
+  public ActorRef<Job> at(Context<?> ctx, String name) {
     return ctx.system().actor(type, name);
   }
 
   /// Sets the code that runs before a job counts as done.
-  void on(String job, Code code) {
+  public void on(String job, Code code) {
     codes.put(job, code);
   }
 
   /// Lets a job throw an exception at its first attempts.
-  void fail(String job, int times) {
+  public void fail(String job, int times) {
     on(
         job,
         _ -> {
@@ -166,24 +166,24 @@ final class Desk implements AutoCloseable {
         });
   }
 
-  int attempts(String job) {
+  public int attempts(String job) {
     return attempts.getOrDefault(job, 0);
   }
 
   /// Lets an actor run code as one step, and waits until the step is stored.
-  void run(String actor, Code code) {
+  public void run(String actor, Code code) {
     String job = "step " + codes.size();
     on(job, code);
     var _ = at(actor).askAsync(new Job.Ask(job), Duration.ofDays(1)).join();
   }
 
   /// Lets the actor `sender` send stored messages.
-  void send(String receiver, String... jobs) {
+  public void send(String receiver, String... jobs) {
     run("sender", ctx -> Stream.of(jobs).forEach(job -> at(ctx, receiver).send(new Job.Do(job))));
   }
 
   /// {@return the stored jobs of an actor, without the steps of [#run]}
-  List<String> stored(String actor) {
+  public List<String> stored(String actor) {
     String text = store.state(new ActorId("desk", actor)).orElse("");
     return Stream.of(text.substring(text.indexOf('[') + 1).replaceAll("[\"\\]}]", "").split(","))
         .filter(job -> !job.isEmpty() && !job.startsWith("step "))
@@ -191,17 +191,17 @@ final class Desk implements AutoCloseable {
   }
 
   /// Moves the clock in small steps until an assertion passes.
-  void eventually(Runnable check) {
+  public void eventually(Runnable check) {
     new ClockDriver(time).jumpUntil(Duration.ofMillis(500), check);
   }
 
-  void awaitStored(String actor, String... jobs) {
+  public void awaitStored(String actor, String... jobs) {
     eventually(() -> assertEquals(List.of(jobs), stored(actor)));
   }
 
   /// Waits until so many actors have crashed and ended. The next one may live already, because the
   /// search of the store starts an actor at any time before its reminder is due.
-  void awaitCrashes(int count) {
+  public void awaitCrashes(int count) {
     Await.untilPasses(
         () -> {
           Counters counters = system().counters();
@@ -210,7 +210,7 @@ final class Desk implements AutoCloseable {
         });
   }
 
-  ParkedWork.Item awaitParked() {
+  public ParkedWork.Item awaitParked() {
     eventually(() -> assertEquals(1, system().parkedWork().count()));
     return system().parkedWork().list(10).getFirst();
   }

@@ -8,15 +8,15 @@ import java.util.List;
 
 /// A network namespace with one address, on a bridge in the namespace of this JVM. It ends with
 /// this JVM at the latest.
-final class Namespace implements AutoCloseable {
+public final class Namespace implements AutoCloseable {
   /// The address of the bridge.
-  static final String HUB = "10.0.0.1";
+  public static final String HUB = "10.0.0.1";
 
-  final String address;
+  public final String address;
   private final Process holder;
 
   /// Creates the bridge.
-  static void createHub() throws IOException {
+  public static void createHub() throws IOException {
     if (NetworkInterface.networkInterfaces().anyMatch(each -> !each.getName().equals("lo"))) {
       throw new IllegalStateException("This JVM needs an empty network namespace of its own");
     }
@@ -46,11 +46,11 @@ final class Namespace implements AutoCloseable {
   }
 
   /// Loses all packets to an address, without an error for their sender.
-  void drop(String to) throws IOException {
+  public void drop(String to) throws IOException {
     ip(launcher(), "neigh replace " + to + " lladdr 02:00:00:00:00:ff dev wire nud permanent");
   }
 
-  void heal() throws IOException {
+  public void heal() throws IOException {
     ip(launcher(), "neigh flush dev wire nud permanent");
   }
 

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
 /// The base of tests in which the durable actor "ada" makes calls that the test writes.
-abstract class ActorCallsTestBase extends WorkflowTestBase {
+public abstract class ActorCallsTestBase extends WorkflowTestBase {
   static final Duration EXPIRY = Duration.ofDays(2);
 
-  sealed interface Event {}
+  public sealed interface Event {}
 
   /// @param counts whether the actor gets a new state
   record Act(boolean counts) implements Event, Request<Event, Done> {}
@@ -69,7 +69,7 @@ abstract class ActorCallsTestBase extends WorkflowTestBase {
     code = (_, flow) -> flow.receive(Note.class).text();
   }
 
-  void inActor(Consumer<Context<Event>> calls) {
+  public void inActor(Consumer<Context<Event>> calls) {
     inActor(true, calls);
   }
 
@@ -79,7 +79,7 @@ abstract class ActorCallsTestBase extends WorkflowTestBase {
   }
 
   /// Waits until the store has no message on its way from the actor or from a workflow.
-  void awaitDelivery(String... workflows) {
+  public void awaitDelivery(String... workflows) {
     var store = system().settings().store().orElseThrow();
     Await.until(
         "the messages have arrived",
@@ -91,12 +91,12 @@ abstract class ActorCallsTestBase extends WorkflowTestBase {
   }
 
   /// The clock stands still, so no retry has come before.
-  ParkedWork.Item awaitOneParked() {
+  public ParkedWork.Item awaitOneParked() {
     Await.untilPasses(PATIENCE, () -> assertEquals(1, system().parkedWork().count()));
     return system().parkedWork().list(1).getFirst();
   }
 
-  void assertNothingParked() {
+  public void assertNothingParked() {
     assertEquals(List.of(), system().parkedWork().list(9));
   }
 }

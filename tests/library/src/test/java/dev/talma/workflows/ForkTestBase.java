@@ -17,14 +17,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// Services that remember the keys of their calls, and that a test can let fail or reject.
-abstract class ForkTestBase extends WorkflowTestBase {
-  static final Retry ONCE = Retry.upTo(1);
+public abstract class ForkTestBase extends WorkflowTestBase {
+  public static final Retry ONCE = Retry.upTo(1);
 
-  final Set<String> down = ConcurrentHashMap.newKeySet();
-  final Set<String> rejecting = ConcurrentHashMap.newKeySet();
+  public final Set<String> down = ConcurrentHashMap.newKeySet();
+  public final Set<String> rejecting = ConcurrentHashMap.newKeySet();
   private final Map<String, Set<String>> keys = new ConcurrentHashMap<>();
 
-  String call(String service, String key) throws IOException {
+  public String call(String service, String key) throws IOException {
     keys.computeIfAbsent(service, _ -> ConcurrentHashMap.newKeySet()).add(key);
     effect(service);
     if (down.contains(service)) {
@@ -35,37 +35,37 @@ abstract class ForkTestBase extends WorkflowTestBase {
     return service;
   }
 
-  String use(Workflow flow, String service) {
+  public String use(Workflow flow, String service) {
     return use(flow, service, StepOptions.retry(ONCE));
   }
 
-  String use(Workflow flow, String service, StepOptions<Object> options) {
+  public String use(Workflow flow, String service, StepOptions<Object> options) {
     return flow.step(service, String.class, key -> call(service, key), options);
   }
 
-  String charge(Workflow flow) {
+  public String charge(Workflow flow) {
     return use(flow, "charge", StepOptions.retry(ONCE).withUndo((key, _) -> call("refund", key)));
   }
 
   /// Its calls are the entries 3 to 6.
-  String order(String input, Workflow flow) {
+  public String order(String input, Workflow flow) {
     use(flow, "quote");
     charge(flow);
     use(flow, "address");
     return use(flow, "ship");
   }
 
-  WorkflowHandle<String, String> fork(String origin, String name, String step) {
+  public WorkflowHandle<String, String> fork(String origin, String name, String step) {
     return job(origin).withOverride().fork(name, step);
   }
 
-  void assertNoFork(String origin, String step, String why) {
+  public void assertNoFork(String origin, String step, String why) {
     assertContains(why, assertThrows(IllegalStateException.class, () -> fork(origin, "no", step)));
     assertEquals(Phase.NOT_STARTED, job("no").status().phase());
   }
 
   /// Checks how many different keys each service has got.
-  void assertKeys(List<Integer> counts, String... services) {
+  public void assertKeys(List<Integer> counts, String... services) {
     assertEquals(counts, Stream.of(services).map(it -> keys.get(it).size()).toList());
   }
 }

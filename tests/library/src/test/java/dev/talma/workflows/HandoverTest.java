@@ -70,7 +70,7 @@ class HandoverTest extends WorkflowTestBase {
   private final Set<String> interrupted = ConcurrentHashMap.newKeySet();
 
   static Stream<Setup> clusters() {
-    return MovesTest.clusters();
+    return MovingWorkflowsTest.clusters();
   }
 
   @BeforeEach

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 
 /// The base of tests that let an order pay, in memory and on virtual time.
-abstract class PaymentTestBase {
-  final VirtualTime time = new VirtualTime();
-  final List<String> effects = new CopyOnWriteArrayList<>();
-  final List<ActorType<?>> otherTypes = new ArrayList<>();
-  volatile Consumer<Workflow> code = _ -> {};
-  final WorkflowType<String, String> resilient =
+public abstract class PaymentTestBase {
+  public final VirtualTime time = new VirtualTime();
+  public final List<String> effects = new CopyOnWriteArrayList<>();
+  public final List<ActorType<?>> otherTypes = new ArrayList<>();
+  public volatile Consumer<Workflow> code = _ -> {};
+  public final WorkflowType<String, String> resilient =
       WorkflowType.resilient(
           "order",
           String.class,
@@ -38,11 +38,11 @@ abstract class PaymentTestBase {
             code.accept(flow);
             return input;
           });
-  WorkflowType<String, String> type = resilient.withKeepTrying(Duration.ZERO);
+  public WorkflowType<String, String> type = resilient.withKeepTrying(Duration.ZERO);
   private final MemoryStore store = new MemoryStore();
   private volatile Optional<TestSystem> system = Optional.empty();
 
-  TestSystem system() {
+  public TestSystem system() {
     if (system.isEmpty()) {
       ActorType<?>[] types =
           Stream.concat(Stream.of(type.actors()), otherTypes.stream()).toArray(ActorType<?>[]::new);
@@ -60,7 +60,7 @@ abstract class PaymentTestBase {
   }
 
   @AfterEach
-  void crash() {
+  public void crash() {
     Thread.currentThread().interrupt();
     try {
       system.ifPresent(TestSystem::close);
@@ -70,29 +70,29 @@ abstract class PaymentTestBase {
     }
   }
 
-  WorkflowHandle<String, String> order() {
+  public WorkflowHandle<String, String> order() {
     return type.on(system(), "1");
   }
 
-  void start(Consumer<Workflow> function) {
+  public void start(Consumer<Workflow> function) {
     code = function;
     order().start("tea");
     system().settle();
   }
 
-  void passMinutes(int minutes) {
+  public void passMinutes(int minutes) {
     system().advanceThrough(Duration.ofMinutes(minutes));
   }
 
   /// Takes virtual time inside a step.
-  void workMinutes(int minutes) throws InterruptedException {
+  public void workMinutes(int minutes) throws InterruptedException {
     Gate gate = system().gate("work");
     var _ = time.schedule(Duration.ofMinutes(minutes), gate::open);
     gate.pass();
   }
 
   /// Runs a step in the function, or beside it.
-  static void call(
+  public static void call(
       Workflow flow, boolean isParallel, Workflow.Step<String> step, StepOptions<Object> options) {
     String _ =
         isParallel
@@ -100,13 +100,13 @@ abstract class PaymentTestBase {
             : flow.step("card", String.class, step, options);
   }
 
-  String loseAnswer(String effect) throws IOException {
+  public String loseAnswer(String effect) throws IOException {
     effects.add(effect);
     throw new IOException("no answer");
   }
 
   /// {@return the detail of the status, which must have a phase}
-  String detailIn(Phase phase) {
+  public String detailIn(Phase phase) {
     WorkflowStatus _ = order().status(); // loads the order after a crash
     system().settle();
     WorkflowStatus status = order().status();

@@ -46,15 +46,15 @@ import org.junit.jupiter.params.Parameter;
 @Tag("rounds")
 @Tag("rules")
 @FirstSetupIsQuick
-abstract class WorkflowTestBase {
-  static final Duration LONG = Duration.ofDays(1_000);
-  static final Duration PATIENCE = Duration.ofSeconds(40);
+public abstract class WorkflowTestBase {
+  public static final Duration LONG = Duration.ofDays(1_000);
+  public static final Duration PATIENCE = Duration.ofSeconds(40);
 
-  record Approved(String by) {}
+  public record Approved(String by) {}
 
-  record Note(String text) {}
+  public record Note(String text) {}
 
-  enum Setup {
+  public enum Setup {
     SQLITE,
     MEMORY_IN_CLUSTER,
     POSTGRES,
@@ -62,27 +62,27 @@ abstract class WorkflowTestBase {
   }
 
   @Parameter Setup setup;
-  @TempDir Path folder;
+  @TempDir public Path folder;
 
-  final VirtualTime time = new VirtualTime();
+  public final VirtualTime time = new VirtualTime();
 
   /// What the steps have done, in order.
-  final List<String> effects = new CopyOnWriteArrayList<>();
+  public final List<String> effects = new CopyOnWriteArrayList<>();
 
-  final List<ActorType<?>> otherTypes = new ArrayList<>();
-  volatile Workflow.Body<String, String> code = (input, _) -> input;
-  WorkflowType<String, String> type =
+  public final List<ActorType<?>> otherTypes = new ArrayList<>();
+  public volatile Workflow.Body<String, String> code = (input, _) -> input;
+  public WorkflowType<String, String> type =
       WorkflowType.resilient(
               "job", String.class, String.class, (input, flow) -> code.run(input, flow))
           .withKeepTrying(Duration.ZERO)
           .withMessages(Approved.class, Note.class);
-  UnaryOperator<SystemSettings> settings = UnaryOperator.identity();
-  Supplier<Store> stores;
-  DevelopmentCluster cluster;
+  public UnaryOperator<SystemSettings> settings = UnaryOperator.identity();
+  public Supplier<Store> stores;
+  public DevelopmentCluster cluster;
   private ActorSystem system;
 
   /// The deep tier adds `POSTGRES_IN_CLUSTER`. `.ci/run all` and a soak also add `POSTGRES`.
-  static Stream<Setup> setups() {
+  public static Stream<Setup> setups() {
     return Rounds.setups(List.of(Setup.SQLITE, Setup.MEMORY_IN_CLUSTER), Setup.values());
   }
 
@@ -113,7 +113,7 @@ abstract class WorkflowTestBase {
   }
 
   /// {@return the system, started at the first call}
-  ActorSystem system() {
+  public ActorSystem system() {
     if (system == null) {
       ActorType<?>[] types =
           Stream.concat(Stream.of(type.actors()), otherTypes.stream()).toArray(ActorType<?>[]::new);
@@ -131,7 +131,7 @@ abstract class WorkflowTestBase {
 
   /// Kills all actors, so that none stores anything more.
   @AfterEach
-  void crash() {
+  public void crash() {
     if (system instanceof Cluster) {
       List.copyOf(cluster.nodes()).forEach(cluster::crash);
       cluster.close();
@@ -144,24 +144,24 @@ abstract class WorkflowTestBase {
   }
 
   /// Closes the system in order, and lets the stop timeouts of running steps pass.
-  void close() {
+  public void close() {
     ActorSystem closing = system();
     Thread _ = Thread.ofVirtual().start(closing::close);
     advanceUntil("the system has closed", closing::isTerminated);
     crash();
   }
 
-  ClockDriver clock() {
+  public ClockDriver clock() {
     return new ClockDriver(
         time, PATIENCE, () -> system instanceof Cluster ? cluster.nodes() : List.of());
   }
 
-  void advanceUntil(String what, BooleanSupplier condition) {
+  public void advanceUntil(String what, BooleanSupplier condition) {
     clock().advanceUntil(ClockDriver.MAX_STEP, () -> assertTrue(condition.getAsBoolean(), what));
   }
 
   /// Waits until a move or a shutdown has told a running step to finish.
-  static void awaitStoppingStep(ActorSystem node) {
+  public static void awaitStoppingStep(ActorSystem node) {
     Await.until(
         "a step is told to finish",
         PATIENCE,
@@ -170,50 +170,50 @@ abstract class WorkflowTestBase {
                 .anyMatch(it -> it.path().contains("-run-") && it.state() == State.STOPPING));
   }
 
-  void crashAndRestart() {
+  public void crashAndRestart() {
     crash();
     ActorSystem _ = system();
   }
 
-  WorkflowHandle<String, String> job() {
+  public WorkflowHandle<String, String> job() {
     return job("1");
   }
 
-  WorkflowHandle<String, String> job(String name) {
+  public WorkflowHandle<String, String> job(String name) {
     return type.on(system(), name);
   }
 
-  WorkflowHandle<String, String> start(Workflow.Body<String, String> body) {
+  public WorkflowHandle<String, String> start(Workflow.Body<String, String> body) {
     code = body;
     return job().start("in");
   }
 
   /// Runs a step whose effect and result are its name.
-  String step(Workflow flow, String name) {
+  public String step(Workflow flow, String name) {
     return flow.step(name, String.class, _ -> effect(name));
   }
 
   /// Starts a child that a failure of its parent cancels.
-  Promise<String> child(
+  public Promise<String> child(
       Workflow flow, WorkflowType<String, String> childType, String name, String input) {
     return flow.child(childType, name, input, StepOptions.undo((_, _) -> {}));
   }
 
-  String effect(String name) {
+  public String effect(String name) {
     effects.add(name);
     return name;
   }
 
-  void awaitEffects(String... expected) {
+  public void awaitEffects(String... expected) {
     Await.untilPasses(PATIENCE, () -> assertEquals(List.of(expected), effects));
   }
 
   /// Waits until the workflow is in a phase, and its detail contains a text.
-  WorkflowStatus await(Phase phase, String detail) {
+  public WorkflowStatus await(Phase phase, String detail) {
     return await(job(), phase, detail);
   }
 
-  WorkflowStatus await(WorkflowHandle<?, ?> workflow, Phase phase, String detail) {
+  public WorkflowStatus await(WorkflowHandle<?, ?> workflow, Phase phase, String detail) {
     List<WorkflowStatus> seen = new ArrayList<>();
     Await.untilPasses(
         PATIENCE,
@@ -230,11 +230,11 @@ abstract class WorkflowTestBase {
   }
 
   /// Moves the clock to the end of a wait.
-  void pass(WorkflowStatus wait) {
+  public void pass(WorkflowStatus wait) {
     time.advance(Duration.between(time.now(), wait.until().orElseThrow()));
   }
 
-  static void assertContains(String part, Object whole) {
+  public static void assertContains(String part, Object whole) {
     assertTrue(String.valueOf(whole).contains(part), () -> String.valueOf(whole));
   }
 }

@@ -30,11 +30,18 @@ class PromisesTest {
 
   /// The folders in which each test must check a promise.
   private static final List<Path> CONTRACTS =
-      List.of(
-          Modules.ROOT.resolve("modules/core/src/test/java/dev/talma/contract"),
-          Modules.ROOT.resolve("tests/library/src/test/java/dev/talma/actors/contract"),
-          Modules.ROOT.resolve("tests/library/src/test/java/dev/talma/durable"),
-          Modules.ROOT.resolve("tests/library/src/test/java/dev/talma/actors/streams"));
+      Stream.concat(
+              Stream.of("modules/core/src/test/java/dev/talma/contract"),
+              """
+              actors/asks actors/events actors/lifecycle actors/links actors/mailboxes actors/messages
+              actors/names actors/stopping actors/streams actors/supervision actors/threads
+              durable durable/classes durable/messages durable/reminders durable/stores
+              """
+                  .lines()
+                  .flatMap(line -> Stream.of(line.split(" ")))
+                  .map(folder -> "tests/library/src/test/java/dev/talma/" + folder))
+          .map(Modules.ROOT::resolve)
+          .toList();
 
   private record TestMethod(Path file, String name, List<String> ids) {
     @Override

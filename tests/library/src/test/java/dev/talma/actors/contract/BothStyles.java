@@ -14,4 +14,4 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass(name = "{0}")
 @EnumSource(Style.class)
 @FirstSetupIsQuick
-@interface BothStyles {}
+public @interface BothStyles {}

@@ -28,20 +28,20 @@ import org.junit.jupiter.api.BeforeEach;
 
 /// The common parts of the contract tests: a system on virtual time, a [Journal], and [Puppet]
 /// actors.
-abstract class Contract {
-  static final Duration PATIENCE = Journal.PATIENCE;
+public abstract class Contract {
+  public static final Duration PATIENCE = Journal.PATIENCE;
 
   /// A timeout that never passes in a test, because only the test moves the virtual clock.
-  static final Duration AGES = Duration.ofDays(1);
+  public static final Duration AGES = Duration.ofDays(1);
 
-  TestSystem system;
-  Journal journal;
+  public TestSystem system;
+  public Journal journal;
 
   /// The style of the [Puppet] actors.
-  abstract Style style();
+  public abstract Style style();
 
   @BeforeEach
-  void createSystem() {
+  public void createSystem() {
     journal = new Journal();
     system =
         TestSystem.create(
@@ -55,41 +55,41 @@ abstract class Contract {
 
   // --- puppets
 
-  Actor<Cue> puppet(String name) {
+  public Actor<Cue> puppet(String name) {
     return style().actor(() -> new Puppet(name, journal));
   }
 
   /// Starts a [Puppet], and waits until it has handled its first message.
-  ActorRef<Cue> start(String name) {
+  public ActorRef<Cue> start(String name) {
     return start(name, puppet(name));
   }
 
-  ActorRef<Cue> start(String name, Actor<Cue> actor) {
+  public ActorRef<Cue> start(String name, Actor<Cue> actor) {
     ActorRef<Cue> ref = system.spawn(name, actor);
     settled(ref);
     return ref;
   }
 
   /// Starts a [Puppet] as the child of another actor.
-  ActorRef<Cue> startChild(ActorRef<Cue> parent, String name) {
+  public ActorRef<Cue> startChild(ActorRef<Cue> parent, String name) {
     return startChild(parent, name, puppet(name));
   }
 
-  ActorRef<Cue> startChild(ActorRef<Cue> parent, String name, Actor<Cue> actor) {
+  public ActorRef<Cue> startChild(ActorRef<Cue> parent, String name, Actor<Cue> actor) {
     ActorRef<Cue> child = in(parent, ctx -> ctx.spawn(name, actor));
     settled(child);
     return child;
   }
 
   /// Waits until an actor has handled all messages that are in its mailbox now.
-  static void settled(ActorRef<Cue> ref) {
+  public static void settled(ActorRef<Cue> ref) {
     assertEquals("settled", ref.ask(Cue.echo("settled"), AGES));
   }
 
   /// Makes an actor run a function.
   ///
   /// @return the result
-  static <T> T in(ActorRef<Cue> ref, Function<? super Context<Cue>, ? extends T> work) {
+  public static <T> T in(ActorRef<Cue> ref, Function<? super Context<Cue>, ? extends T> work) {
     CompletableFuture<T> result = new CompletableFuture<>();
     ref.send(
         Cue.act(
@@ -104,7 +104,7 @@ abstract class Contract {
   }
 
   /// Makes an actor run an action, and waits until the action has ended.
-  static void tell(ActorRef<Cue> ref, Consumer<? super Context<Cue>> work) {
+  public static void tell(ActorRef<Cue> ref, Consumer<? super Context<Cue>> work) {
     boolean _ =
         in(
             ref,
@@ -115,14 +115,14 @@ abstract class Contract {
   }
 
   /// Makes an actor wait at a gate while it handles a message.
-  Gate hold(ActorRef<Cue> ref) {
+  public Gate hold(ActorRef<Cue> ref) {
     Gate gate = system.gate("hold " + ref.name());
     ref.send(Cue.act("held", _ -> gate.pass()));
     gate.awaitArrival();
     return gate;
   }
 
-  void awaitEnd(ActorRef<?> ref) {
+  public void awaitEnd(ActorRef<?> ref) {
     try {
       assertTrue(ref.awaitTermination(PATIENCE), () -> ref + " has not ended\n" + system.tree());
     } catch (InterruptedException e) {
@@ -133,7 +133,7 @@ abstract class Contract {
 
   /// {@return a future that completes with the signal about an actor's end} Earlier monitors of the
   /// actor get their signals first.
-  CompletableFuture<Down> witness(ActorRef<?> ref) {
+  public CompletableFuture<Down> witness(ActorRef<?> ref) {
     CompletableFuture<Down> notice = new CompletableFuture<>();
     ActorRef<Cue> witness = start("witness-of-" + ref.name());
     tell(witness, ctx -> ctx.monitor(ref, down -> Cue.act(_ -> notice.complete(down))));
@@ -142,7 +142,7 @@ abstract class Contract {
 
   /// Expects that the name of an actor is free as soon as the actor has crashed. Sends a request
   /// that makes the actor crash. When this ask fails, a new actor must get the same name.
-  void assertSuccessorOf(ActorRef<Cue> actor) {
+  public void assertSuccessorOf(ActorRef<Cue> actor) {
     assertInstanceOf(
         ActorRef.class,
         value(
@@ -161,7 +161,7 @@ abstract class Contract {
   /// Waits for a future.
   ///
   /// @return its value
-  static <T> T value(Future<T> future) {
+  public static <T> T value(Future<T> future) {
     try {
       return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
@@ -180,12 +180,12 @@ abstract class Contract {
   /// Waits until a future fails.
   ///
   /// @return the exception
-  static <E extends Throwable> E failure(Class<E> type, Future<?> future) {
+  public static <E extends Throwable> E failure(Class<E> type, Future<?> future) {
     return assertInstanceOf(type, assertThrows(type, () -> value(future)));
   }
 
   /// Expects that the message of an exception contains all given texts.
-  static void assertSays(Throwable failure, Object... parts) {
+  public static void assertSays(Throwable failure, Object... parts) {
     for (Object part : parts) {
       assertTrue(
           String.valueOf(failure.getMessage()).contains(part.toString()),
@@ -196,12 +196,12 @@ abstract class Contract {
   // --- counters and dead letters
 
   /// Waits until a counter of the system has the expected value.
-  <T> void awaitCount(T expected, Function<? super Counters, ? extends T> figure) {
+  public <T> void awaitCount(T expected, Function<? super Counters, ? extends T> figure) {
     Await.untilPasses(PATIENCE, () -> assertEquals(expected, figure.apply(system.counters())));
   }
 
   /// {@return the messages that have become dead letters for the given reason}
-  List<Object> deadLetters(DeadLetter.Reason reason) {
+  public List<Object> deadLetters(DeadLetter.Reason reason) {
     Await.until(
         "the test system has recorded all dead letters",
         PATIENCE,

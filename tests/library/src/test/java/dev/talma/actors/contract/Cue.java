@@ -6,7 +6,7 @@ import dev.talma.Request;
 /// The messages of a [Puppet]. Each message contains the code that the puppet runs when it gets the
 /// message. This makes the tests easy to read, because they contain the code of their actors in the
 /// order in which it runs.
-sealed interface Cue {
+public sealed interface Cue {
 
   /// Makes the actor add a line to the journal.
   record Note(String text) implements Cue {

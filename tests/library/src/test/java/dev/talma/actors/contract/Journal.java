@@ -9,40 +9,40 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A list of lines in which the actors of a test record what they do.
-final class Journal {
+public final class Journal {
   static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final List<String> lines = new ArrayList<>();
 
-  synchronized void add(String line) {
+  public synchronized void add(String line) {
     lines.add(line);
   }
 
-  synchronized List<String> lines() {
+  public synchronized List<String> lines() {
     return List.copyOf(lines);
   }
 
-  synchronized void clear() {
+  public synchronized void clear() {
     lines.clear();
   }
 
   /// {@return the lines that begin with a text}
-  List<String> of(String name) {
+  public List<String> of(String name) {
     return lines().stream().filter(line -> line.startsWith(name)).toList();
   }
 
   /// Expects that the journal has exactly these lines now.
-  void expect(String... expected) {
+  public void expect(String... expected) {
     assertEquals(List.of(expected), lines());
   }
 
   /// Waits until the journal has exactly these lines.
-  void await(String... expected) {
+  public void await(String... expected) {
     Await.untilPasses(PATIENCE, () -> expect(expected));
   }
 
   /// Waits until the journal contains a line.
-  void awaitLine(String line) {
+  public void awaitLine(String line) {
     Await.untilPasses(
         PATIENCE,
         () -> assertTrue(lines().contains(line), () -> "no \"" + line + "\" in " + lines()));

@@ -12,14 +12,14 @@ import dev.talma.testkit.Gate;
 import java.util.concurrent.CompletableFuture;
 
 /// The common parts of the tests of full mailboxes, for both styles.
-abstract class MailboxContract extends StyledContract {
+public abstract class MailboxContract extends StyledContract {
 
-  ActorRef<Cue> start(int capacity, Overflow overflow) {
+  public ActorRef<Cue> start(int capacity, Overflow overflow) {
     return start("actor", puppet("actor").bounded(capacity, overflow));
   }
 
   /// Makes the actor wait at a gate, and fills its mailbox with the messages `1`, `2` and so on.
-  Gate fill(ActorRef<Cue> actor, int capacity) {
+  public Gate fill(ActorRef<Cue> actor, int capacity) {
     Gate gate = hold(actor);
     for (int i = 1; i <= capacity; i++) {
       actor.send(Cue.note("" + i));
@@ -28,11 +28,11 @@ abstract class MailboxContract extends StyledContract {
   }
 
   /// A thread that runs an action and records its outcome.
-  static final class Other {
-    final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-    final Thread thread;
+  public static final class Other {
+    public final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+    public final Thread thread;
 
-    Other(Runnable work) {
+    public Other(Runnable work) {
       thread =
           Thread.ofVirtual()
               .start(
@@ -52,7 +52,7 @@ abstract class MailboxContract extends StyledContract {
                   });
     }
 
-    Other waits() {
+    public Other waits() {
       Await.until(
           "the sender waits",
           PATIENCE,
@@ -63,7 +63,7 @@ abstract class MailboxContract extends StyledContract {
     }
 
     /// Waits until the action has ended, and expects no exception and no interrupt.
-    void isDone() {
+    public void isDone() {
       assertFalse(value(interrupted));
     }
   }

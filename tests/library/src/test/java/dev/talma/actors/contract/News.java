@@ -6,15 +6,15 @@ import dev.talma.ExitReason;
 import dev.talma.Signal;
 
 /// Formats the signal about the end of an actor for the [Journal].
-final class News {
+public final class News {
   private News() {}
 
   /// {@return a message that makes a [Puppet] record the signal}
-  static Cue note(Signal signal) {
+  public static Cue note(Signal signal) {
     return Cue.note(of(signal));
   }
 
-  static String of(Signal signal) {
+  public static String of(Signal signal) {
     String kind =
         switch (signal) {
           case Down _ -> "down ";

@@ -6,11 +6,11 @@ import dev.talma.Handler;
 
 /// An actor that runs the code in its messages, and records its start and its clean-up in the
 /// [Journal].
-final class Puppet implements Handler<Cue> {
+public final class Puppet implements Handler<Cue> {
   private final String name;
   private final Journal journal;
 
-  Puppet(String name, Journal journal) {
+  public Puppet(String name, Journal journal) {
     this.name = name;
     this.journal = journal;
   }

@@ -12,16 +12,16 @@ import java.util.function.Function;
 
 /// The common parts of the tests of selective receive, which only loop actors can use. In these
 /// tests, a *reader* is an actor whose messages are lines of text.
-abstract class ReceiveContract extends Contract {
-  static final Duration SECOND = Duration.ofSeconds(1);
+public abstract class ReceiveContract extends Contract {
+  public static final Duration SECOND = Duration.ofSeconds(1);
 
   @Override
-  Style style() {
+  public Style style() {
     return Style.LOOP;
   }
 
   /// The messages of the reader.
-  sealed interface Line {
+  public sealed interface Line {
     record Text(String text) implements Line {}
 
     /// Runs an action.
@@ -32,11 +32,11 @@ abstract class ReceiveContract extends Contract {
   }
 
   @FunctionalInterface
-  interface Deed {
+  public interface Deed {
     void in(Mailbox<Line> mailbox, Context<Line> ctx) throws Exception;
   }
 
-  Actor<Line> reader() {
+  public Actor<Line> reader() {
     return (mailbox, ctx) -> {
       for (Line line : mailbox) {
         switch (line) {
@@ -48,11 +48,11 @@ abstract class ReceiveContract extends Contract {
     };
   }
 
-  static Line text(String text) {
+  public static Line text(String text) {
     return new Line.Text(text);
   }
 
-  static Function<Line, Selection<String>> is(String wanted) {
+  public static Function<Line, Selection<String>> is(String wanted) {
     return line ->
         line instanceof Line.Text(String text) && text.equals(wanted)
             ? Selection.take(text)
@@ -61,11 +61,11 @@ abstract class ReceiveContract extends Contract {
 
   /// Starts a reader actor, fills its mailbox with lines, and then makes the reader run the given
   /// action.
-  ActorRef<Line> script(Deed deed, String... waiting) {
+  public ActorRef<Line> script(Deed deed, String... waiting) {
     return script(reader(), deed, waiting);
   }
 
-  ActorRef<Line> script(Actor<Line> actor, Deed deed, String... waiting) {
+  public ActorRef<Line> script(Actor<Line> actor, Deed deed, String... waiting) {
     ActorRef<Line> reader = system.spawn("reader", actor);
     Gate gate = system.gate("the lines wait");
     reader.send(

@@ -7,10 +7,10 @@ import java.util.function.Supplier;
 
 /// The two styles of actors: event-driven and loop. A test contains the code of an actor once, as a
 /// handler, and runs this code in both styles.
-enum Style {
+public enum Style {
   LOOP {
     @Override
-    <M> Actor<M> actor(Supplier<? extends Handler<M>> behaviour) {
+    public <M> Actor<M> actor(Supplier<? extends Handler<M>> behaviour) {
       return (mailbox, ctx) -> {
         Handler<M> handler = behaviour.get();
         handler.init(ctx);
@@ -23,7 +23,7 @@ enum Style {
   },
   HANDLER {
     @Override
-    <M> Actor<M> actor(Supplier<? extends Handler<M>> behaviour) {
+    public <M> Actor<M> actor(Supplier<? extends Handler<M>> behaviour) {
       return Actor.handler(behaviour);
     }
   };
@@ -32,10 +32,10 @@ enum Style {
   ///
   /// @param behaviour creates a new handler for each run of the actor; in the loop style,
   ///   `terminate` runs after the loop
-  abstract <M> Actor<M> actor(Supplier<? extends Handler<M>> behaviour);
+  public abstract <M> Actor<M> actor(Supplier<? extends Handler<M>> behaviour);
 
   /// {@return an actor of this style without code for its start and its end}
-  <M> Actor<M> of(Handler<M> behaviour) {
+  public <M> Actor<M> of(Handler<M> behaviour) {
     return actor(() -> behaviour);
   }
 }

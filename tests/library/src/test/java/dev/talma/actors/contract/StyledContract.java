@@ -3,11 +3,11 @@ package dev.talma.actors.contract;
 import org.junit.jupiter.params.Parameter;
 
 /// The common parts of the tests that run for both styles of actors.
-abstract class StyledContract extends Contract {
-  @Parameter Style style;
+public abstract class StyledContract extends Contract {
+  @Parameter public Style style;
 
   @Override
-  Style style() {
+  public Style style() {
     return style;
   }
 }

@@ -7,7 +7,7 @@ import dev.talma.ExitReason;
 import dev.talma.Handler;
 
 /// The common parts of the tests of system messages, for both styles.
-abstract class SystemContract extends StyledContract {
+public abstract class SystemContract extends StyledContract {
 
   /// A [Puppet] that also handles [Whisper] messages, even after a restart.
   private static final class Heeding implements Handler<Cue> {
@@ -34,12 +34,12 @@ abstract class SystemContract extends StyledContract {
     }
   }
 
-  Actor<Cue> heeding(String name) {
+  public Actor<Cue> heeding(String name) {
     return style().actor(() -> new Heeding(new Puppet(name, journal)));
   }
 
   /// Starts a [Puppet] that also handles [Whisper] messages.
-  ActorRef<Cue> startHeeding(String name) {
+  public ActorRef<Cue> startHeeding(String name) {
     return start(name, heeding(name));
   }
 }

@@ -7,7 +7,7 @@ import dev.talma.plumbing.SystemRequest;
 
 /// System messages with code that the receiver runs. System messages do not belong to the actor's
 /// protocol, but a [Cue] does.
-sealed interface Whisper extends SystemMessage {
+public sealed interface Whisper extends SystemMessage {
 
   /// Runs an action.
   record Act(String name, Deed deed) implements Whisper {

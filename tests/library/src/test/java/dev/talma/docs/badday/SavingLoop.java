@@ -4,7 +4,7 @@ import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
 
-/// The counter as a loop that saves its count, as in `docs/reference/coming-from/casty.md`.
+/// The counter as a loop that saves its count.
 final class SavingLoop {
   sealed interface Counter {
     record Increment(int amount) implements Counter {}

@@ -333,7 +333,7 @@ final class TlsTest {
   @Test
   @Tag("C-8")
   void lostTlsConnectionReportsEveryLostFrame() throws Exception {
-    ConservationTest.run(with(a));
+    FrameConservationTest.run(with(a));
   }
 
   @Test

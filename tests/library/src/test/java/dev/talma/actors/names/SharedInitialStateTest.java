@@ -1,0 +1,176 @@
+package dev.talma.actors.names;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.Request;
+import dev.talma.testkit.TestSystem;
+import java.time.LocalDate;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Two names in memory never see each other's changes of their initial state.
+class SharedInitialStateTest {
+  record Cart(List<String> items, Prices prices) {}
+
+  /// A shared service, with a cache and a field that changes.
+  static final class Prices {
+    private final Map<Integer, Integer> cache = new HashMap<>();
+    private int calls;
+
+    synchronized void lookUp() {
+      cache.put(++calls, cache.size());
+    }
+  }
+
+  record Holder(Object part) {}
+
+  static final class CartBean {
+    final List<String> items = new ArrayList<>();
+    final AtomicInteger version = new AtomicInteger();
+  }
+
+  enum Call implements Request<Call, String> {
+    READ,
+    ADD_IN_PLACE,
+    ADD_TO_COPY
+  }
+
+  private final Prices prices = new Prices();
+  private final Cart empty = new Cart(new ArrayList<>(), prices);
+  private final TestSystem system = TestSystem.create("shop", t -> t.toleratingCrashes());
+  private Supplier<Cart> initial = () -> empty;
+  private final ActorType<Call> carts =
+      ActorType.stateful(
+          "cart",
+          Call.class,
+          Cart.class,
+          () -> initial.get(),
+          (cart, call, ctx) -> {
+            cart.prices.lookUp();
+            Cart next =
+                call == Call.ADD_TO_COPY ? new Cart(new ArrayList<>(cart.items), prices) : cart;
+            if (call != Call.READ) {
+              next.items.add("tea");
+            }
+            ctx.reply(call, next.items.toString());
+            return next;
+          });
+
+  @AfterEach
+  void close() {
+    system.close();
+  }
+
+  private String ask(String name, Call call) {
+    return system.actor(carts, name).ask(call);
+  }
+
+  private void assertRefused(String name, Call call) {
+    String why = assertThrows(AskException.class, () -> ask(name, call)).getMessage();
+    assertTrue(why.contains("have begun with one java.util.ArrayList"), why);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ada", "bob"})
+  @Tag("N-17")
+  void messageThatChangesASharedPartFails(String changer) {
+    initial = () -> new Cart(empty.items, prices);
+    assertEquals("[]", ask("ada", Call.READ));
+    assertEquals("[]", ask("bob", Call.READ));
+    assertEquals("[tea]", ask("eve", Call.ADD_TO_COPY));
+
+    assertRefused(changer, Call.ADD_IN_PLACE);
+
+    assertRefused("ada", Call.READ);
+    assertRefused("bob", Call.READ);
+    assertEquals("[tea, tea]", ask("eve", Call.ADD_IN_PLACE));
+  }
+
+  @Test
+  @Tag("N-17")
+  void secondNameDoesNotStartWithWhatTheFirstHasChanged() {
+    assertEquals("[tea]", ask("ada", Call.ADD_IN_PLACE));
+    assertThrows(AskException.class, () -> ask("bob", Call.READ));
+    assertEquals("[tea, tea]", ask("ada", Call.ADD_IN_PLACE));
+  }
+
+  private <S> ActorType<Call> sharing(Class<S> type, S constant, ToIntFunction<S> work) {
+    return ActorType.stateful(
+        "constant",
+        Call.class,
+        type,
+        () -> constant,
+        (state, call, ctx) -> {
+          ctx.reply(call, String.valueOf(work.applyAsInt(state)));
+          return state;
+        });
+  }
+
+  @Test
+  @Tag("N-17")
+  void constantBeanAsTheStateIsFound() {
+    var type =
+        sharing(
+            CartBean.class,
+            new CartBean(),
+            cart -> {
+              cart.items.add("tea");
+              return cart.version.incrementAndGet();
+            });
+    assertEquals("1", system.actor(type, "ada").ask(Call.ADD_IN_PLACE));
+    assertThrows(AskException.class, () -> system.actor(type, "bob").ask(Call.READ));
+  }
+
+  @Test
+  @Tag("N-17")
+  void concurrentMapsAndConstantViewsMayBeShared() {
+    Map<Integer, Integer> cache = new ConcurrentHashMap<>();
+    List<LocalDate> days =
+        new AbstractList<>() {
+          @Override
+          public LocalDate get(int index) {
+            return LocalDate.ofEpochDay(index);
+          }
+
+          @Override
+          public int size() {
+            return 3;
+          }
+        };
+    var type =
+        sharing(
+            Holder.class,
+            new Holder(List.of(cache, days, Map.of("a", 1).entrySet())),
+            _ -> cache.merge(0, 1, Integer::sum));
+    assertEquals(
+        List.of("1", "2", "3"),
+        Stream.of("ada", "bob", "ada").map(it -> system.actor(type, it).ask(Call.READ)).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("N-17")
+  void unchangedConstantAndNewStatesWork(boolean isConstant) {
+    initial = isConstant ? initial : () -> new Cart(new ArrayList<>(), prices);
+    for (int i = 0; i < 300; i++) {
+      assertEquals("[tea]", ask("user-" + i, isConstant ? Call.ADD_TO_COPY : Call.ADD_IN_PLACE));
+    }
+  }
+}
