@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The stored messages and reminders that Talma has stopped trying. Work is parked after its last
-/// [attempt][Retries], or if it was interrupted after a part of its effects was stored. Parked work
+/// [attempt][Retries], or if it was interrupted after a part of its effects was stored. It is also
+/// parked if its receiver rejects it, or if the current classes cannot read it. Parked work
 /// stays in the store until it is retried or discarded.
 ///
 /// *Threading*: any thread. Each method waits for the store.

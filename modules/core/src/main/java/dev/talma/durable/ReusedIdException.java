@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 /// That request had another class, or other values. The new request was not handled.
 ///
 /// If the first request had the same class, this exception has its outcome: either [#firstReply()],
-/// or a [RepeatedFailure] as its cause.
+/// or the first failure as its cause.
 ///
-/// Also the cause of the [IllegalStateException] if a workflow is started again with another input.
+/// Also the cause of the [IllegalStateException] if a workflow is started again with another input,
+/// or gets another signal with a used id.
 public final class ReusedIdException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

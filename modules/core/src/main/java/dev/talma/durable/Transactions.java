@@ -42,6 +42,7 @@ public interface Transactions {
   /// @param <M> the type of the receiver's messages
   /// @throws IllegalArgumentException if the connection is in auto-commit or leads to another
   ///   database, if the type is not durable, or if the name or the message cannot be stored
+  /// @throws IllegalStateException if no system has registered the type
   /// @throws StoreException if the connection fails; the cause is its exception. Roll back then
   <M> void send(Connection connection, ActorType<M> type, String name, M message);
 

@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 /// }
 ///
 /// Lookups never return members that have ended. When a monitor, a link, a failed ask or
-/// `awaitTermination` reports the end of a member, lookups no longer find the member, and its keys
+/// `awaitTermination` reports the end of a member, look-ups no longer find the member, and its keys
 /// are free.
 ///
-/// *Threading*: any thread may call these methods. A lookup needs neither a message nor a lock. A
+/// *Threading*: any thread may call these methods. A look-up needs neither a message nor a lock. A
 /// registration takes a lock for a short time, and does not wait for a reply.
 ///
 /// *Life cycle*: each registry has an actor, which monitors the members. If this actor crashes, it
-/// restarts, and no registration is lost. When this actor ends, lookups find nothing and
+/// restarts, and no registration is lost. When this actor ends, look-ups find nothing and
 /// registrations fail, but the members continue. If a supervisor starts the registry again, the
 /// registry is empty. Members that have to register again can monitor [#ref()].
 ///

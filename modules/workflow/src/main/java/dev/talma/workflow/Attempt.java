@@ -21,7 +21,7 @@ public final class Attempt {
     return attempt.workflow().name();
   }
 
-  /// {@return 1 for the first attempt} An attempt that a crash or a move has cut off does not
+  /// {@return 1 for the first attempt} An attempt that a crash or a shutdown has cut off does not
   /// count.
   public int number() {
     return attempt.step().attempts() + 1;

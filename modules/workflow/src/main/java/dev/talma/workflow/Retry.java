@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// The attempts of a step. Failed attempts and the time of the next one are stored. An attempt that
-/// a crash, a move or a shutdown cuts off does not count.
+/// a crash or a shutdown cuts off does not count.
 ///
 /// @param attempts the maximum number of attempts, including the first one; at least 1
 /// @param delays the waits between the attempts
@@ -77,7 +77,7 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
   ///
   /// **The step's undo runs even if the function catches the exception,** before the next pivot or
   /// the return. For example, a charge loses its answer, and the `catch` looks the charge up, finds
-  /// it paid, and ships the order. Talma then refunds that charge. So make the lookup inside the
+  /// it paid, and ships the order. Talma then refunds that charge. So make the look-up inside the
   /// step, and let the step succeed if it finds the payment.
   ///
   /// @param <T> the type of the step's result

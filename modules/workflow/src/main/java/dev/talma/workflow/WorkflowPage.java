@@ -56,7 +56,7 @@ public record WorkflowPage<I, R>(List<Entry<I, R>> entries, Optional<String> nex
       return started;
     }
 
-    /// {@return the time of the last stored change}
+    /// {@return the time of the last stored change} For an ended workflow, that is its end.
     public Instant changed() {
       return changed;
     }
