@@ -1,5 +1,6 @@
 package dev.talma.observer;
 
+import dev.talma.workflow.Limit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A tool reports only a change as done, and states only the times that it knows.
 class TrueReportsTest {
   private static final ActorId ORDER = new ActorId("order", "A");
+  private static final Limit DAILY = Limit.of("depot").withRate(1, Duration.ofDays(1));
   private static final Intervention RETRY = Intervention.retryNow(ORDER, "ada");
   private static final Intervention CANCEL =
       new Intervention(Intervention.Action.CANCEL, "order", "A", "ada");
@@ -51,7 +53,7 @@ class TrueReportsTest {
   private final ActorSystem shop =
       ActorSystem.create(
           "shop",
-          s -> s.withStore(new MemoryStore()).withTimeSource(time).withTypes(orders.actors()));
+          s -> s.withStore(new MemoryStore()).withTimeSource(time).withTypes(orders.actors(), DAILY.actors()));
   private final StoreAdmin store = shop.settings().store().orElseThrow().admin().orElseThrow();
 
   private String order(String kind, Workflow flow) {
@@ -65,6 +67,8 @@ class TrueReportsTest {
       }
       case "step" -> flow.run("store", _ -> store(), Retry.upTo(1).thenWaitForHelp());
       case "outage" -> flow.run("store", Retry.upTo(1), _ -> store());
+      case "limit" -> flow.run("store", _ -> store(), StepOptions.limit(DAILY));
+      case "parallel limit" -> flow.async("store", String.class, _ -> store(), StepOptions.limit(DAILY)).get();
       case "changed" -> {
         flow.run(isBroken ? "old" : "new", _ -> {});
         throw new IllegalStateException("coupon is null");
@@ -165,6 +169,17 @@ class TrueReportsTest {
       await(Phase.DONE);
       assertEquals(Optional.of(3_000L), lastCall().millis());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"limit", "parallel limit"})
+  void retryOfAFailedStepThatWaitsForAPermitIsNotDone(String kind) {
+    var _ = orders.on(shop, "A").start(kind);
+    Await.untilPasses(() -> assertEquals(Optional.empty(), RETRY.attempt(shop)));
+    Await.untilPasses(() -> assertEquals(1, DAILY.status(shop).waiting()));
+
+    Await.untilPasses(() -> assertTrue(read().status().detail().contains("a permit")));
+    assertRejected("waits for a limit", RETRY);
   }
 
   private Summary.Row summary() {
